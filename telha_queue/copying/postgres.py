@@ -46,6 +46,7 @@ _STORE_COUNTS = """
     SELECT scope, kind, state, count(*), $1::bigint FROM {schema}.unfinished_copy WHERE NOT archived GROUP BY 1, 2, 3
     UNION ALL SELECT $2, '', 0, 0, $1"""
 """The last row carries the clock, even if there are no live jobs."""
+_SHAPE_OVERRIDES = "UPDATE {schema}.key_setting o SET per = l.per FROM {schema}.job_limit l WHERE l.name = o.name"
 
 
 class _Reader:
@@ -62,7 +63,8 @@ class _Reader:
                 values = self._execute(SETTINGS[section].select)
             yield from ((b"", value) for (value,) in values)
         elif table := TABLES.get(section):
-            with closing(self._stream(table.select, table.name, table.clauses)) as rows:
+            clauses = table.clauses.replace("{job}", self._job_table)
+            with closing(self._stream(table.select, table.name, clauses)) as rows:
                 yield from map(table.row, rows)
         else:
             clauses = f"WHERE archived = {section is Section.ARCHIVE} ORDER BY scope, state, place"
@@ -158,13 +160,17 @@ class PostgresTarget(_Reader):
                 self._execute(setting.update, setting.parameters(rows[0][1]))
             elif table := TABLES.get(section):
                 self._load(table.name, table.columns, [table.values(*row) for row in rows])
+                if side := table.side:
+                    self._load(side.name, side.columns, filter(None, [side.values(*row) for row in rows]))
             else:
-                jobs = (JobRecord(key, value, None, section is Section.ARCHIVE) for key, value in rows)
+                jobs = [JobRecord(key, value, None, section is Section.ARCHIVE) for key, value in rows]
                 self._load(_UNFINISHED, _JOB_COLUMNS, ((randbits(63), *columns_of(job)) for job in jobs))
+                self._load("job_cost", "id, cost", ((job.job_id.bytes, job.cost) for job in jobs if job.cost != 1))
 
     def finish(self, seen_us: int) -> None:
         with self._own_transaction():
             self._execute(_STORE_COUNTS, (seen_us, Scope.SYSTEM.key))
+            self._execute(_SHAPE_OVERRIDES)
             self._execute("ANALYZE " + _qualified(_UNFINISHED, *ROW_TABLES))
             self._execute("ALTER TABLE {schema}.unfinished_copy RENAME TO job; COMMENT ON TABLE {schema}.job IS NULL")
             self._execute("SELECT {schema}.restore_limits_v1()")

@@ -7,13 +7,33 @@ from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from telha_queue.copying.interface import Row, Section
-from telha_queue.engines.postgres.limit_rows import LIMIT_COLUMNS, limit_values, read_limit
-from telha_queue.engines.rocks.limit_rows import LIMIT_PREFIX, decode_limit, encode_limit
+from telha_queue.engines.interface import LimitSpec
+from telha_queue.engines.postgres.limit_rows import (
+    BUDGET_COLUMNS,
+    BUDGET_JOIN,
+    LIMIT_COLUMNS,
+    OVERRIDE_NUMBERS,
+    budget_values,
+    limit_values,
+    read_limit,
+)
+from telha_queue.engines.postgres.rows import ROW_COLUMNS, read_row
+from telha_queue.engines.rocks.limit_rows import pack_limit, unpack_limit
 from telha_queue.errors import CorruptionError
 from telha_queue.job import ID_BYTES
 from telha_queue.scope import SCOPE_BYTES
 
 _CHANGE_HEADER = struct.Struct(">qB32s16sB")
+_COST_KEY = struct.Struct(">q16sq")
+_OVERRIDE = struct.Struct(">6q")
+
+
+class SideTable(NamedTuple):
+    """A second table, which holds a part of some of a section's rows."""
+
+    name: str
+    columns: str
+    values: Callable[[bytes, bytes], tuple[object, ...] | None]
 
 
 class Table(NamedTuple):
@@ -22,12 +42,13 @@ class Table(NamedTuple):
     name: str
     select: str
     clauses: str
-    """Selects the section's rows in key order."""
+    """Selects the section's rows in key order. `{job}` stands for the name of the job table."""
     columns: str
     values: Callable[[bytes, bytes], tuple[object, ...]]
     """Converts a key and a value to `columns`."""
     row: Callable[[Any], Row] = tuple
     """Converts the values of `select` to a key and a value."""
+    side: SideTable | None = None
 
 
 def _blobs(is_result: bool) -> Table:
@@ -55,20 +76,52 @@ def _pause(key: bytes, value: bytes) -> tuple[object, ...]:
     return key[1:kind_offset], key[kind_offset:], int.from_bytes(value[:8]), value[8:]
 
 
-def _limit(key: bytes, value: bytes) -> tuple[object, ...]:
-    if (spec := decode_limit(LIMIT_PREFIX + key, value)) is None:
+def _pause_end(key: bytes, value: bytes) -> tuple[object, ...]:
+    return *_pause(key, value[8:])[:3], int.from_bytes(value[:8])
+
+
+def _spec(key: bytes, value: bytes) -> LimitSpec:
+    if (spec := unpack_limit(key, value)) is None:
         raise CorruptionError(f"limit {key!r} of the source is malformed; run telha fsck --repair on it")
-    return limit_values(spec)
+    return spec
+
+
+def _budget(key: bytes, value: bytes) -> tuple[object, ...] | None:
+    return budget_values(spec) if (spec := _spec(key, value)).cost_count else None
 
 
 def _limit_row(values: Any) -> Row:
     spec = read_limit(values)
-    return spec.name.encode(), encode_limit(spec)
+    return spec.name.encode(), pack_limit(spec)
 
 
 def _start(key: bytes, value: bytes) -> tuple[object, ...]:
     name, _, rest = key.partition(b"\0")
     return name, int.from_bytes(rest[:8]), value
+
+
+def _cost(key: bytes, value: bytes) -> tuple[object, ...]:
+    name, _, rest = key.partition(b"\0")
+    return name, *_COST_KEY.unpack(rest), int.from_bytes(value[:8]), value[8:]
+
+
+def _cost_row(values: Any) -> Row:
+    name, at_us, job_id, generation, number, later_leases, value, *job = values
+    if generation is None and job[0] is None:  # the job is purged, so any unique number will do
+        generation = 2**62 + number
+    elif generation is None:  # exact for the latest lease, which alone can still report a cost
+        generation = read_row(job, None).job.lease_generation - later_leases
+    return name + b"\0" + _COST_KEY.pack(at_us, job_id, generation), value
+
+
+def _override(key: bytes, value: bytes) -> tuple[object, ...]:
+    name, _, limit_key = key.partition(b"\0")
+    return name, limit_key, "", *(None if number < 0 else number for number in _OVERRIDE.unpack(value))
+
+
+def _override_row(values: Any) -> Row:
+    name, key, *numbers = values
+    return name + b"\0" + key, _OVERRIDE.pack(*(-1 if number is None else number for number in numbers))
 
 
 def _change(key: bytes, value: bytes) -> tuple[object, ...]:
@@ -100,11 +153,27 @@ TABLES = {
     Section.PAUSES: Table(
         "pause",
         "boolsend(scope <> '') || scope || kind, int8send(at) || actor",
-        "ORDER BY scope, kind",
+        "LEFT JOIN {schema}.pause_end USING (scope, kind, at) WHERE until IS NULL ORDER BY scope, kind",
         "scope, kind, at, actor",
         _pause,
     ),
-    Section.LIMITS: Table("job_limit", LIMIT_COLUMNS, "ORDER BY name", LIMIT_COLUMNS, _limit, _limit_row),
+    Section.TIMED_PAUSES: Table(
+        "pause",
+        "boolsend(scope <> '') || scope || kind, int8send(until) || int8send(at) || actor",
+        "JOIN {schema}.pause_end USING (scope, kind, at) ORDER BY scope, kind",
+        "scope, kind, at, actor",
+        lambda key, value: _pause(key, value[8:]),
+        side=SideTable("pause_end", "scope, kind, at, until", _pause_end),
+    ),
+    Section.LIMITS: Table(
+        "job_limit",
+        f"{LIMIT_COLUMNS}, cost_count, cost_us",
+        f"{BUDGET_JOIN} ORDER BY name",
+        LIMIT_COLUMNS,
+        lambda key, value: limit_values(_spec(key, value)),
+        _limit_row,
+        SideTable("limit_budget", BUDGET_COLUMNS, _budget),
+    ),
     Section.STARTS: Table(
         "limit_start",
         """name || decode('00', 'hex') || int8send(at)
@@ -112,6 +181,25 @@ TABLES = {
         "ORDER BY 1",
         "name, at, key",
         _start,
+    ),
+    Section.COSTS: Table(
+        "limit_spend",
+        """name, at, limit_spend.id, generation, number,
+            row_number() OVER (PARTITION BY name, limit_spend.id ORDER BY at DESC, number DESC) - 1,
+            int8send(cost) || key, job.*""",
+        f"""LEFT JOIN (SELECT {ROW_COLUMNS} FROM {{schema}}.{{job}}) job
+            ON job.id = limit_spend.id AND generation IS NULL ORDER BY name, at, limit_spend.id, number""",
+        "name, at, id, generation, cost, key",
+        _cost,
+        _cost_row,
+    ),
+    Section.OVERRIDES: Table(
+        "key_setting",
+        f"name, key, {OVERRIDE_NUMBERS}",
+        f"WHERE num_nonnulls({OVERRIDE_NUMBERS}) > 0 ORDER BY name, key",
+        f"name, key, per, {OVERRIDE_NUMBERS}",  # finishing the copy sets `per`
+        _override,
+        _override_row,
     ),
     Section.WEIGHTS: Table(
         "weight",
@@ -166,6 +254,8 @@ SETTINGS = {
     ),
 }
 
-ROW_TABLES = sorted({table.name for table in TABLES.values()} | {"pending_release"})
+ROW_TABLES = sorted(
+    {part.name for table in TABLES.values() for part in (table, table.side) if part} | {"pending_release", "job_cost"}
+)
 """The tables besides `job` that are empty in an empty queue."""
 SETTING_TABLES = ("access_tokens", "feed", "meta")

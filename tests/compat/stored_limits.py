@@ -44,7 +44,7 @@ def check_limits(queue, clock):
         *[("pending", "sync:crm", None)] * 2,
     ]
     assert queue.weights() == {LIMITED: 300}
-    assert [(limit.name, limit.scope, limit.kinds, limit.by) for limit in queue.limits()] == [
+    assert [(limit.name, limit.scope, limit.kinds, limit.by) for limit in queue.limits() if not limit.cost_rate] == [
         ("backlog", LIMITED, None, "scope"),
         ("envío", None, ("send",), "group"),
         ("limit:sync", None, ("cópia", "sync:"), "kind"),

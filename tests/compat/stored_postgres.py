@@ -17,6 +17,7 @@ from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
 from telha_queue.testing import START_US, ManualClock
 from tests.compat import stored_queue
+from tests.compat.stored_budgets import add_budgets
 from tests.compat.stored_limits import add_limits
 from tests.compat.stored_queue import ACME, CONFIG, STORED, start
 from tests.postgres.programs import bin_directory
@@ -54,6 +55,7 @@ def record(server, target):
         fence_lost_writes(queue._engine, clock())
         stored_queue.add_leased_job(queue, clock)
         add_limits(queue)
+        add_budgets(queue)
         queue.keep_changes()
         queue.fail(start(queue, "in backoff"), "connection reset")
         start(queue, "just leased")  # its lease is stored beside the record until the next write

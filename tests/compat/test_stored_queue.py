@@ -13,6 +13,7 @@ from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
 from telha_queue.testing import START_US, ManualClock
 from tests.compat import stored_receipts
+from tests.compat.stored_budgets import check_budgets
 from tests.compat.stored_limits import check_limits
 from tests.compat.stored_postgres import WORKER, dump, load
 from tests.compat.stored_queue import ACME, CONFIG, LARGE, PAUSED, STORED, contents, lease
@@ -113,6 +114,11 @@ def test_limits_stored_in_a_directory_apply(recording):
     with Queue.open(recording / "queue", CONFIG, clock, create=False) as queue:
         check_limits(queue, clock)
         assert not queue.fsck().findings
+
+
+@pytest.mark.parametrize("recording", SCHEMAS[2:], indirect=True)
+def test_budgets_stored_in_a_schema_apply(queue, clock):
+    check_budgets(queue, clock)
 
 
 @pytest.mark.parametrize("recording", ["format_1_receipts"], indirect=True)

@@ -11,6 +11,7 @@ from telha_queue.copying.directory import Family
 from telha_queue.engines.postgres.engine import PostgresEngine
 from telha_queue.errors import LeaseConflict
 from telha_queue.testing import START_US, ManualClock
+from tests.compat.stored_budgets import add_budgets, check_budgets
 from tests.compat.stored_limits import add_limits, check_limits
 from tests.compat.stored_queue import ACME, STORED, contents, lease, start
 from tests.postgres.copies import ends as ends
@@ -23,7 +24,15 @@ def test_a_released_queue_survives_the_round_trip(stored, postgres_url, tmp_path
     back = tmp_path / "back"
     report = copy_queue(stored, postgres_url)
     empty = [name for name, rows in report.rows.items() if not rows]
-    assert empty == ["limits", "rate limit starts", "weights", "stored settings"]
+    assert empty == [
+        "timed pauses",
+        "limits",
+        "rate limit starts",
+        "recorded costs",
+        "limit overrides",
+        "weights",
+        "stored settings",
+    ]
     assert report.jobs == sum(name.startswith("job ") for name in expected)
     assert copy_queue(postgres_url, back).rows == report.rows
     assert (back / "telha.tokens").read_bytes() == (stored / "telha.tokens").read_bytes()
@@ -68,6 +77,21 @@ def test_leases_stay_fenced_and_logged_dependencies_stay_settled(ends):
         queue.complete(lease(queue, "part"))
         assert lease(queue, "total").job_id == total.job_id
         assert queue.fsck().found == {}
+
+
+@pytest.mark.matrix
+def test_budgets_overrides_and_timed_pauses_stay_in_force(ends):
+    source, target = ends
+    with open_queue(source) as queue:
+        queue.set_limit("purged", kinds="gone", cost_rate=(10, 60))
+        queue.enqueue(ACME, "gone", cost=7)
+        queue.purge(ACME, [queue.complete(lease(queue, "gone")).job_id])
+        add_budgets(queue)
+    copy_queue(source, target)
+    clock = ManualClock(START_US)
+    with open_queue(target, clock) as queue:
+        assert [usage.cost for usage in queue.limit_usage("purged")] == [7]
+        check_budgets(queue, clock)
 
 
 @pytest.mark.matrix
@@ -131,7 +155,17 @@ def test_every_table_is_copied_or_deliberately_left_out(postgres, postgres_url, 
     names = {
         name for (name,) in postgres.execute("SELECT tablename FROM pg_tables WHERE schemaname = %s", [postgres_schema])
     }
-    derived = {"arrival", "backlog_lock", "count_delta", "lane", "lane_update", "scope_head", "turn"}
+    derived = {
+        "limit_total",
+        "parked_job",
+        "arrival",
+        "backlog_lock",
+        "count_delta",
+        "lane",
+        "lane_update",
+        "scope_head",
+        "turn",
+    }
     of_processes = {"receipt", "reserved_slot", "setting_request", "upgrade_wait", "worker"}
     assert names - {"job", *tables.ROW_TABLES, *tables.SETTING_TABLES} == {"migration", *of_processes, *derived}
 

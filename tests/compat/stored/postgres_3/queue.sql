@@ -14,6 +14,26 @@ CREATE TYPE stored_queue.blob_v1 AS (
 	is_result boolean,
 	value bytea
 );
+CREATE TYPE stored_queue.budget_v1 AS (
+	name bytea,
+	key bytea,
+	level integer,
+	per text,
+	kind_bounds bytea[],
+	cost_count bigint,
+	cost_us bigint,
+	used bigint
+);
+CREATE TYPE stored_queue.candidate_v1 AS (
+	place bytea,
+	scope bytea,
+	kind bytea,
+	job_group bytea,
+	cost bigint,
+	version bigint,
+	expires_at bigint,
+	requeued boolean
+);
 CREATE TYPE stored_queue.change_v1 AS (
 	scope bytea,
 	id bytea,
@@ -81,6 +101,12 @@ CREATE TYPE stored_queue.link_v1 AS (
 	dependent bytea,
 	is_added boolean
 );
+CREATE TYPE stored_queue.outlook_v1 AS (
+	ready_since bigint,
+	opens_at bigint,
+	blocked_level integer,
+	refused_level integer
+);
 CREATE TYPE stored_queue.release_v1 AS (
 	id bytea,
 	at bigint
@@ -125,6 +151,14 @@ CREATE TYPE stored_queue.usage_v1 AS (
 	starts bigint,
 	full_until bigint,
 	holder bytea
+);
+CREATE TYPE stored_queue.verdict_v1 AS (
+	budgets stored_queue.budget_v1[],
+	cost bigint,
+	version bigint,
+	skipped_key bytea,
+	oversized bytea,
+	has_corrected boolean
 );
 CREATE TYPE stored_queue.version_v1 AS (
 	id bytea,
@@ -232,9 +266,22 @@ DECLARE
     v_before "stored_queue".meta;
     v_bounds_backlog boolean := EXISTS (SELECT FROM "stored_queue".job_limit WHERE waiting IS NOT NULL);
     v_kinds bytea[];
+    v_first record;
+    v_name bytea := '';
 BEGIN
     SELECT * INTO v_before FROM "stored_queue".meta FOR UPDATE;
-    WITH limits AS (SELECT kind_bounds FROM "stored_queue".job_limit WHERE coalesce(running, rate_count) IS NOT NULL)
+    DELETE FROM "stored_queue".limit_budget b WHERE NOT EXISTS (
+        SELECT FROM "stored_queue".job_limit
+        WHERE (name, scope, per, kind_bounds) IS NOT DISTINCT FROM (b.name, b.scope, b.per, b.kind_bounds)
+    );
+    LOOP  -- one probe for each limit, which may have millions of overrides
+        SELECT name, per INTO v_first FROM "stored_queue".key_setting WHERE name > v_name ORDER BY name LIMIT 1;
+        EXIT WHEN NOT FOUND;
+        v_name := v_first.name;
+        CONTINUE WHEN EXISTS (SELECT FROM "stored_queue".job_limit WHERE name = v_name AND per = v_first.per);
+        DELETE FROM "stored_queue".key_setting WHERE name = v_name;
+    END LOOP;
+    WITH limits AS (SELECT kind_bounds FROM "stored_queue".lease_limits_v1())
     SELECT array_agg(bound ORDER BY bound) INTO v_kinds FROM (
         SELECT bound, is_inside <> lag(is_inside, 1, false) OVER (ORDER BY bound) AS is_edge FROM (
             SELECT DISTINCT bound, EXISTS (SELECT FROM limits WHERE width_bucket(bound, kind_bounds) % 2 = 1)
@@ -251,13 +298,18 @@ BEGIN
         WHERE ready AND width_bucket(kind, v_kinds) % 2 > coalesce(width_bucket(kind, v_before.limited_kinds) % 2, 0)
         GROUP BY scope, kind, job_group;
     END IF;
-    PERFORM "stored_queue".lock_scheduler_v1();
+    PERFORM "stored_queue".reconsider_v1(NULL, NULL, NULL, true);
+    v_name := '';
+    LOOP
+        SELECT name INTO v_name FROM "stored_queue".limit_total WHERE name > v_name ORDER BY name LIMIT 1;
+        EXIT WHEN NOT FOUND;
+        CONTINUE WHEN EXISTS (SELECT FROM "stored_queue".limit_budget WHERE name = v_name);
+        PERFORM "stored_queue".drop_spends_v1(v_name);
+    END LOOP;
     UPDATE "stored_queue".meta SET limited_kinds = v_kinds, bounds_backlog = v_bounds_backlog;
     DELETE FROM "stored_queue".lane_update WHERE coalesce(width_bucket(kind, v_kinds), 0) % 2 = 0;
     DELETE FROM "stored_queue".lane WHERE coalesce(width_bucket(kind, v_kinds), 0) % 2 = 0;
     DELETE FROM "stored_queue".scope_head WHERE coalesce(width_bucket(kind, v_kinds), 0) % 2 = 0;
-    INSERT INTO "stored_queue".lane_update SELECT scope, kind, job_group FROM "stored_queue".lane WHERE closed_until IS NOT NULL;
-    UPDATE "stored_queue".scope_head SET closed_until = NULL WHERE closed_until IS NOT NULL;
 END $$;
 CREATE FUNCTION stored_queue.backlog_keys_v1(p_jobs stored_queue.lane_v1[]) RETURNS TABLE(l stored_queue.job_limit, key bytea, added bigint)
     LANGUAGE sql STABLE
@@ -281,6 +333,13 @@ CREATE FUNCTION stored_queue.buffers_read_v1() RETURNS bigint
         + pg_stat_get_xact_blocks_fetched('"stored_queue".job_ready'::regclass)
         + pg_stat_get_xact_blocks_fetched('"stored_queue".job_ready_in_scope'::regclass)
         + pg_stat_get_xact_blocks_fetched('"stored_queue".job_delayed'::regclass)
+$$;
+CREATE FUNCTION stored_queue.candidate_at_v1(p_place bytea) RETURNS SETOF stored_queue.candidate_v1
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT place, scope, kind, job_group, coalesce((SELECT cost FROM "stored_queue".job_cost WHERE id = j.id), 1), version,
+        expires_at, requeued
+    FROM "stored_queue".job j WHERE id = substr(p_place, 10)
 $$;
 CREATE FUNCTION stored_queue.candidates_v1(p_scope bytea, p_kinds bytea[], p_after bytea, p_n bigint, p_now bigint) RETURNS bytea[]
     LANGUAGE plpgsql STABLE
@@ -307,6 +366,100 @@ BEGIN
         ORDER BY head.place LIMIT p_n
     );
 END $$;
+CREATE FUNCTION stored_queue.check_budgets_v1(s stored_queue.search_v1, p_place bytea, p_names_scope boolean, p_is_fair boolean, p_oversized bytea[], p_skipped_flows bytea[]) RETURNS stored_queue.verdict_v1
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_max_rows CONSTANT integer := 256;
+    v "stored_queue".verdict_v1;
+    x "stored_queue".candidate_v1;
+    v_places bytea[];
+    v_kept "stored_queue".candidate_v1;
+    v_oversized "stored_queue".candidate_v1;
+    b "stored_queue".budget_v1;
+    v_budgets "stored_queue".budget_v1[];
+    v_is_holder boolean := false;
+    v_takes_turns boolean;
+    v_need bigint;
+    v_until bigint;
+BEGIN
+    SELECT * INTO x FROM "stored_queue".candidate_at_v1(p_place);
+    v_budgets := ARRAY(
+        SELECT budget FROM "stored_queue".lane_budgets_v1(x.scope, x.kind, x.job_group) budget ORDER BY level DESC, name
+    );
+    FOREACH b IN ARRAY v_budgets LOOP
+        IF x.cost > b.cost_count THEN
+            v_oversized := x;
+        END IF;
+    END LOOP;
+    IF x.requeued THEN  -- it has passed its ordered limits, so it holds their keys
+        v_is_holder := EXISTS (
+            SELECT FROM unnest(s.limits) l
+            WHERE l.ordered AND "stored_queue".limit_matches_v1(l, x.scope, x.kind, x.job_group <> '')
+        );
+    END IF;
+    v := (ARRAY[]::"stored_queue".budget_v1[], x.cost, x.version, NULL::bytea, NULL::bytea, false);
+    v_until := x.expires_at;
+    FOREACH b IN ARRAY v_budgets LOOP
+        EXIT WHEN v_oversized.place IS NOT NULL;
+        b.used := "stored_queue".spent_v1(b.name, b.key, s.now - b.cost_us);
+        v_need := x.cost;
+        v_takes_turns := p_is_fair AND b.level = 0;
+        v_places := '{}';
+        IF NOT v_is_holder THEN
+            v_places := ARRAY["stored_queue".kept_place_v1(b, x, p_names_scope, s.now, p_oversized)];
+            IF v_takes_turns THEN  -- a scope can lose its turn, so room is also kept for the key's first job
+                v_places := v_places || "stored_queue".first_waiting_v1(
+                    NULL, x.kind, NULL, NULL, coalesce(v_places[1], x.place), s.now, p_oversized
+                );
+            END IF;
+        END IF;
+        FOR i IN 1..cardinality(v_places) LOOP
+            CONTINUE WHEN v_places[i] IS NULL;
+            SELECT * INTO v_kept FROM "stored_queue".candidate_at_v1(v_places[i]);
+            IF v_kept.cost > "stored_queue".max_cost_v1(v_kept.scope, v_kept.kind, v_kept.job_group) THEN
+                v_oversized := v_kept;
+            ELSIF i = 1 OR v_kept.cost > x.cost THEN
+                v_need := greatest(v_need, x.cost + "stored_queue".kept_cost_v1(v_kept, s.limits, s.now));
+                v_until := least(v_until, v_kept.expires_at);
+            END IF;
+        END LOOP;
+        EXIT WHEN v_oversized.place IS NOT NULL;
+        v.budgets := v.budgets || b;
+        CONTINUE WHEN b.used + least(v_need, CASE WHEN v_takes_turns THEN b.cost_count END) <= b.cost_count;
+        v.budgets := NULL;
+        v.skipped_key := sha256(b.name) || b.key || CASE WHEN v_takes_turns THEN '' ELSE sha256(x.kind) END;
+        UPDATE "stored_queue".limit_total SET counted_after = s.now - b.cost_us, total = b.used
+        WHERE name = b.name AND key = b.key AND total <> b.used;
+        -- An ordered key that is wider than the row can get a holder, which frees the kept room, without opening it.
+        IF v_need > x.cost AND EXISTS (
+            SELECT FROM unnest(s.limits) l WHERE l.ordered AND "stored_queue".level_of_v1(l.per, l.scope) < b.level
+                AND "stored_queue".limit_matches_v1(l, v_kept.scope, v_kept.kind, v_kept.job_group <> '')
+        ) THEN
+            v_need := x.cost;
+        END IF;
+        IF b.level > 0 AND b.used + v_need > b.cost_count AND x.scope || x.kind <> ALL (p_skipped_flows) THEN
+            -- If the two exceed the budget, x waits for the other to be leased and to leave the window.
+            v_until := least(v_until, CASE WHEN v_need > b.cost_count THEN "stored_queue".add_time_v1(s.now, b.cost_us)
+                ELSE "stored_queue".fits_at_v1(b, v_need, s.now, v_max_rows) END);
+            IF b.level = 2 THEN
+                UPDATE "stored_queue".lane SET closed_until = v_until
+                WHERE (scope, job_group, kind) = (x.scope, x.job_group, x.kind) AND (closed_until IS NULL) IS TRUE;
+            ELSE
+                UPDATE "stored_queue".scope_head SET closed_until = v_until
+                WHERE (scope, kind) = (x.scope, x.kind) AND (closed_until IS NULL) IS TRUE;
+            END IF;
+            v.has_corrected := FOUND;
+        END IF;
+        RETURN v;
+    END LOOP;
+    IF v_oversized.place IS NOT NULL THEN
+        v.budgets := NULL;
+        v.has_corrected := "stored_queue".park_v1(v_oversized, s.now);
+        v.oversized := CASE WHEN NOT v.has_corrected THEN v_oversized.place END;
+    END IF;
+    RETURN v;
+END $$;
 CREATE FUNCTION stored_queue.check_limits_v1(s stored_queue.search_v1, p_level integer, p_scope bytea, p_kind bytea, p_group bytea, OUT is_open boolean, OUT only_place bytea, OUT closed_until bigint) RETURNS record
     LANGUAGE plpgsql STABLE
     AS $$
@@ -319,12 +472,12 @@ DECLARE
 BEGIN
     is_open := false;
     FOREACH l IN ARRAY s.limits LOOP
-        CONTINUE WHEN p_level <> CASE l.per WHEN 'group' THEN 2 WHEN 'scope' THEN 1 ELSE num_nonnulls(l.scope) END
+        CONTINUE WHEN p_level <> "stored_queue".level_of_v1(l.per, l.scope)
             OR NOT "stored_queue".limit_matches_v1(l, p_scope, p_kind, p_group <> '');
         v_key := "stored_queue".limit_key_v1(l.per, p_scope, p_kind, p_group);
         u := "stored_queue".key_usage_v1(l, v_key, s.now);
         closed_until := CASE WHEN u.running >= l.running THEN v_never ELSE u.full_until END;
-        IF closed_until IS NOT NULL OR (l.ordered AND sha256(l.name) || v_key = ANY (s.skipped_keys)) THEN
+        IF closed_until IS NOT NULL OR "stored_queue".is_skipped_v1(s, l.name, v_key, p_kind) THEN
             RETURN;
         ELSIF u.holder IS NOT NULL THEN
             SELECT * INTO v_holder FROM "stored_queue".job WHERE id = substr(u.holder, 10);
@@ -398,6 +551,12 @@ BEGIN
         SELECT id, version, scope, state, place, archived, moved_at, record, stamp_worker, stamp_ttl, stamp_floor
         FROM "stored_queue".job WHERE state = 1 AND claim = p_version;
         RETURN;
+    END IF;
+    IF v_has_pauses THEN
+        IF "stored_queue".end_pauses_v1(p_now) THEN  -- the bound has left out their jobs
+            v_bound := NULL;
+            p_due_after := 0;
+        END IF;
     END IF;
     IF v_limited_kinds IS NOT NULL AND NOT v_is_scheduled THEN
         v_is_scheduled := EXISTS (
@@ -559,6 +718,31 @@ CREATE FUNCTION stored_queue.created_at_v1(place bytea) RETURNS bigint
     AS $$
     SELECT ('x' || encode(substr(place, 2, 8), 'hex'))::bit(64)::bigint
 $$;
+CREATE FUNCTION stored_queue.drop_spends_v1(p_name bytea) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    DELETE FROM "stored_queue".limit_spend WHERE name = p_name;
+    DELETE FROM "stored_queue".limit_total WHERE name = p_name;
+END $$;
+CREATE FUNCTION stored_queue.end_pauses_v1(p_now bigint) RETURNS boolean
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    PERFORM FROM "stored_queue".pause_end e WHERE until <= p_now
+        AND at = (SELECT at FROM "stored_queue".pause WHERE scope = e.scope AND kind = e.kind) LIMIT 1;
+    IF NOT FOUND THEN
+        RETURN false;
+    END IF;
+    BEGIN
+        LOCK TABLE "stored_queue".pause IN SHARE ROW EXCLUSIVE MODE;  -- waits for a call that extends one; leases only read
+        DELETE FROM "stored_queue".pause p USING "stored_queue".pause_end e
+        WHERE (p.scope, p.kind, p.at) = (e.scope, e.kind, e.at) AND e.until <= p_now;
+    EXCEPTION WHEN insufficient_privilege OR read_only_sql_transaction THEN
+        RETURN false;  -- a client that only reads sees the pause until another one ends it
+    END;
+    RETURN true;
+END $$;
 CREATE FUNCTION stored_queue.estimate_archived_v1(p_exact bigint) RETURNS bigint
     LANGUAGE sql STABLE
     SET enable_sort TO 'off'
@@ -646,6 +830,60 @@ BEGIN
     END LOOP;
     RETURN v_place;
 END $$;
+CREATE FUNCTION stored_queue.first_waiting_v1(p_scope bytea, p_kind bytea, p_group bytea, p_excluded bytea, p_before bytea, p_now bigint, p_oversized bytea[]) RETURNS bytea
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_head_size CONSTANT integer := 256;
+    v_head record;
+    v_first bytea;
+BEGIN
+    IF p_scope = p_excluded OR "stored_queue".is_paused_v1(coalesce(p_scope, ''), p_kind) THEN
+        RETURN NULL;
+    ELSIF p_group IS NOT NULL THEN
+        RETURN (
+            SELECT place FROM "stored_queue".lane_jobs_v1(p_scope, p_kind, p_group, '', p_now)
+            WHERE place < p_before AND is_due AND "stored_queue".may_keep_v1(place, p_oversized) LIMIT 1
+        );
+    ELSIF p_scope IS NOT NULL THEN
+        RETURN (
+            SELECT (min(ARRAY[place]))[1] FROM (VALUES (false), (true)) g (grouped), LATERAL (
+                SELECT place FROM "stored_queue".marked_jobs_v1(p_scope, p_kind, grouped, p_now)
+                WHERE place < p_before AND "stored_queue".may_keep_v1(place, p_oversized) LIMIT 1
+            ) head
+        );
+    END IF;
+    SELECT * INTO v_head FROM (
+        SELECT place, row_number() OVER (ORDER BY place ROWS UNBOUNDED PRECEDING) AS n, CASE
+            WHEN scope = p_excluded OR NOT "stored_queue".is_due_v1(not_before, expires_at, moved_at, p_now) THEN false
+            ELSE NOT "stored_queue".is_paused_v1(scope, kind) AND "stored_queue".may_keep_v1(place, p_oversized)
+        END AS is_kept
+        FROM "stored_queue".job WHERE ready AND state = 0 AND kind = p_kind AND place < p_before
+    ) head WHERE is_kept OR n = v_head_size LIMIT 1;
+    IF NOT FOUND OR v_head.is_kept THEN
+        RETURN v_head.place;
+    END IF;
+    p_scope := "stored_queue".next_ready_scope_v1('', NULL, ARRAY[p_kind]);  -- as in unpaused_candidates_v1
+    WHILE p_scope IS NOT NULL LOOP
+        v_first := least(v_first, "stored_queue".first_waiting_v1(
+            p_scope, p_kind, NULL, p_excluded, coalesce(v_first, p_before), p_now, p_oversized
+        ));
+        p_scope := "stored_queue".next_ready_scope_v1(p_scope || decode('00', 'hex'), NULL, ARRAY[p_kind]);
+    END LOOP;
+    RETURN v_first;
+END $$;
+CREATE FUNCTION stored_queue.fits_at_v1(b stored_queue.budget_v1, p_cost bigint, p_now bigint, p_max_rows integer) RETURNS bigint
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    RETURN (
+        SELECT "stored_queue".add_time_v1(at, b.cost_us) FROM (
+            SELECT at, sum(cost) OVER so_far AS freed, row_number() OVER so_far AS n FROM "stored_queue".limit_spend
+            WHERE name = b.name AND key = b.key AND at > p_now - b.cost_us
+            WINDOW so_far AS (ORDER BY at, number ROWS UNBOUNDED PRECEDING)
+        ) leaving WHERE freed >= b.used + p_cost - b.cost_count OR n = p_max_rows LIMIT 1
+    );
+END $$;
 CREATE FUNCTION stored_queue.is_control_v1(p_kind bytea) RETURNS boolean
     LANGUAGE sql IMMUTABLE
     RETURN (p_kind = ANY ('{"\\x74656c68612e7363686564756c65","\\x74656c68612e7369676e616c","\\x74656c68612e77616b65"}'::bytea[]));
@@ -683,27 +921,135 @@ BEGIN
     RETURN "stored_queue".is_due_v1(j.not_before, j.expires_at, j.moved_at, s.now)
         AND j.place <> ALL (s.skipped_places) AND NOT "stored_queue".is_paused_v1(j.scope, j.kind)
         AND NOT EXISTS (
-            SELECT FROM unnest(s.limits) l,
-                "stored_queue".key_usage_v1(l, "stored_queue".limit_key_v1(l.per, j.scope, j.kind, j.job_group), s.now) u
+            SELECT FROM unnest(s.limits) l, "stored_queue".limit_key_v1(l.per, j.scope, j.kind, j.job_group) key,
+                "stored_queue".key_usage_v1(l, key, s.now) u
             WHERE "stored_queue".limit_matches_v1(l, j.scope, j.kind, j.grouped)
-                AND (u.running >= l.running OR u.full_until IS NOT NULL OR u.holder <> j.place)
+                AND (u.running >= l.running OR u.full_until IS NOT NULL OR u.holder <> j.place
+                    OR "stored_queue".is_skipped_v1(s, l.name, key, j.kind))
         );
 END $$;
 CREATE FUNCTION stored_queue.is_listed_v1(p_kind bytea, p_kinds bytea[], p_prefixes bytea[]) RETURNS boolean
     LANGUAGE sql IMMUTABLE
     RETURN ((((p_kinds)[width_bucket(p_kind, p_kinds)] = p_kind) OR (POSITION(((p_prefixes)[width_bucket(p_kind, p_prefixes)]) IN (p_kind)) = 1)) IS TRUE);
+CREATE FUNCTION stored_queue.is_oversized_v1(p_place bytea) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    RETURN EXISTS (
+        SELECT FROM "stored_queue".candidate_at_v1(p_place)
+        WHERE CASE WHEN cost > 1 THEN cost > "stored_queue".max_cost_v1(scope, kind, job_group) END
+    );
+END $$;
 CREATE FUNCTION stored_queue.is_paused_v1(p_scope bytea, p_kind bytea) RETURNS boolean
     LANGUAGE plpgsql STABLE
     AS $$
 BEGIN
     RETURN EXISTS (SELECT FROM "stored_queue".pause WHERE scope IN ('', p_scope) AND kind IN ('', p_kind));
 END $$;
+CREATE FUNCTION stored_queue.is_skipped_v1(s stored_queue.search_v1, p_name bytea, p_key bytea, p_kind bytea) RETURNS boolean
+    LANGUAGE sql IMMUTABLE
+    RETURN ((cardinality((s).skipped_keys) > 0) AND ((s).skipped_keys && ARRAY[(sha256(p_name) || p_key), ((sha256(p_name) || p_key) || sha256(p_kind))]));
 CREATE FUNCTION stored_queue.is_wanted_v1(p_kind bytea, p_kinds bytea[]) RETURNS boolean
     LANGUAGE plpgsql STABLE
     AS $$
 BEGIN
     RETURN width_bucket(p_kind, p_kinds) % 2 = 1
         AND NOT EXISTS (SELECT FROM "stored_queue".pause WHERE scope = '' AND kind = p_kind);
+END $$;
+CREATE FUNCTION stored_queue.job_blocks_v1(p_place bytea, p_names_scope boolean, p_now bigint, p_max_rows integer) RETURNS TABLE(limit_name bytea, limit_level integer, reason text, until bigint, other bytea)
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    x "stored_queue".candidate_v1;
+    v_limits "stored_queue".job_limit[];
+    l "stored_queue".job_limit;
+    u "stored_queue".usage_v1;
+    b "stored_queue".budget_v1;
+    v_key bytea;
+    v_is_holder boolean := false;
+    v_need bigint;
+BEGIN
+    SELECT * INTO x FROM "stored_queue".candidate_at_v1(p_place);
+    v_limits := ARRAY(SELECT spec FROM "stored_queue".lease_limits_v1() spec ORDER BY name);
+    FOREACH l IN ARRAY v_limits LOOP
+        CONTINUE WHEN v_is_holder OR NOT (l.ordered AND x.requeued)
+            OR NOT "stored_queue".limit_matches_v1(l, x.scope, x.kind, x.job_group <> '');
+        u := "stored_queue".key_usage_v1(l, "stored_queue".limit_key_v1(l.per, x.scope, x.kind, x.job_group), p_now);
+        v_is_holder := u.holder = x.place;
+    END LOOP;
+    FOREACH l IN ARRAY v_limits LOOP
+        CONTINUE WHEN NOT "stored_queue".limit_matches_v1(l, x.scope, x.kind, x.job_group <> '');
+        limit_name := l.name;
+        limit_level := "stored_queue".level_of_v1(l.per, l.scope);
+        v_key := "stored_queue".limit_key_v1(l.per, x.scope, x.kind, x.job_group);
+        u := "stored_queue".key_usage_v1(l, v_key, p_now);
+        IF u.running >= l.running THEN
+            RETURN QUERY VALUES (l.name, limit_level, 'running', NULL::bigint, NULL::bytea);
+        END IF;
+        IF u.full_until IS NOT NULL AND l.rate_count IS NOT NULL THEN
+            RETURN QUERY SELECT l.name, limit_level, 'rate', full_until, NULL::bytea
+            FROM "stored_queue".rate_usage_v1("stored_queue".limit_of_key_v1(l, v_key), v_key, p_now) WHERE full_until IS NOT NULL;
+        END IF;
+        IF u.holder <> x.place THEN
+            RETURN QUERY VALUES (l.name, limit_level, 'ordered', NULL::bigint, u.holder);
+        END IF;
+        SELECT * INTO b FROM "stored_queue".lane_budgets_v1(x.scope, x.kind, x.job_group) WHERE name = l.name;
+        IF x.cost > b.cost_count THEN
+            RETURN QUERY VALUES (l.name, limit_level, 'oversized', NULL::bigint, NULL::bytea);
+        ELSIF FOUND THEN
+            b.used := "stored_queue".spent_v1(b.name, b.key, p_now - b.cost_us);
+            other := CASE WHEN NOT v_is_holder THEN "stored_queue".kept_place_v1(b, x, p_names_scope, p_now, NULL) END;
+            v_need := x.cost + coalesce((
+                SELECT "stored_queue".kept_cost_v1(h, v_limits, p_now) FROM "stored_queue".candidate_at_v1(other) h
+            ), 0);
+            IF b.used + v_need > b.cost_count THEN
+                reason := 'cost';
+                other := CASE WHEN v_need > x.cost THEN other END;
+                -- A fair lease needs at most the whole budget.
+                until := CASE WHEN v_need <= b.cost_count OR (p_max_rows IS NOT NULL AND b.used > 0)
+                    THEN "stored_queue".fits_at_v1(b, least(v_need, b.cost_count), p_now, p_max_rows) END;
+                IF p_max_rows IS NOT NULL THEN  -- once either job expires, another may fit
+                    until := least(until, x.expires_at, (SELECT expires_at FROM "stored_queue".candidate_at_v1(other)));
+                END IF;
+                RETURN NEXT;
+            END IF;
+        END IF;
+        IF u.full_until IS NOT NULL THEN
+            RETURN QUERY SELECT l.name, limit_level, 'cooldown', cooldown_until, NULL::bytea FROM "stored_queue".key_setting
+            WHERE name = l.name AND key = v_key AND (cooldown_until > p_now) IS TRUE;
+        END IF;
+    END LOOP;
+END $$;
+CREATE FUNCTION stored_queue.job_outlook_v1(p_place bytea, p_scope bytea, p_kinds bytea[], p_now bigint, p_max_rows integer) RETURNS stored_queue.outlook_v1
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    o "stored_queue".outlook_v1;
+    v_blocks record;
+    v_since bigint;
+BEGIN
+    FOR v_is_holder IN 0..1 LOOP
+        SELECT greatest("stored_queue".created_at_v1(place), not_before) INTO v_since FROM "stored_queue".job
+        WHERE id = substr(p_place, 10) AND CASE WHEN ready OR not_before IS NOT NULL THEN
+            "stored_queue".is_due_v1(not_before, expires_at, moved_at, p_now) AND scope = coalesce(p_scope, scope)
+            AND width_bucket(kind, p_kinds) % 2 = 1 AND NOT "stored_queue".is_paused_v1(scope, kind)
+        END;
+        EXIT WHEN NOT FOUND;
+        SELECT count(*) AS blocks, count(until) AS timed, max(until) AS until,
+            min(limit_level) FILTER (WHERE reason NOT IN ('cost', 'oversized')) AS blocked_level,
+            min(limit_level) FILTER (WHERE reason = 'cost') AS refused_level,
+            (array_agg(other ORDER BY limit_level) FILTER (WHERE reason = 'ordered'))[1] AS holder
+        INTO v_blocks FROM "stored_queue".job_blocks_v1(p_place, p_scope IS NOT NULL, p_now, p_max_rows);
+        o.ready_since := CASE WHEN v_blocks.blocks = 0 THEN v_since END;
+        o.opens_at := CASE WHEN v_blocks.timed = v_blocks.blocks THEN v_blocks.until END;
+        IF v_is_holder = 0 THEN
+            o.blocked_level := v_blocks.blocked_level;
+            o.refused_level := v_blocks.refused_level;
+        END IF;
+        p_place := v_blocks.holder;
+        EXIT WHEN p_place IS NULL;
+    END LOOP;
+    RETURN o;
 END $$;
 CREATE FUNCTION stored_queue.keep_changes_v1(p_kept bigint, OUT after bigint) RETURNS bigint
     LANGUAGE plpgsql
@@ -719,6 +1065,63 @@ END $$;
 CREATE FUNCTION stored_queue.kept_arrivals_v1() RETURNS bigint
     LANGUAGE sql IMMUTABLE
     RETURN 50000;
+CREATE FUNCTION stored_queue.kept_cost_v1(h stored_queue.candidate_v1, p_limits stored_queue.job_limit[], p_now bigint) RETURNS bigint
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    l "stored_queue".job_limit;
+BEGIN
+    FOREACH l IN ARRAY p_limits LOOP
+        CONTINUE WHEN NOT l.ordered OR NOT "stored_queue".limit_matches_v1(l, h.scope, h.kind, h.job_group <> '');
+        IF ("stored_queue".key_usage_v1(l, "stored_queue".limit_key_v1(l.per, h.scope, h.kind, h.job_group), p_now)).holder
+            <> h.place
+        THEN
+            RETURN 0;
+        END IF;
+    END LOOP;
+    RETURN coalesce(h.cost, 0);
+END $$;
+CREATE FUNCTION stored_queue.kept_place_v1(b stored_queue.budget_v1, x stored_queue.candidate_v1, p_names_scope boolean, p_now bigint, p_oversized bytea[]) RETURNS bytea
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_kind bytea := b.kind_bounds[cardinality(b.kind_bounds)];
+    v_first bytea;
+BEGIN
+    IF p_names_scope AND b.level = 0 THEN
+        v_first := "stored_queue".first_waiting_v1(NULL, x.kind, NULL, x.scope, x.place, p_now, p_oversized);
+    END IF;
+    WHILE b.per <> 'kind' LOOP  -- in descending order, as in ready_kinds_v1
+        IF b.level = 2 THEN
+            SELECT kind INTO v_kind FROM "stored_queue".job
+            WHERE grouped AND state = 0 AND scope || job_group = b.key AND kind >= b.kind_bounds[1] AND kind < v_kind
+            ORDER BY kind DESC, ready::integer DESC LIMIT 1;
+        ELSIF b.level = 1 THEN
+            SELECT kind INTO v_kind FROM "stored_queue".job
+            WHERE ready AND scope = x.scope AND kind >= b.kind_bounds[1] AND kind < v_kind ORDER BY kind DESC LIMIT 1;
+        ELSE
+            SELECT kind INTO v_kind FROM "stored_queue".job
+            WHERE ready AND state = 0 AND kind >= b.kind_bounds[1] AND kind < v_kind ORDER BY kind DESC LIMIT 1;
+        END IF;
+        EXIT WHEN NOT FOUND;
+        CONTINUE WHEN v_kind = x.kind;
+        CONTINUE WHEN width_bucket(v_kind, b.kind_bounds) % 2 = 0 OR "stored_queue".is_control_v1(v_kind);
+        v_first := least(v_first, "stored_queue".first_waiting_v1(
+            CASE WHEN b.level > 0 THEN x.scope END, v_kind, CASE WHEN b.level = 2 THEN x.job_group END, NULL,
+            coalesce(v_first, x.place), p_now, p_oversized
+        ));
+    END LOOP;
+    IF p_oversized IS NULL THEN  -- a lease would first have marked these jobs as ready
+        v_first := least(v_first, (
+            SELECT (min(ARRAY[place]))[1]
+            FROM "stored_queue".unmarked_jobs_v1(CASE WHEN b.level > 0 THEN x.scope END, b.kind_bounds, p_now)
+            WHERE place < x.place AND "stored_queue".limit_key_v1(b.per, scope, kind, job_group) = b.key
+                AND (kind <> x.kind OR (p_names_scope AND scope <> x.scope)) AND NOT "stored_queue".is_control_v1(kind)
+                AND NOT "stored_queue".is_oversized_v1(place)
+        ));
+    END IF;
+    RETURN v_first;
+END $$;
 CREATE FUNCTION stored_queue.key_usage_v1(l stored_queue.job_limit, p_key bytea, p_now bigint) RETURNS stored_queue.usage_v1
     LANGUAGE plpgsql STABLE
     AS $$
@@ -726,10 +1129,16 @@ DECLARE
     v_low bytea := CASE WHEN l.per IN ('group', 'scope') THEN p_key ELSE coalesce(l.scope, '') END;
     v_high bytea := CASE l.per WHEN 'group' THEN v_low ELSE v_low || decode(repeat('ff', 33), 'hex') END;
     v_kinds bytea[] := CASE l.per WHEN 'kind' THEN ARRAY[p_key, p_key || decode('00', 'hex')] ELSE l.kind_bounds END;
+    v_running CONSTANT bigint := l.running;
+    o "stored_queue".key_setting;
     u "stored_queue".usage_v1;
 BEGIN
+    SELECT * INTO o FROM "stored_queue".key_setting WHERE name = l.name AND key = p_key;
+    IF FOUND THEN
+        l := "stored_queue".overridden_v1(l, o);
+    END IF;
     IF l.running IS NOT NULL THEN
-        SELECT count(*) INTO u.running FROM (
+        SELECT count(*) - l.running + v_running INTO u.running FROM (
             (
                 SELECT FROM "stored_queue".job
                 WHERE state = 1 AND scope || job_group BETWEEN v_low AND v_high AND width_bucket(kind, v_kinds) % 2 = 1
@@ -746,6 +1155,9 @@ BEGIN
     IF l.rate_count IS NOT NULL THEN
         SELECT * INTO u.starts, u.full_until FROM "stored_queue".rate_usage_v1(l, p_key, p_now);
     END IF;
+    IF o.cooldown_until > p_now THEN
+        u.full_until := greatest(u.full_until, o.cooldown_until);
+    END IF;
     IF l.ordered AND l.per = 'group' THEN
         SELECT place INTO u.holder FROM "stored_queue".job
         WHERE requeued AND scope || job_group = p_key AND width_bucket(kind, v_kinds) % 2 = 1
@@ -758,6 +1170,35 @@ BEGIN
         ORDER BY place LIMIT 1;
     END IF;
     RETURN u;
+END $$;
+CREATE FUNCTION stored_queue.lane_budgets_v1(p_scope bytea, p_kind bytea, p_group bytea) RETURNS SETOF stored_queue.budget_v1
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT b.name, "stored_queue".limit_key_v1(b.per, p_scope, p_kind, p_group), "stored_queue".level_of_v1(b.per, b.scope), b.per,
+        b.kind_bounds, coalesce(o.cost_count, b.cost_count), coalesce(o.cost_us, b.cost_us), NULL::bigint
+    FROM "stored_queue".limit_budget b LEFT JOIN LATERAL (
+        SELECT cost_count, cost_us FROM "stored_queue".key_setting
+        WHERE name = b.name AND key = "stored_queue".limit_key_v1(b.per, p_scope, p_kind, p_group) OFFSET 0
+    ) o ON true
+    WHERE (b.scope IS NULL OR b.scope = p_scope) AND width_bucket(p_kind, b.kind_bounds) % 2 = 1
+        AND (p_group <> '' OR b.per <> 'group') AND NOT "stored_queue".is_control_v1(p_kind)
+$$;
+CREATE TABLE stored_queue.lane_update (
+    scope bytea NOT NULL,
+    kind bytea NOT NULL,
+    job_group bytea NOT NULL,
+    place bytea
+)
+WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='10000', vacuum_truncate='false');
+ALTER TABLE ONLY stored_queue.lane_update REPLICA IDENTITY FULL;
+CREATE FUNCTION stored_queue.lane_front_v1(p_lane stored_queue.lane_update, p_now bigint) RETURNS bytea
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    RETURN (
+        SELECT place FROM "stored_queue".lane_jobs_v1(p_lane.scope, p_lane.kind, p_lane.job_group, p_lane.place, p_now)
+        WHERE is_due AND NOT "stored_queue".is_oversized_v1(place) LIMIT 1
+    );
 END $$;
 CREATE FUNCTION stored_queue.lane_jobs_v1(p_scope bytea, p_kind bytea, p_group bytea, p_from bytea, p_now bigint) RETURNS TABLE(place bytea, is_due boolean)
     LANGUAGE sql STABLE
@@ -773,6 +1214,49 @@ CREATE FUNCTION stored_queue.lane_jobs_v1(p_scope bytea, p_kind bytea, p_group b
         ORDER BY place
     )
 $$;
+CREATE FUNCTION stored_queue.lane_kinds_v1(p_scope bytea, p_kinds bytea[]) RETURNS SETOF bytea
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT kind FROM unnest("stored_queue".ready_kinds_v1(p_scope, '')) kind, "stored_queue".meta
+    WHERE width_bucket(kind, p_kinds) % 2 = 1 AND width_bucket(kind, limited_kinds) % 2 = 1
+$$;
+CREATE FUNCTION stored_queue.lane_prefix_v1(p_scope bytea, p_kind bytea, p_group bytea, p_from bytea, p_now bigint) RETURNS SETOF bytea
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_max_cost bigint := "stored_queue".max_cost_v1(p_scope, p_kind, p_group);
+    v_room bigint := v_max_cost;
+    v_most bigint;
+    v_job record;
+BEGIN
+    SELECT min(least(own.running, own.rate_count)) INTO v_most FROM "stored_queue".job_limit l,
+        "stored_queue".limit_of_key_v1(l, "stored_queue".limit_key_v1(l.per, p_scope, p_kind, p_group)) own
+    WHERE "stored_queue".limit_matches_v1(l, p_scope, p_kind, p_group <> '');
+    IF v_max_cost IS NULL THEN
+        RETURN QUERY
+        SELECT place FROM "stored_queue".lane_jobs_v1(p_scope, p_kind, p_group, p_from, p_now) WHERE is_due LIMIT v_most;
+        RETURN;
+    END IF;
+    FOR v_job IN
+        SELECT place, coalesce((SELECT cost FROM "stored_queue".job_cost WHERE id = substr(place, 10)), 1) AS cost
+        FROM "stored_queue".lane_jobs_v1(p_scope, p_kind, p_group, p_from, p_now) WHERE is_due
+    LOOP
+        CONTINUE WHEN v_job.cost > v_max_cost;
+        RETURN NEXT v_job.place;
+        v_room := v_room - v_job.cost;
+        v_most := v_most - 1;
+        EXIT WHEN v_room < 0 OR v_most < 0;
+    END LOOP;
+END $$;
+CREATE FUNCTION stored_queue.lease_limits_v1() RETURNS SETOF stored_queue.job_limit
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT * FROM "stored_queue".job_limit l
+    WHERE coalesce(running, rate_count) IS NOT NULL OR (SELECT true FROM "stored_queue".limit_budget WHERE name = l.name)
+$$;
+CREATE FUNCTION stored_queue.level_of_v1(p_per text, p_scope bytea) RETURNS integer
+    LANGUAGE sql IMMUTABLE
+    RETURN CASE p_per WHEN 'group'::text THEN 2 WHEN 'scope'::text THEN 1 ELSE num_nonnulls(p_scope) END;
 CREATE FUNCTION stored_queue.limit_key_v1(p_per text, p_scope bytea, p_kind bytea, p_group bytea) RETURNS bytea
     LANGUAGE sql IMMUTABLE
     RETURN CASE p_per WHEN 'group'::text THEN (p_scope || p_group) WHEN 'scope'::text THEN p_scope WHEN 'kind'::text THEN p_kind ELSE '\x'::bytea END;
@@ -781,6 +1265,14 @@ CREATE FUNCTION stored_queue.limit_matches_v1(l stored_queue.job_limit, p_scope 
     AS $$
     SELECT "stored_queue".backlog_matches_v1(l, p_scope, p_kind, p_grouped) AND NOT "stored_queue".is_control_v1(p_kind)
 $$;
+CREATE FUNCTION stored_queue.limit_of_key_v1(l stored_queue.job_limit, p_key bytea) RETURNS stored_queue.job_limit
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    RETURN coalesce(
+        (SELECT "stored_queue".overridden_v1(l, o) FROM "stored_queue".key_setting o WHERE name = l.name AND key = p_key), l
+    );
+END $$;
 CREATE FUNCTION stored_queue.list_bands_v1(p_scope bytea, p_state smallint, OUT band_scope bytea, OUT priority bytea) RETURNS SETOF record
     LANGUAGE plpgsql STABLE
     SET enable_sort TO 'off'
@@ -934,7 +1426,7 @@ BEGIN
     SELECT DISTINCT hashtext(encode((b.l).name || b.key, 'hex')) & 65535 FROM "stored_queue".backlog_keys_v1(p_jobs) b
     ORDER BY 1 ON CONFLICT (bucket) DO UPDATE SET bucket = excluded.bucket WHERE false;  -- only locks the row
     FOR k IN SELECT * FROM "stored_queue".backlog_keys_v1(p_jobs) LOOP
-        spec := k.l;
+        spec := "stored_queue".limit_of_key_v1(k.l, k.key);
         key := k.key;
         IF spec.per = 'group' THEN
             SELECT count(*) INTO pending FROM (
@@ -1089,6 +1581,15 @@ CREATE FUNCTION stored_queue.marked_jobs_v1(p_scope bytea, p_kind bytea, p_group
         AND "stored_queue".is_due_v1(not_before, expires_at, moved_at, p_now)
     ORDER BY place
 $$;
+CREATE FUNCTION stored_queue.max_cost_v1(p_scope bytea, p_kind bytea, p_group bytea) RETURNS bigint
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    RETURN (SELECT min(cost_count) FROM "stored_queue".lane_budgets_v1(p_scope, p_kind, p_group));
+END $$;
+CREATE FUNCTION stored_queue.may_keep_v1(p_place bytea, p_oversized bytea[]) RETURNS boolean
+    LANGUAGE sql STABLE
+    RETURN CASE WHEN (p_oversized IS NULL) THEN (NOT stored_queue.is_oversized_v1(p_place)) ELSE (p_place <> ALL (p_oversized)) END;
 CREATE FUNCTION stored_queue.next_due_v1(p_scope bytea, p_kinds bytea[], p_now bigint) RETURNS bigint
     LANGUAGE plpgsql STABLE
     SET enable_sort TO 'off'
@@ -1103,6 +1604,62 @@ BEGIN
         ))
         FROM "stored_queue".scheduled_kinds_v1(p_kinds) wanted
     );
+END $$;
+CREATE FUNCTION stored_queue.next_opening_v1(p_scope bytea, p_kinds bytea[], p_now bigint) RETURNS bigint
+    LANGUAGE plpgsql STABLE
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_bitmapscan TO 'off'
+    SET enable_sort TO 'off'
+    SET enable_incremental_sort TO 'off'
+    SET jit TO 'off'
+    AS $$
+DECLARE
+    v_never CONSTANT bigint := 9223372036854775807;
+    v_sample CONSTANT integer := 16;
+    v_max_rows CONSTANT integer := 256;
+    v_min_wait_us CONSTANT bigint := 50000;
+    v_kind bytea;
+    v_places bytea[];
+    v_has_ready boolean;
+    v_at bigint;
+BEGIN
+    SELECT min(closed_until) INTO v_at FROM (
+        SELECT *, row_number() OVER (ORDER BY closed_until) AS n FROM (
+            (
+                SELECT scope, kind, closed_until FROM "stored_queue".lane
+                WHERE closed_until > p_now AND closed_until < v_never ORDER BY closed_until LIMIT v_max_rows
+            ) UNION ALL (
+                SELECT scope, kind, closed_until FROM "stored_queue".scope_head
+                WHERE closed_until > p_now AND closed_until < v_never ORDER BY closed_until LIMIT v_max_rows
+            )
+        ) closed
+    ) soonest WHERE n = v_max_rows OR (scope = coalesce(p_scope, scope) AND width_bucket(kind, p_kinds) % 2 = 1);
+    FOR v_kind IN SELECT * FROM "stored_queue".lane_kinds_v1(p_scope, p_kinds) UNION ALL SELECT NULL LOOP
+        v_places := CASE WHEN v_kind IS NULL THEN ARRAY(
+            SELECT place FROM "stored_queue".unmarked_jobs_v1(p_scope, p_kinds, p_now) WHERE is_limited LIMIT v_sample
+        ) ELSE ARRAY(
+            SELECT "stored_queue".lane_front_v1(lane, p_now) FROM (
+                SELECT lane FROM "stored_queue".open_lanes_v1(p_scope, v_kind, p_now, v_sample) lane
+                ORDER BY place LIMIT v_sample
+            ) first
+        ) END;
+        SELECT least(v_at, min(opens_at)), count(ready_since) > 0 INTO v_at, v_has_ready
+        FROM unnest(v_places) place, "stored_queue".job_outlook_v1(place, p_scope, p_kinds, p_now, v_max_rows);
+        -- A job outside the sample may fit whenever a cost leaves a window. So may one for which a fair lease, which
+        -- keeps more room, has found none.
+        IF cardinality(v_places) = v_sample OR (v_has_ready AND p_scope IS NULL AND EXISTS (SELECT FROM "stored_queue".turn))
+        THEN
+            v_at := least(v_at, (
+                SELECT min(greatest("stored_queue".add_time_v1(at, b.cost_us), p_now + v_min_wait_us))
+                FROM "stored_queue".limit_budget b, LATERAL (
+                    SELECT at FROM "stored_queue".limit_spend WHERE name = b.name AND at > p_now - b.cost_us
+                    ORDER BY at LIMIT 1
+                ) oldest WHERE v_kind IS NULL OR width_bucket(v_kind, b.kind_bounds) % 2 = 1
+            ));
+        END IF;
+    END LOOP;
+    RETURN v_at;
 END $$;
 CREATE FUNCTION stored_queue.next_ready_scope_v1(p_from bytea, p_before bytea, p_kinds bytea[]) RETURNS bytea
     LANGUAGE plpgsql STABLE
@@ -1133,7 +1690,7 @@ BEGIN
         END IF;
     END LOOP;
 END $$;
-CREATE FUNCTION stored_queue.next_window_v1(p_scope bytea, p_kinds bytea[], p_now bigint) RETURNS bigint
+CREATE FUNCTION stored_queue.next_start_v1(p_scope bytea, p_kinds bytea[], p_now bigint) RETURNS bigint
     LANGUAGE plpgsql STABLE
     SET enable_sort TO 'off'
     SET enable_incremental_sort TO 'off'
@@ -1162,7 +1719,74 @@ BEGIN
         )
     );
 END $$;
-CREATE FUNCTION stored_queue.oldest_ready_v1(p_scope bytea, p_kinds bytea[], p_now bigint) RETURNS bigint
+CREATE FUNCTION stored_queue.next_window_v1(p_scope bytea, p_kinds bytea[], p_now bigint) RETURNS bigint
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_at bigint;
+BEGIN
+    IF "stored_queue".end_pauses_v1(p_now) THEN  -- the caller's snapshot still has them
+        v_at := "stored_queue".next_due_v1(p_scope, p_kinds, p_now);
+    END IF;
+    RETURN least(
+        v_at,
+        (SELECT min(ends_at) FROM "stored_queue".reserved_slot WHERE ends_at > p_now),
+        (
+            SELECT min(until) FROM "stored_queue".pause_end WHERE until > p_now
+                AND (scope = '' OR scope = coalesce(p_scope, scope))
+                AND (kind = '' OR width_bucket(kind, p_kinds) % 2 = 1 OR EXISTS (SELECT FROM "stored_queue".limit_budget))
+        ),
+        CASE WHEN EXISTS (SELECT FROM "stored_queue".job_limit) THEN "stored_queue".next_start_v1(p_scope, p_kinds, p_now) END,
+        CASE WHEN EXISTS (SELECT FROM "stored_queue".limit_budget) OR EXISTS (SELECT FROM "stored_queue".key_setting)
+            THEN "stored_queue".next_opening_v1(p_scope, p_kinds, p_now) END
+    );
+END $$;
+CREATE FUNCTION stored_queue.oldest_allowed_v1(p_scope bytea, p_kinds bytea[], p_now bigint, p_oldest bigint) RETURNS bigint
+    LANGUAGE plpgsql STABLE
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_bitmapscan TO 'off'
+    SET enable_sort TO 'off'
+    SET enable_incremental_sort TO 'off'
+    SET jit TO 'off'
+    AS $$
+DECLARE
+    v_sample CONSTANT integer := 32;
+    v_kind bytea;
+    v_places bytea[];
+    v_place bytea;
+    o "stored_queue".outlook_v1;
+    v_most integer;
+    v_lanes "stored_queue".lane_update[];
+BEGIN
+    <<kinds>> FOR v_kind IN SELECT * FROM "stored_queue".lane_kinds_v1(p_scope, p_kinds) LOOP
+        v_most := NULL;
+        v_places := "stored_queue".candidates_v1(p_scope, ARRAY[v_kind], '', v_sample, p_now);
+        FOREACH v_place IN ARRAY v_places LOOP
+            CONTINUE WHEN "stored_queue".created_at_v1(v_place) >= p_oldest;
+            o := "stored_queue".job_outlook_v1(v_place, p_scope, p_kinds, p_now, 1);
+            p_oldest := least(p_oldest, o.ready_since);
+            CONTINUE kinds WHEN o.blocked_level = 0;  -- all its lanes are open, however many there are
+            v_most := CASE o.refused_level WHEN 0 THEN v_sample ELSE v_most END;
+        END LOOP;
+        CONTINUE WHEN cardinality(v_places) < v_sample;
+        v_lanes := ARRAY(
+            SELECT lane FROM "stored_queue".open_lanes_v1(p_scope, v_kind, p_now, v_most) lane ORDER BY substr(place, 2)
+        );
+        p_oldest := "stored_queue".oldest_front_v1(v_lanes, true, p_scope, p_kinds, p_now, p_oldest);
+    END LOOP;
+    FOR v_lanes IN
+        SELECT array_agg((scope, kind, job_group, place)::"stored_queue".lane_update ORDER BY substr(place, 2)) FROM (
+            SELECT j.*, row_number() OVER (PARTITION BY scope, kind, job_group ORDER BY place) AS n
+            FROM "stored_queue".unmarked_jobs_v1(p_scope, p_kinds, p_now) j
+            WHERE width_bucket(kind, (SELECT limited_kinds FROM "stored_queue".meta)) % 2 = 1
+        ) due WHERE n <= v_sample GROUP BY kind
+    LOOP
+        p_oldest := "stored_queue".oldest_front_v1(v_lanes, false, p_scope, p_kinds, p_now, p_oldest);
+    END LOOP;
+    RETURN p_oldest;
+END $$;
+CREATE FUNCTION stored_queue.oldest_due_v1(p_scope bytea, p_kinds bytea[], p_now bigint) RETURNS bigint
     LANGUAGE plpgsql STABLE
     SET enable_sort TO 'off'
     SET jit TO 'off'
@@ -1213,6 +1837,163 @@ BEGIN
     END LOOP;
     RETURN oldest;
 END $$;
+CREATE FUNCTION stored_queue.oldest_front_v1(p_fronts stored_queue.lane_update[], p_are_lanes boolean, p_scope bytea, p_kinds bytea[], p_now bigint, p_oldest bigint) RETURNS bigint
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_patience CONSTANT integer := 32;  -- after this many refusals, a budget is taken to refuse the later jobs too
+    v_front "stored_queue".lane_update;
+    o "stored_queue".outlook_v1;
+    v_refusals integer := 0;
+    v_blocked_scopes bytea[] := '{}';
+BEGIN
+    FOREACH v_front IN ARRAY p_fronts LOOP
+        EXIT WHEN "stored_queue".created_at_v1(v_front.place) >= p_oldest;
+        CONTINUE WHEN v_front.scope = ANY (v_blocked_scopes);
+        o := "stored_queue".job_outlook_v1(
+            CASE WHEN p_are_lanes THEN "stored_queue".lane_front_v1(v_front, p_now) ELSE v_front.place END,
+            p_scope, p_kinds, p_now, 1
+        );
+        p_oldest := least(p_oldest, o.ready_since);
+        v_refusals := v_refusals + num_nonnulls(o.refused_level);
+        o.blocked_level := least(o.blocked_level, CASE WHEN v_refusals > v_patience THEN o.refused_level END);
+        EXIT WHEN o.blocked_level = 0;
+        IF o.blocked_level = 1 THEN
+            v_blocked_scopes := v_blocked_scopes || v_front.scope;
+        END IF;
+    END LOOP;
+    RETURN p_oldest;
+END $$;
+CREATE FUNCTION stored_queue.oldest_ready_v1(p_scope bytea, p_kinds bytea[], p_now bigint) RETURNS bigint
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_limited bytea[] := (SELECT limited_kinds FROM "stored_queue".meta);
+BEGIN
+    PERFORM "stored_queue".end_pauses_v1(p_now);
+    IF v_limited IS NULL THEN
+        RETURN "stored_queue".oldest_due_v1(p_scope, p_kinds, p_now);
+    END IF;
+    RETURN "stored_queue".oldest_allowed_v1(p_scope, p_kinds, p_now, "stored_queue".oldest_due_v1(p_scope, ARRAY(
+        SELECT bound FROM (
+            SELECT bound, is_free <> lag(is_free, 1, false) OVER (ORDER BY bound) AS is_edge FROM (
+                SELECT DISTINCT bound, width_bucket(bound, p_kinds) % 2 > width_bucket(bound, v_limited) % 2
+                FROM unnest(p_kinds || v_limited) bound
+            ) bounds (bound, is_free)
+        ) edges WHERE is_edge ORDER BY bound
+    ), p_now));
+END $$;
+CREATE FUNCTION stored_queue.open_lanes_v1(p_scope bytea, p_kind bytea, p_now bigint, p_n integer) RETURNS SETOF stored_queue.lane_update
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    RETURN QUERY WITH updates AS MATERIALIZED (
+        SELECT * FROM "stored_queue".lane_update
+        WHERE scope BETWEEN coalesce(p_scope, '') AND coalesce(p_scope, decode(repeat('ff', 33), 'hex'))
+        ORDER BY scope LIMIT 32 * p_n
+    ), heads AS (
+        SELECT p_scope AS scope WHERE p_scope IS NOT NULL
+        UNION (
+            SELECT scope FROM "stored_queue".scope_head WHERE p_scope IS NULL AND closed_until IS NULL AND kind = p_kind
+            ORDER BY place LIMIT p_n
+        ) UNION (
+            SELECT scope FROM "stored_queue".scope_head WHERE p_scope IS NULL AND closed_until <= p_now AND kind = p_kind
+            ORDER BY closed_until LIMIT p_n
+        ) UNION SELECT scope FROM updates
+    )
+    SELECT scope, p_kind, job_group, (min(ARRAY[place]))[1] FROM (
+        SELECT l.* FROM heads h, LATERAL (
+            SELECT scope, job_group, place FROM "stored_queue".lane
+            WHERE closed_until IS NULL AND scope = h.scope AND kind = p_kind ORDER BY place LIMIT p_n
+        ) l
+        UNION ALL (
+            SELECT scope, job_group, place FROM "stored_queue".lane
+            WHERE closed_until <= p_now AND kind = p_kind AND scope = coalesce(p_scope, scope)
+            ORDER BY closed_until LIMIT p_n
+        )
+        UNION ALL SELECT l.* FROM updates u, LATERAL (
+            SELECT scope, job_group, place FROM "stored_queue".lane
+            WHERE scope = u.scope AND job_group = u.job_group AND kind = p_kind OFFSET 0
+        ) l
+        UNION ALL SELECT scope, job_group, place FROM updates WHERE kind = p_kind AND place IS NOT NULL
+    ) lanes
+    WHERE (scope NOT IN (SELECT scope FROM "stored_queue".pause WHERE kind IN ('', p_kind)))
+        AND NOT "stored_queue".is_paused_v1('', p_kind)
+    GROUP BY scope, job_group;
+END $$;
+CREATE TABLE stored_queue.key_setting (
+    name bytea NOT NULL,
+    key bytea NOT NULL,
+    per text NOT NULL,
+    running bigint,
+    rate_count bigint,
+    rate_us bigint,
+    cost_count bigint,
+    cost_us bigint,
+    waiting bigint,
+    cooldown_until bigint
+);
+CREATE FUNCTION stored_queue.overridden_v1(l stored_queue.job_limit, o stored_queue.key_setting) RETURNS stored_queue.job_limit
+    LANGUAGE plpgsql IMMUTABLE
+    AS $$
+BEGIN
+    IF l.running IS NOT NULL AND NOT l.ordered THEN
+        l.running := coalesce(o.running, l.running);
+    END IF;
+    IF l.rate_count IS NOT NULL AND o.rate_count IS NOT NULL THEN
+        l.rate_count := o.rate_count;
+        l.rate_us := o.rate_us;
+    END IF;
+    IF l.waiting IS NOT NULL THEN
+        l.waiting := coalesce(o.waiting, l.waiting);
+    END IF;
+    RETURN l;
+END $$;
+CREATE FUNCTION stored_queue.park_v1(x stored_queue.candidate_v1, p_now bigint) RETURNS boolean
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_max_cost bigint := "stored_queue".max_cost_v1(x.scope, x.kind, x.job_group);
+    v_job record;
+    v_has_parked boolean := false;
+BEGIN
+    FOR v_job IN
+        SELECT place, c.* FROM (
+            SELECT place FROM "stored_queue".lane_jobs_v1(x.scope, x.kind, x.job_group, x.place, p_now) LIMIT 1000
+        ) head, LATERAL (SELECT cost, version FROM "stored_queue".candidate_at_v1(place) OFFSET 0) c
+    LOOP
+        EXIT WHEN v_job.cost <= v_max_cost;
+        WITH locked AS (
+            SELECT ctid AS location, id, version, scope, kind, job_group, not_before FROM "stored_queue".job
+            WHERE id = substr(v_job.place, 10) AND (version = v_job.version) IS TRUE FOR NO KEY UPDATE SKIP LOCKED
+        ), parked AS (
+            UPDATE "stored_queue".job SET ready = false, not_before = NULL WHERE ctid = (SELECT location FROM locked)
+        )
+        INSERT INTO "stored_queue".parked_job SELECT id, version, scope, kind, job_group, not_before FROM locked
+        ON CONFLICT (id) DO UPDATE SET version = excluded.version, not_before = excluded.not_before;
+        v_has_parked := v_has_parked OR (FOUND AND v_job.place = x.place);
+    END LOOP;
+    RETURN v_has_parked;
+END $$;
+CREATE FUNCTION stored_queue.pause_again_v1() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    DELETE FROM "stored_queue".pause_end e USING "stored_queue".pause p
+    WHERE (e.scope, e.kind) = (NEW.scope, NEW.kind) AND (p.scope, p.kind) = (NEW.scope, NEW.kind);
+    RETURN NEW;
+END $$;
+CREATE FUNCTION stored_queue.pause_changed_v1() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    p "stored_queue".pause := coalesce(NEW, OLD);
+BEGIN
+    IF EXISTS (SELECT FROM "stored_queue".limit_budget WHERE p.kind = '' OR width_bucket(p.kind, kind_bounds) % 2 = 1) THEN
+        PERFORM "stored_queue".reconsider_v1(nullif(p.scope, ''), NULL, NULL, false);
+    END IF;
+    RETURN NULL;
+END $$;
 CREATE FUNCTION stored_queue.pauses_digest_v1() RETURNS bytea
     LANGUAGE sql STABLE
     AS $$
@@ -1236,7 +2017,7 @@ CREATE FUNCTION stored_queue.pending_kinds_v1(p_scope bytea, p_kinds bytea[]) RE
     LANGUAGE sql STABLE
     AS $$
     SELECT c.scope, c.kind, g.grouped, (
-        SELECT min(least(running, rate_count)) FROM "stored_queue".job_limit l
+        SELECT min(least(running, rate_count, 9223372036854775807)) FROM "stored_queue".lease_limits_v1() l
         WHERE "stored_queue".limit_matches_v1(l, c.scope, c.kind, g.grouped)
     )
     FROM (
@@ -1269,6 +2050,11 @@ BEGIN
         END LOOP;
     END LOOP;
     DELETE FROM "stored_queue".blob WHERE id = ANY (p_ids);
+    DELETE FROM "stored_queue".job_cost WHERE id = ANY (p_ids);
+    IF FOUND THEN  -- unpark_v1 locks these rows before their jobs, and deletes those that it has locked
+        DELETE FROM "stored_queue".parked_job
+        WHERE id = ANY (ARRAY(SELECT id FROM "stored_queue".parked_job WHERE id = ANY (p_ids) FOR UPDATE SKIP LOCKED));
+    END IF;
 END $$;
 CREATE FUNCTION stored_queue.rate_usage_v1(l stored_queue.job_limit, p_key bytea, p_now bigint, OUT starts bigint, OUT full_until bigint) RETURNS record
     LANGUAGE plpgsql STABLE
@@ -1308,6 +2094,33 @@ BEGIN
     END LOOP;
     RETURN v_kinds;
 END $$;
+CREATE FUNCTION stored_queue.reconsider_v1(p_scope bytea, p_kind bytea, p_group bytea, p_unparks boolean) RETURNS void
+    LANGUAGE plpgsql
+    SET lock_timeout TO '3s'
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_bitmapscan TO 'off'
+    SET jit TO 'off'
+    AS $$
+BEGIN
+    IF p_unparks THEN  -- any wait for a job's row should not hold up leases
+        PERFORM "stored_queue".unpark_v1(p_scope, p_kind, p_group);
+    END IF;
+    PERFORM "stored_queue".lock_scheduler_v1();
+    IF p_unparks THEN
+        PERFORM "stored_queue".unpark_v1(p_scope, p_kind, p_group);
+    END IF;
+    IF p_scope IS NULL THEN
+        INSERT INTO "stored_queue".lane_update
+        SELECT scope, kind, job_group FROM "stored_queue".lane WHERE closed_until IS NOT NULL;
+        UPDATE "stored_queue".scope_head SET closed_until = NULL WHERE closed_until IS NOT NULL;
+    ELSE
+        INSERT INTO "stored_queue".lane_update SELECT scope, kind, job_group FROM "stored_queue".lane
+        WHERE scope = p_scope AND job_group BETWEEN coalesce(p_group, '') AND coalesce(p_group, decode('ff', 'hex'))
+            AND (closed_until IS NOT NULL) IS TRUE;
+        UPDATE "stored_queue".scope_head SET closed_until = NULL WHERE scope = p_scope AND (closed_until IS NOT NULL) IS TRUE;
+    END IF;
+END $$;
 CREATE FUNCTION stored_queue.record_start_v1(p_name bytea, p_key bytea, p_at bigint) RETURNS void
     LANGUAGE plpgsql
     AS $$
@@ -1346,6 +2159,31 @@ BEGIN
     END IF;
     RETURN NEW;
 END $$;
+CREATE FUNCTION stored_queue.report_cost_v1(p_result integer, p_version bigint, p_id bytea, p_cost bigint) RETURNS integer
+    LANGUAGE plpgsql
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_bitmapscan TO 'off'
+    SET jit TO 'off'
+    AS $$
+DECLARE
+    v_spend record;
+BEGIN
+    INSERT INTO "stored_queue".lane_update SELECT scope, kind, job_group FROM "stored_queue".job
+    WHERE id = p_id AND (version = p_version) IS TRUE AND EXISTS (SELECT FROM "stored_queue".limit_spend WHERE id = p_id);
+    IF FOUND THEN
+        PERFORM "stored_queue".lock_scheduler_v1();
+        FOR v_spend IN
+            SELECT DISTINCT ON (name) * FROM (SELECT ctid, * FROM "stored_queue".limit_spend WHERE id = p_id OFFSET 0) spends
+            ORDER BY name, at DESC, number DESC
+        LOOP
+            UPDATE "stored_queue".limit_spend SET cost = p_cost WHERE ctid = v_spend.ctid;
+            UPDATE "stored_queue".limit_total SET total = total + p_cost - v_spend.cost
+            WHERE name = v_spend.name AND key = v_spend.key AND counted_after < v_spend.at;
+        END LOOP;
+    END IF;
+    RETURN p_result;
+END $$;
 CREATE FUNCTION stored_queue.restart_feed_v1(p_at_least bigint) RETURNS void
     LANGUAGE plpgsql
     SET lock_timeout TO '3s'
@@ -1369,6 +2207,9 @@ BEGIN
     PERFORM "stored_queue".lock_scheduler_v1();
     DELETE FROM "stored_queue".lane;
     DELETE FROM "stored_queue".scope_head;
+    DELETE FROM "stored_queue".limit_total;
+    INSERT INTO "stored_queue".limit_total
+    SELECT name, key, min(at) - 1, sum(cost) FROM "stored_queue".limit_spend GROUP BY name, key;
     PERFORM "stored_queue".apply_limits_v1();
     WITH starts AS (DELETE FROM "stored_queue".limit_start RETURNING *)
     INSERT INTO "stored_queue".limit_start
@@ -1401,9 +2242,19 @@ DECLARE
     v_job record;
     v_claimed "stored_queue".claimed_v1;
     v_leased "stored_queue".lane_v1[] := '{}';
+    v_has_budgets boolean;
+    v_opens_heads boolean;
+    v_oversized bytea[] := '{}';  -- the places of oversized jobs that are locked
+    v_skipped_flows bytea[] := '{}';  -- the scope and kind of each other job in skipped_places
+    v_verdict "stored_queue".verdict_v1;
+    b "stored_queue".budget_v1;
 BEGIN
     SELECT * INTO v_meta FROM "stored_queue".meta;
-    s.limits := ARRAY(SELECT spec FROM "stored_queue".job_limit spec WHERE coalesce(running, rate_count) IS NOT NULL);
+    s.limits := ARRAY(SELECT spec FROM "stored_queue".lease_limits_v1() spec);
+    IF cardinality(s.limits) > 0 THEN
+        SELECT count(*) > 0, bool_or("stored_queue".level_of_v1(per, scope) = 1) INTO v_has_budgets, v_opens_heads
+        FROM "stored_queue".limit_budget;
+    END IF;
     FOREACH v_kind IN ARRAY p_kinds LOOP
         IF width_bucket(v_kind, v_meta.limited_kinds) % 2 = 1 THEN
             v_limited := v_limited || v_kind;
@@ -1433,9 +2284,23 @@ BEGIN
             RETURN NEXT "stored_queue".unfinished_claim_v1();
         END IF;
         EXIT WHEN v_place IS NULL OR v_place = '';
+        IF v_has_budgets THEN
+            v_verdict := "stored_queue".check_budgets_v1(
+                s, v_place, p_scope IS NOT NULL, p_filter IS NOT NULL, v_oversized, v_skipped_flows
+            );
+            IF v_verdict.budgets IS NULL THEN
+                s.skipped_keys := array_remove(s.skipped_keys || v_verdict.skipped_key, NULL);
+                s.skipped_places := array_remove(s.skipped_places || v_verdict.oversized, NULL);
+                v_oversized := array_remove(v_oversized || v_verdict.oversized, NULL);
+                CONTINUE WHEN NOT v_verdict.has_corrected OR clock_timestamp() <= s.yields_at;
+                RETURN NEXT "stored_queue".unfinished_claim_v1();
+                EXIT;
+            END IF;
+        END IF;
         SELECT ctid, scope, kind, job_group, grouped, payload_bytes, greatest(p_now, moved_at) AS at INTO v_job
         FROM "stored_queue".job WHERE id = substr(v_place, 10)
             AND CASE WHEN ready AND place = v_place THEN "stored_queue".is_due_v1(not_before, expires_at, moved_at, p_now) END
+            AND (version <> v_verdict.version) IS NOT TRUE  -- a write may have changed its cost
         FOR NO KEY UPDATE SKIP LOCKED;
         IF NOT FOUND OR "stored_queue".would_overtake_v1(s, v_job.scope, v_job.kind, v_job.job_group, v_place) THEN
             s.skipped_places := s.skipped_places || v_place;
@@ -1445,6 +2310,8 @@ BEGIN
                 WHERE j.id = substr(v_place, 10) AND spec.ordered
                     AND "stored_queue".limit_matches_v1(spec, j.scope, j.kind, j.grouped)
             );
+            v_skipped_flows := v_skipped_flows
+                || ARRAY(SELECT scope || kind FROM "stored_queue".job WHERE id = substr(v_place, 10));
             CONTINUE;
         END IF;
         p_max_bytes := p_max_bytes - v_job.payload_bytes;
@@ -1466,7 +2333,20 @@ BEGIN
                     l.name, "stored_queue".limit_key_v1(l.per, v_job.scope, v_job.kind, v_job.job_group), v_job.at
                 );
             END IF;
+            -- If this lease fills the group's key, a budget must now be asked about the job of another group.
+            IF v_opens_heads AND l.per = 'group' THEN
+                UPDATE "stored_queue".scope_head SET closed_until = NULL
+                WHERE scope = v_job.scope AND (closed_until IS NOT NULL) IS TRUE;
+            END IF;
         END LOOP;
+        IF v_has_budgets THEN
+            FOREACH b IN ARRAY v_verdict.budgets LOOP
+                INSERT INTO "stored_queue".limit_spend (name, key, at, cost, id)
+                VALUES (b.name, b.key, v_job.at, v_verdict.cost, v_claimed.id);
+                INSERT INTO "stored_queue".limit_total VALUES (b.name, b.key, p_now - b.cost_us, b.used + v_verdict.cost)
+                ON CONFLICT (name, key) DO UPDATE SET counted_after = excluded.counted_after, total = excluded.total;
+            END LOOP;
+        END IF;
         IF v_meta.changes_kept > 0 THEN
             INSERT INTO "stored_queue".change (scope, id, kind, state, at, transition)
             VALUES (v_job.scope, v_claimed.id, v_job.kind, 1, v_job.at, 'leased');
@@ -1597,6 +2477,84 @@ BEGIN
         VALUES (v_job.scope, v_job.kind, v_job.state, -1, 0), (v_job.scope, '', v_state, 1, 0);
     END IF;
 END $$;
+CREATE FUNCTION stored_queue.set_key_v1(o stored_queue.key_setting, p_is_cooldown boolean, p_only_extends boolean) RETURNS boolean
+    LANGUAGE plpgsql
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET jit TO 'off'
+    AS $$
+DECLARE
+    v_limit_scope bytea;
+    v_old "stored_queue".key_setting;
+    v_new "stored_queue".key_setting := o;
+BEGIN
+    PERFORM FROM "stored_queue".meta FOR SHARE;
+    SELECT scope INTO v_limit_scope FROM "stored_queue".job_limit WHERE name = o.name AND per = o.per;
+    IF NOT FOUND THEN
+        RETURN NULL;
+    END IF;
+    INSERT INTO "stored_queue".key_setting VALUES (o.name, o.key, o.per)
+    ON CONFLICT (name, key) DO UPDATE SET per = excluded.per RETURNING * INTO v_old;
+    IF p_is_cooldown THEN
+        v_new := v_old;
+        v_new.cooldown_until := greatest(o.cooldown_until, CASE WHEN p_only_extends THEN v_old.cooldown_until END);
+    ELSE
+        v_new.cooldown_until := v_old.cooldown_until;
+    END IF;
+    IF num_nonnulls(v_new.running, v_new.rate_count, v_new.cost_count, v_new.waiting, v_new.cooldown_until) = 0 THEN
+        DELETE FROM "stored_queue".key_setting WHERE name = o.name AND key = o.key;
+    ELSE
+        UPDATE "stored_queue".key_setting SET
+            running = v_new.running, rate_count = v_new.rate_count, rate_us = v_new.rate_us,
+            cost_count = v_new.cost_count, cost_us = v_new.cost_us, waiting = v_new.waiting,
+            cooldown_until = v_new.cooldown_until
+        WHERE name = o.name AND key = o.key;
+    END IF;
+    -- A key by kind closes no row unless its limit has a scope, but its budget decides which jobs are oversized.
+    IF v_new IS DISTINCT FROM v_old
+        AND ("stored_queue".level_of_v1(o.per, v_limit_scope) > 0 OR v_new.cost_count IS DISTINCT FROM v_old.cost_count)
+    THEN
+        PERFORM "stored_queue".reconsider_v1(
+            CASE WHEN o.per IN ('group', 'scope') THEN substr(o.key, 1, 32) ELSE v_limit_scope END,
+            CASE o.per WHEN 'kind' THEN o.key END, CASE o.per WHEN 'group' THEN substr(o.key, 33) END,
+            v_new.cost_count IS DISTINCT FROM v_old.cost_count
+        );
+    END IF;
+    RETURN num_nonnulls(v_old.running, v_old.rate_count, v_old.cost_count, v_old.waiting) > 0;
+END $$;
+CREATE FUNCTION stored_queue.spent_v1(p_name bytea, p_key bytea, p_after bigint) RETURNS bigint
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    RETURN coalesce((
+        SELECT t.total + CASE WHEN p_after < t.counted_after THEN 1 ELSE -1 END * coalesce((
+            SELECT sum(cost) FROM (
+                SELECT cost FROM "stored_queue".limit_spend WHERE name = p_name AND key = p_key
+                    AND at > least(p_after, t.counted_after) AND at <= greatest(p_after, t.counted_after)
+                ORDER BY at, number
+            ) difference
+        ), 0)
+        FROM "stored_queue".limit_total t WHERE name = p_name AND key = p_key
+    ), 0);
+END $$;
+CREATE FUNCTION stored_queue.store_costs_v1(p_result integer, p_version bigint, p_ids bytea[], p_costs bigint[]) RETURNS integer
+    LANGUAGE plpgsql
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_bitmapscan TO 'off'
+    SET jit TO 'off'
+    AS $$
+BEGIN
+    WITH written AS MATERIALIZED (
+        SELECT * FROM unnest(p_ids, p_costs) c (id, cost)
+        WHERE (SELECT version FROM "stored_queue".job WHERE id = c.id) = p_version
+    ), defaulted AS (
+        DELETE FROM "stored_queue".job_cost WHERE id = ANY (ARRAY(SELECT id FROM written WHERE cost = 1))
+    )
+    INSERT INTO "stored_queue".job_cost SELECT * FROM written WHERE cost <> 1
+    ON CONFLICT (id) DO UPDATE SET cost = excluded.cost;
+    RETURN p_result;
+END $$;
 CREATE FUNCTION stored_queue.swap_keys_v1(p_keys stored_queue.key_v1[], p_versions stored_queue.version_v1[]) RETURNS boolean
     LANGUAGE plpgsql
     AS $$
@@ -1636,25 +2594,66 @@ CREATE FUNCTION stored_queue.tidy_scheduler_v1(p_now bigint) RETURNS void
     SET plan_cache_mode TO 'force_generic_plan'
     SET enable_seqscan TO 'off'
     SET enable_bitmapscan TO 'off'
+    SET enable_sort TO 'off'
+    SET enable_incremental_sort TO 'off'
     SET jit TO 'off'
     AS $$
 DECLARE
     v_unused_before bigint := p_now - 604800000000;
-    l "stored_queue".job_limit;
+    v_past bigint := greatest(p_now - 10000000, 0);  -- the 10 seconds are for callers whose time is behind this one's
+    v_rows tid[];
+    v_keys "stored_queue".limit_total[];
+    k "stored_queue".limit_total;
 BEGIN
+    PERFORM "stored_queue".end_pauses_v1(p_now);
+    DELETE FROM "stored_queue".pause_end WHERE ctid = ANY (ARRAY(
+        SELECT ctid FROM "stored_queue".pause_end WHERE until < v_past FOR UPDATE SKIP LOCKED
+    ));
+    v_rows := ARRAY(SELECT ctid FROM "stored_queue".key_setting WHERE cooldown_until < v_past FOR UPDATE SKIP LOCKED);
+    DELETE FROM "stored_queue".key_setting
+    WHERE ctid = ANY (v_rows) AND num_nonnulls(running, rate_count, cost_count, waiting) = 0;
+    UPDATE "stored_queue".key_setting SET cooldown_until = NULL WHERE ctid = ANY (v_rows);
     IF NOT EXISTS (SELECT FROM "stored_queue".lane_update) AND NOT EXISTS (SELECT FROM "stored_queue".limit_start)
+        AND NOT EXISTS (SELECT FROM "stored_queue".limit_total)
         AND NOT EXISTS (SELECT FROM "stored_queue".turn WHERE at < v_unused_before)
     THEN
         RETURN;
     END IF;
+    -- These two read past the rows that an override's longer window keeps, so they run before the lock is taken.
+    v_rows := ARRAY(
+        SELECT old.ctid FROM "stored_queue".job_limit l, LATERAL (
+            SELECT ctid FROM "stored_queue".limit_start s WHERE name = l.name AND at <= v_past - l.rate_us
+                AND (at > v_past - (SELECT rate_us FROM "stored_queue".key_setting WHERE name = s.name AND key = s.key))
+                    IS NOT TRUE
+            ORDER BY at
+        ) old
+    );
+    v_keys := ARRAY(
+        SELECT (b.name, key, max(at), 0)::"stored_queue".limit_total FROM "stored_queue".limit_budget b, LATERAL (
+            SELECT key, at FROM "stored_queue".limit_spend s WHERE name = b.name AND at <= v_past - b.cost_us
+                AND (at > v_past - (SELECT cost_us FROM "stored_queue".key_setting WHERE name = s.name AND key = s.key))
+                    IS NOT TRUE
+            ORDER BY at
+        ) old GROUP BY b.name, key
+    );
     PERFORM "stored_queue".lock_scheduler_v1();
     DELETE FROM "stored_queue".turn WHERE at < v_unused_before;
     DELETE FROM "stored_queue".lane_update
     WHERE coalesce(width_bucket(kind, (SELECT limited_kinds FROM "stored_queue".meta)), 0) % 2 = 0;
     PERFORM "stored_queue".update_lanes_v1(0);
-    FOR l IN SELECT * FROM "stored_queue".job_limit WHERE rate_us IS NOT NULL LOOP
-        -- The extra 10 seconds are for callers whose time is behind this one's.
-        DELETE FROM "stored_queue".limit_start WHERE name = l.name AND at <= greatest(p_now - l.rate_us, 0) - 10000000;
+    DELETE FROM "stored_queue".limit_start WHERE ctid = ANY (v_rows) AND (at <= v_past) IS TRUE;
+    FOREACH k IN ARRAY v_keys LOOP
+        UPDATE "stored_queue".limit_total
+        SET total = "stored_queue".spent_v1(k.name, k.key, k.counted_after), counted_after = k.counted_after
+        WHERE name = k.name AND key = k.key AND counted_after < k.counted_after;
+        DELETE FROM "stored_queue".limit_spend WHERE ctid = ANY (ARRAY(
+            SELECT ctid FROM "stored_queue".limit_spend WHERE name = k.name AND key = k.key AND at <= k.counted_after
+            ORDER BY at, number
+        ));
+        DELETE FROM "stored_queue".limit_total WHERE name = k.name AND key = k.key AND (
+            SELECT at FROM "stored_queue".limit_spend WHERE name = k.name AND key = k.key
+            ORDER BY at DESC, number DESC LIMIT 1
+        ) IS NULL;
     END LOOP;
 END $$;
 CREATE FUNCTION stored_queue.tidy_v1() RETURNS void
@@ -1702,14 +2701,37 @@ CREATE FUNCTION stored_queue.unmarked_jobs_v1(p_scope bytea, p_kinds bytea[], p_
     LANGUAGE sql STABLE
     AS $$
     SELECT place, scope, kind, job_group, EXISTS (
-        SELECT FROM "stored_queue".job_limit l
-        WHERE coalesce(running, rate_count) IS NOT NULL AND "stored_queue".limit_matches_v1(l, j.scope, j.kind, j.grouped)
+        SELECT FROM "stored_queue".lease_limits_v1() l WHERE "stored_queue".limit_matches_v1(l, j.scope, j.kind, j.grouped)
     )
     FROM "stored_queue".job j
     WHERE NOT ready AND not_before <= p_now AND "stored_queue".is_due_v1(not_before, expires_at, moved_at, p_now)
         AND scope = coalesce(p_scope, scope) AND width_bucket(kind, p_kinds) % 2 = 1
         AND NOT "stored_queue".is_paused_v1(scope, kind)
 $$;
+CREATE FUNCTION stored_queue.unpark_v1(p_scope bytea, p_kind bytea, p_group bytea) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_last CONSTANT bytea := decode(repeat('ff', 33), 'hex');
+BEGIN
+    WITH fitting AS (
+        DELETE FROM "stored_queue".parked_job p
+        WHERE scope BETWEEN coalesce(p_scope, '') AND coalesce(p_scope, v_last) AND kind = coalesce(p_kind, kind)
+            AND job_group BETWEEN coalesce(p_group, '') AND coalesce(p_group, v_last) AND (
+                (SELECT cost FROM "stored_queue".job_cost WHERE id = p.id) > "stored_queue".max_cost_v1(scope, kind, job_group)
+            ) IS NOT TRUE
+        RETURNING id, version, not_before
+    ), unparked AS (
+        UPDATE "stored_queue".job j SET ready = true, not_before = f.not_before FROM fitting f
+        WHERE j.id = ANY (ARRAY[f.id]) AND (j.version = f.version) IS TRUE  -- see update_jobs_v1
+        RETURNING scope, kind, job_group, place
+    ), lanes AS (
+        INSERT INTO "stored_queue".lane_update
+        SELECT scope, kind, job_group, (min(ARRAY[place]))[1] FROM unparked GROUP BY scope, kind, job_group
+    )
+    INSERT INTO "stored_queue".arrival (scope, kind, place)
+    SELECT scope, kind, (min(ARRAY[place]))[1] FROM unparked GROUP BY scope, kind;
+END $$;
 CREATE FUNCTION stored_queue.unpaused_candidates_v1(p_kinds bytea[], p_after bytea, p_n bigint, p_now bigint) RETURNS bytea[]
     LANGUAGE plpgsql STABLE
     AS $$
@@ -1845,7 +2867,7 @@ BEGIN
     v_heads := ARRAY(
         SELECT ctid FROM "stored_queue".scope_head WHERE closed_until <= p_now
         UNION ALL
-        SELECT h.ctid FROM (SELECT DISTINCT scope FROM unnest(v_updates)) u, LATERAL (
+        SELECT h.ctid FROM (SELECT DISTINCT scope FROM unnest(v_updates || v_opened)) u, LATERAL (
             SELECT ctid, closed_until FROM "stored_queue".scope_head WHERE scope = u.scope OFFSET 0
         ) h WHERE h.closed_until IS NOT NULL
     );
@@ -2101,6 +3123,10 @@ CREATE TABLE stored_queue.feed (
     newest bigint DEFAULT 0 NOT NULL,
     CONSTRAINT feed_is_only_row_check CHECK (is_only_row)
 );
+CREATE TABLE stored_queue.job_cost (
+    id bytea NOT NULL,
+    cost bigint NOT NULL
+);
 CREATE TABLE stored_queue.job_key (
     scope bytea NOT NULL,
     is_unique boolean NOT NULL,
@@ -2115,14 +3141,32 @@ CREATE TABLE stored_queue.lane (
     closed_until bigint
 )
 WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='10000', vacuum_truncate='false');
-CREATE TABLE stored_queue.lane_update (
-    scope bytea NOT NULL,
-    kind bytea NOT NULL,
-    job_group bytea NOT NULL,
-    place bytea
+CREATE TABLE stored_queue.limit_budget (
+    name bytea NOT NULL,
+    scope bytea,
+    per text NOT NULL,
+    kind_bounds bytea[] NOT NULL,
+    cost_count bigint NOT NULL,
+    cost_us bigint NOT NULL
+);
+CREATE TABLE stored_queue.limit_spend (
+    name bytea NOT NULL,
+    key bytea NOT NULL,
+    at bigint NOT NULL,
+    number bigint NOT NULL,
+    cost bigint NOT NULL,
+    id bytea NOT NULL,
+    generation bigint
 )
 WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='10000', vacuum_truncate='false');
-ALTER TABLE ONLY stored_queue.lane_update REPLICA IDENTITY FULL;
+ALTER TABLE stored_queue.limit_spend ALTER COLUMN number ADD GENERATED ALWAYS AS IDENTITY (
+    SEQUENCE NAME stored_queue.limit_spend_number_seq
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1
+);
 CREATE TABLE stored_queue.limit_start (
     name bytea NOT NULL,
     key bytea NOT NULL,
@@ -2131,6 +3175,13 @@ CREATE TABLE stored_queue.limit_start (
 )
 WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='10000', vacuum_truncate='false');
 ALTER TABLE ONLY stored_queue.limit_start REPLICA IDENTITY FULL;
+CREATE TABLE stored_queue.limit_total (
+    name bytea NOT NULL,
+    key bytea NOT NULL,
+    counted_after bigint NOT NULL,
+    total bigint NOT NULL
+)
+WITH (fillfactor='50', vacuum_truncate='false');
 CREATE TABLE stored_queue.link (
     dependency bytea NOT NULL,
     dependent bytea NOT NULL
@@ -2147,11 +3198,25 @@ CREATE TABLE stored_queue.migration (
     telha_version integer NOT NULL,
     applied_at timestamp with time zone DEFAULT now() NOT NULL
 );
+CREATE TABLE stored_queue.parked_job (
+    id bytea NOT NULL,
+    version bigint NOT NULL,
+    scope bytea NOT NULL,
+    kind bytea NOT NULL,
+    job_group bytea NOT NULL,
+    not_before bigint
+);
 CREATE TABLE stored_queue.pause (
     scope bytea NOT NULL,
     kind bytea NOT NULL,
     at bigint NOT NULL,
     actor bytea NOT NULL
+);
+CREATE TABLE stored_queue.pause_end (
+    scope bytea NOT NULL,
+    kind bytea NOT NULL,
+    at bigint NOT NULL,
+    until bigint NOT NULL
 );
 CREATE TABLE stored_queue.pending_release (
     id bytea NOT NULL,
@@ -2208,49 +3273,52 @@ CREATE TABLE stored_queue.worker (
     details bytea NOT NULL
 )
 WITH (fillfactor='50', vacuum_truncate='false');
-INSERT INTO stored_queue.access_tokens VALUES (true, '\x7b0a202276657273696f6e223a20312c0a2022746f6b656e73223a205b0a20207b0a20202022746f6b656e5f6964223a20226264363838343763222c0a202020226e616d65223a2022726561646572222c0a20202022736861323536223a202239386231366662353365303938623733653137653331383736393862363336653464333837313333386334366230623239656262643362373934353863366338222c0a2020202273636f706573223a205b0a202020202261636d65220a2020205d2c0a202020227065726d697373696f6e73223a205b0a2020202022726561643a776f726b5f6974656d220a2020205d2c0a20202022637265617465645f6174223a20313739383238363034393532303938302c0a20202022657870697265735f6174223a206e756c6c0a20207d0a205d0a7d', '\x6989630a56df4299b1359f65e8ba2dc4', '\x0000000000000000000000000000000000000000000000000000000000000000');
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (726, 1, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x800006379da05b600001977420dc00700080b22f62450a29cf', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (991, 2, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x800006379da05b600101977420dc007001a82792872a931d51', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (995, 3, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x800006379da05b600201977420dc007002b7368df70bef1fae', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (998, 4, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x800006379da05b600301977420dc007003a7836730cd80d705', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1001, 5, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x800006379da05b600401977420dc0070048ca78d834c17a7b4', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1008, 6, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x800006379da05b600601977420dc0070068b0037ce5fdf2190', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1010, 7, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x800006379da05b600701977420dc0070079e5e5cef8f256705', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1011, 8, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x800006379da05b600801977420dc007008ae08d2f37242b4c5', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1014, 9, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x800006379da05b600901977420dc00700980c30f22bf8cc548', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1017, 10, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', NULL, 1750000012000000);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1024, 11, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x800006379da079e48001977420e3d0700092b03aa941093468', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1028, 12, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', '\x800006379da079e48101977420e3d070019a3bdb5abf02210b', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1032, 13, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x800006379da079e48201977420e3d070028dd4b76e7f4b4a87', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1035, 14, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', NULL, 1750003602000000);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1036, 15, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x800006379da079e48401977420e3d07004ac98f15e0b920111', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1037, 16, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x800006379da079e48501977420e3d07005853e1e9c03a438ab', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1039, 17, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x800006379da079e48601977420e3d07006aa34ce34665d8430', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1041, 18, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x800006379da079e48701977420e3d0700796998b93bd12fb1f', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1043, 19, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x800006379da079e48801977420e3d07008aa2588df563aa2eb', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1044, 20, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x030006379da079e48801977420e3d07008aa2588df563aa2eb', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1046, 21, '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\xff0006379da079e48901977420e3d07009ac04c7d5833b1fa9', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1048, 22, '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x800006379da079e48a01977420e3d0700aac70cef982cf82fa', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1054, 23, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700bbdbf7be82f7532ef', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1058, 24, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700bbdbf7be82f7532ef', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1059, 25, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x800006379da079e48c01977420e3d0700c93739d7588b80da1', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1079, 26, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4201977420ef887002be45bb22734008f7', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1085, 27, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef887008a8b8184c8f9d8ba2', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1087, 28, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', NULL, 1750000125000000);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1088, 29, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700a80ee3804ef871934', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1091, 30, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4d01977420ef88700dbaf738ab5a4f9c5c', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1093, 31, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x800006379da0a7ab4e01977420ef88700e9da8c3d85cf04330', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1096, 32, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', NULL, 1750000015000000);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1097, 33, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x800006379da0a7ab4f01977420ef88700fa418b068c6bf8aaf', NULL);
+INSERT INTO stored_queue.access_tokens VALUES (true, '\x7b0a202276657273696f6e223a20312c0a2022746f6b656e73223a205b0a20207b0a20202022746f6b656e5f6964223a20223864353364343331222c0a202020226e616d65223a2022726561646572222c0a20202022736861323536223a202234313539373535366435633262373438643634353034376164393331303638653137613861663236613930306662643061336338636139323839656531336633222c0a2020202273636f706573223a205b0a202020202261636d65220a2020205d2c0a202020227065726d697373696f6e73223a205b0a2020202022726561643a776f726b5f6974656d220a2020205d2c0a20202022637265617465645f6174223a20313739383330313432363634383539312c0a20202022657870697265735f6174223a206e756c6c0a20207d0a205d0a7d', '\x659e60484dcb4aaaa2f66921baadcb51', '\x0000000000000000000000000000000000000000000000000000000000000000');
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (726, 1, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x800006379da05b600001977420dc007000868709165a9e794a', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (992, 2, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x800006379da05b600101977420dc007001b85bc4b5ae12925b', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (995, 3, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x800006379da05b600201977420dc00700298a0261fbfd6c1c5', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (998, 4, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x800006379da05b600301977420dc0070038de06a4906384147', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1001, 5, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x800006379da05b600401977420dc007004b03276a8fade3a32', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1006, 6, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x800006379da05b600601977420dc007006a2d9a59b972ce243', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1008, 7, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x800006379da05b600701977420dc0070079a8711be9bd8e31e', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1009, 8, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x800006379da05b600801977420dc007008ae3cbd1e4c0df3b8', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1011, 9, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x800006379da05b600901977420dc007009bab70cd4ecab50e6', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1014, 10, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', NULL, 1750000012000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1020, 11, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x800006379da079e48001977420e3d07000b453c19f45b68e22', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1024, 12, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', '\x800006379da079e48101977420e3d070018dd3f7e4e2d9bc68', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1028, 13, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x800006379da079e48201977420e3d07002b16fac788625ce3f', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1030, 14, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', NULL, 1750003602000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1031, 15, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x800006379da079e48401977420e3d07004b7eecb97c011b3f2', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1032, 16, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x800006379da079e48501977420e3d07005a027fa0a3f7f89c6', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1034, 17, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x800006379da079e48601977420e3d07006b23214e963c1fbe6', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1036, 18, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x800006379da079e48701977420e3d07007be006c86428a801b', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1038, 19, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x800006379da079e48801977420e3d070089ea91a901ac630dd', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1039, 20, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x030006379da079e48801977420e3d070089ea91a901ac630dd', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1040, 21, '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\xff0006379da079e48901977420e3d0700988a1eaa2668c2f63', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1042, 22, '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x800006379da079e48a01977420e3d0700aabe05d21328553e0', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1047, 23, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700b9d616bf5d51268ce', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1050, 24, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700b9d616bf5d51268ce', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1052, 25, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x800006379da079e48c01977420e3d0700ca432bb6a46b2a6bf', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1068, 26, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4201977420ef88700298b1f1d890225795', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1073, 27, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef88700899a760d4f35f6288', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1075, 28, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', NULL, 1750000125000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1076, 29, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700a86cb9803317afcbe', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1078, 30, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4d01977420ef88700dae85875bf96185c4', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1083, 31, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4e01977420ef88700eb43caf8faca52c29', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1085, 32, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4f01977420ef88700fbda41381e6b47053', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1088, 33, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', '\x800006379da0a7ab5101977420ef8870118d6f4f36b1984821', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1091, 34, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x800006379da0a7ab5201977420ef887012bcbcaa94f15af1b4', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1093, 35, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', NULL, 1750000015000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1094, 36, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x800006379da0a7ab5301977420ef88701394989b4b27cb3f85', NULL);
 INSERT INTO stored_queue.backlog_lock VALUES (48176);
-INSERT INTO stored_queue.blob VALUES ('\x01977420dc007001a82792872a931d51', true, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
-INSERT INTO stored_queue.blob VALUES ('\x01977420e3d0700092b03aa941093468', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
-INSERT INTO stored_queue.blob VALUES ('\x01977420e3d070028dd4b76e7f4b4a87', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (1, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef88700e9da8c3d85cf04330', '\x696e206261636b6f6666', 0, 1750000005000000, 'enqueued');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (2, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef88700e9da8c3d85cf04330', '\x696e206261636b6f6666', 1, 1750000005000000, 'leased');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (3, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef88700e9da8c3d85cf04330', '\x696e206261636b6f6666', 0, 1750000005000000, 'failed');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (4, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef88700fa418b068c6bf8aaf', '\x6a757374206c6561736564', 0, 1750000005000000, 'enqueued');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (5, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef88700fa418b068c6bf8aaf', '\x6a757374206c6561736564', 1, 1750000005000000, 'leased');
+INSERT INTO stored_queue.blob VALUES ('\x01977420dc007001b85bc4b5ae12925b', true, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
+INSERT INTO stored_queue.blob VALUES ('\x01977420e3d07000b453c19f45b68e22', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
+INSERT INTO stored_queue.blob VALUES ('\x01977420e3d07002b16fac788625ce3f', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (1, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012bcbcaa94f15af1b4', '\x696e206261636b6f6666', 0, 1750000005000000, 'enqueued');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (2, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012bcbcaa94f15af1b4', '\x696e206261636b6f6666', 1, 1750000005000000, 'leased');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (3, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012bcbcaa94f15af1b4', '\x696e206261636b6f6666', 0, 1750000005000000, 'failed');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (4, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef88701394989b4b27cb3f85', '\x6a757374206c6561736564', 0, 1750000005000000, 'enqueued');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (5, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef88701394989b4b27cb3f85', '\x6a757374206c6561736564', 1, 1750000005000000, 'leased');
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', 2, 1, 1750000000000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', 2, 1, 1750000000000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', 4, 1, 1750000000000000);
@@ -2320,437 +3388,472 @@ INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da
 INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', 0, -1, 1750000005000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', 1, 1, 1750000005000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', 0, 1, 1750000005000013);
-INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', 0, 1, 1750000005000014);
+INSERT INTO stored_queue.count_delta VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', 0, 3, 1750000005000016);
+INSERT INTO stored_queue.count_delta VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', 0, -1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', 1, 1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', 0, 1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', 1, -1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', 0, -1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', 1, 1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', 1, 0, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', 0, 1, 1750000005000017);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', 0, 1, 1750000005000018);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', 0, -1, 1750000005000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', 1, 1, 1750000005000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', 0, 1, 1750000005000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', 1, -1, 1750000005000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x', -2, 1, 1750000005000000);
-INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', 0, 1, 1750000005000015);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', 0, 1, 1750000005000019);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', 0, -1, 1750000005000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', 1, 1, 1750000005000000);
 INSERT INTO stored_queue.data VALUES ('\x086163636f756e747337', '\x62616c616e6365');
-INSERT INTO stored_queue.feed VALUES (true, 1750003404641439, 1750003404641439);
-INSERT INTO stored_queue.job VALUES (-5313451027015117807, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 7766471957682310327, 2, false, false, false, false, '\x01977420dc00700080b22f62450a29cf', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x', '\x800006379da05b600001977420dc00700080b22f62450a29cf', NULL, '\x01dc001cc41001977420dc00700080b22f62450a29cfac736d616c6c20726573756c74c400cc80cf0006379da05b6000020001c0c0c0c0c0c0dc010193cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a57374617473a13593cf0006379da05b6000a57374617473a13693cf0006379da05b6000a57374617473a13793cf0006379da05b6000a57374617473a13893cf0006379da05b6000a57374617473a13993cf0006379da05b6000a57374617473a2313093cf0006379da05b6000a57374617473a2313193cf0006379da05b6000a57374617473a2313293cf0006379da05b6000a57374617473a2313393cf0006379da05b6000a57374617473a2313493cf0006379da05b6000a57374617473a2313593cf0006379da05b6000a57374617473a2313693cf0006379da05b6000a57374617473a2313793cf0006379da05b6000a57374617473a2313893cf0006379da05b6000a57374617473a2313993cf0006379da05b6000a57374617473a2323093cf0006379da05b6000a57374617473a2323193cf0006379da05b6000a57374617473a2323293cf0006379da05b6000a57374617473a2323393cf0006379da05b6000a57374617473a2323493cf0006379da05b6000a57374617473a2323593cf0006379da05b6000a57374617473a2323693cf0006379da05b6000a57374617473a2323793cf0006379da05b6000a57374617473a2323893cf0006379da05b6000a57374617473a2323993cf0006379da05b6000a57374617473a2333093cf0006379da05b6000a57374617473a2333193cf0006379da05b6000a57374617473a2333293cf0006379da05b6000a57374617473a2333393cf0006379da05b6000a57374617473a2333493cf0006379da05b6000a57374617473a2333593cf0006379da05b6000a57374617473a2333693cf0006379da05b6000a57374617473a2333793cf0006379da05b6000a57374617473a2333893cf0006379da05b6000a57374617473a2333993cf0006379da05b6000a57374617473a2343093cf0006379da05b6000a57374617473a2343193cf0006379da05b6000a57374617473a2343293cf0006379da05b6000a57374617473a2343393cf0006379da05b6000a57374617473a2343493cf0006379da05b6000a57374617473a2343593cf0006379da05b6000a57374617473a2343693cf0006379da05b6000a57374617473a2343793cf0006379da05b6000a57374617473a2343893cf0006379da05b6000a57374617473a2343993cf0006379da05b6000a57374617473a2353093cf0006379da05b6000a57374617473a2353193cf0006379da05b6000a57374617473a2353293cf0006379da05b6000a57374617473a2353393cf0006379da05b6000a57374617473a2353493cf0006379da05b6000a57374617473a2353593cf0006379da05b6000a57374617473a2353693cf0006379da05b6000a57374617473a2353793cf0006379da05b6000a57374617473a2353893cf0006379da05b6000a57374617473a2353993cf0006379da05b6000a57374617473a2363093cf0006379da05b6000a57374617473a2363193cf0006379da05b6000a57374617473a2363293cf0006379da05b6000a57374617473a2363393cf0006379da05b6000a57374617473a2363493cf0006379da05b6000a57374617473a2363593cf0006379da05b6000a57374617473a2363693cf0006379da05b6000a57374617473a2363793cf0006379da05b6000a57374617473a2363893cf0006379da05b6000a57374617473a2363993cf0006379da05b6000a57374617473a2373093cf0006379da05b6000a57374617473a2373193cf0006379da05b6000a57374617473a2373293cf0006379da05b6000a57374617473a2373393cf0006379da05b6000a57374617473a2373493cf0006379da05b6000a57374617473a2373593cf0006379da05b6000a57374617473a2373693cf0006379da05b6000a57374617473a2373793cf0006379da05b6000a57374617473a2373893cf0006379da05b6000a57374617473a2373993cf0006379da05b6000a57374617473a2383093cf0006379da05b6000a57374617473a2383193cf0006379da05b6000a57374617473a2383293cf0006379da05b6000a57374617473a2383393cf0006379da05b6000a57374617473a2383493cf0006379da05b6000a57374617473a2383593cf0006379da05b6000a57374617473a2383693cf0006379da05b6000a57374617473a2383793cf0006379da05b6000a57374617473a2383893cf0006379da05b6000a57374617473a2383993cf0006379da05b6000a57374617473a2393093cf0006379da05b6000a57374617473a2393193cf0006379da05b6000a57374617473a2393293cf0006379da05b6000a57374617473a2393393cf0006379da05b6000a57374617473a2393493cf0006379da05b6000a57374617473a2393593cf0006379da05b6000a57374617473a2393693cf0006379da05b6000a57374617473a2393793cf0006379da05b6000a57374617473a2393893cf0006379da05b6000a57374617473a2393993cf0006379da05b6000a57374617473a331303093cf0006379da05b6000a57374617473a331303193cf0006379da05b6000a57374617473a331303293cf0006379da05b6000a57374617473a331303393cf0006379da05b6000a57374617473a331303493cf0006379da05b6000a57374617473a331303593cf0006379da05b6000a57374617473a331303693cf0006379da05b6000a57374617473a331303793cf0006379da05b6000a57374617473a331303893cf0006379da05b6000a57374617473a331303993cf0006379da05b6000a57374617473a331313093cf0006379da05b6000a57374617473a331313193cf0006379da05b6000a57374617473a331313293cf0006379da05b6000a57374617473a331313393cf0006379da05b6000a57374617473a331313493cf0006379da05b6000a57374617473a331313593cf0006379da05b6000a57374617473a331313693cf0006379da05b6000a57374617473a331313793cf0006379da05b6000a57374617473a331313893cf0006379da05b6000a57374617473a331313993cf0006379da05b6000a57374617473a331323093cf0006379da05b6000a57374617473a331323193cf0006379da05b6000a57374617473a331323293cf0006379da05b6000a57374617473a331323393cf0006379da05b6000a57374617473a331323493cf0006379da05b6000a57374617473a331323593cf0006379da05b6000a57374617473a331323693cf0006379da05b6000a57374617473a331323793cf0006379da05b6000a57374617473a331323893cf0006379da05b6000a57374617473a331323993cf0006379da05b6000a57374617473a331333093cf0006379da05b6000a57374617473a331333193cf0006379da05b6000a57374617473a331333293cf0006379da05b6000a57374617473a331333393cf0006379da05b6000a57374617473a331333493cf0006379da05b6000a57374617473a331333593cf0006379da05b6000a57374617473a331333693cf0006379da05b6000a57374617473a331333793cf0006379da05b6000a57374617473a331333893cf0006379da05b6000a57374617473a331333993cf0006379da05b6000a57374617473a331343093cf0006379da05b6000a57374617473a331343193cf0006379da05b6000a57374617473a331343293cf0006379da05b6000a57374617473a331343393cf0006379da05b6000a57374617473a331343493cf0006379da05b6000a57374617473a331343593cf0006379da05b6000a57374617473a331343693cf0006379da05b6000a57374617473a331343793cf0006379da05b6000a57374617473a331343893cf0006379da05b6000a57374617473a331343993cf0006379da05b6000a57374617473a331353093cf0006379da05b6000a57374617473a331353193cf0006379da05b6000a57374617473a331353293cf0006379da05b6000a57374617473a331353393cf0006379da05b6000a57374617473a331353493cf0006379da05b6000a57374617473a331353593cf0006379da05b6000a57374617473a331353693cf0006379da05b6000a57374617473a331353793cf0006379da05b6000a57374617473a331353893cf0006379da05b6000a57374617473a331353993cf0006379da05b6000a57374617473a331363093cf0006379da05b6000a57374617473a331363193cf0006379da05b6000a57374617473a331363293cf0006379da05b6000a57374617473a331363393cf0006379da05b6000a57374617473a331363493cf0006379da05b6000a57374617473a331363593cf0006379da05b6000a57374617473a331363693cf0006379da05b6000a57374617473a331363793cf0006379da05b6000a57374617473a331363893cf0006379da05b6000a57374617473a331363993cf0006379da05b6000a57374617473a331373093cf0006379da05b6000a57374617473a331373193cf0006379da05b6000a57374617473a331373293cf0006379da05b6000a57374617473a331373393cf0006379da05b6000a57374617473a331373493cf0006379da05b6000a57374617473a331373593cf0006379da05b6000a57374617473a331373693cf0006379da05b6000a57374617473a331373793cf0006379da05b6000a57374617473a331373893cf0006379da05b6000a57374617473a331373993cf0006379da05b6000a57374617473a331383093cf0006379da05b6000a57374617473a331383193cf0006379da05b6000a57374617473a331383293cf0006379da05b6000a57374617473a331383393cf0006379da05b6000a57374617473a331383493cf0006379da05b6000a57374617473a331383593cf0006379da05b6000a57374617473a331383693cf0006379da05b6000a57374617473a331383793cf0006379da05b6000a57374617473a331383893cf0006379da05b6000a57374617473a331383993cf0006379da05b6000a57374617473a331393093cf0006379da05b6000a57374617473a331393193cf0006379da05b6000a57374617473a331393293cf0006379da05b6000a57374617473a331393393cf0006379da05b6000a57374617473a331393493cf0006379da05b6000a57374617473a331393593cf0006379da05b6000a57374617473a331393693cf0006379da05b6000a57374617473a331393793cf0006379da05b6000a57374617473a331393893cf0006379da05b6000a57374617473a331393993cf0006379da05b6000a57374617473a332303093cf0006379da05b6000a57374617473a332303193cf0006379da05b6000a57374617473a332303293cf0006379da05b6000a57374617473a332303393cf0006379da05b6000a57374617473a332303493cf0006379da05b6000a57374617473a332303593cf0006379da05b6000a57374617473a332303693cf0006379da05b6000a57374617473a332303793cf0006379da05b6000a57374617473a332303893cf0006379da05b6000a57374617473a332303993cf0006379da05b6000a57374617473a332313093cf0006379da05b6000a57374617473a332313193cf0006379da05b6000a57374617473a332313293cf0006379da05b6000a57374617473a332313393cf0006379da05b6000a57374617473a332313493cf0006379da05b6000a57374617473a332313593cf0006379da05b6000a57374617473a332313693cf0006379da05b6000a57374617473a332313793cf0006379da05b6000a57374617473a332313893cf0006379da05b6000a57374617473a332313993cf0006379da05b6000a57374617473a332323093cf0006379da05b6000a57374617473a332323193cf0006379da05b6000a57374617473a332323293cf0006379da05b6000a57374617473a332323393cf0006379da05b6000a57374617473a332323493cf0006379da05b6000a57374617473a332323593cf0006379da05b6000a57374617473a332323693cf0006379da05b6000a57374617473a332323793cf0006379da05b6000a57374617473a332323893cf0006379da05b6000a57374617473a332323993cf0006379da05b6000a57374617473a332333093cf0006379da05b6000a57374617473a332333193cf0006379da05b6000a57374617473a332333293cf0006379da05b6000a57374617473a332333393cf0006379da05b6000a57374617473a332333493cf0006379da05b6000a57374617473a332333593cf0006379da05b6000a57374617473a332333693cf0006379da05b6000a57374617473a332333793cf0006379da05b6000a57374617473a332333893cf0006379da05b6000a57374617473a332333993cf0006379da05b6000a57374617473a332343093cf0006379da05b6000a57374617473a332343193cf0006379da05b6000a57374617473a332343293cf0006379da05b6000a57374617473a332343393cf0006379da05b6000a57374617473a332343493cf0006379da05b6000a57374617473a332343593cf0006379da05b6000a57374617473a332343693cf0006379da05b6000a57374617473a332343793cf0006379da05b6000a57374617473a332343893cf0006379da05b6000a57374617473a332343993cf0006379da05b6000a57374617473a332353093cf0006379da05b6000a57374617473a332353193cf0006379da05b6000a57374617473a332353293cf0006379da05b6000a57374617473a332353393cf0006379da05b6000a57374617473a332353493cf0006379da05b6000a57374617473a332353593cf0006379da05b6000a57374617473a332353693cf0006379da05b6000a57374617473a332353793cf0006379da05b6000a57374617473a332353893cf0006379da05b6000a57374617473a332353993cf0006379da05b6000a9636f6d706c65746564c000c0c00600c0c0c0c0c0c0c404646f6e6504');
-INSERT INTO stored_queue.job VALUES (8593125553644871929, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -4734680636560401118, 2, false, false, false, false, '\x01977420dc007001a82792872a931d51', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x', '\x800006379da05b600101977420dc007001a82792872a931d51', NULL, '\x01dc001cc41001977420dc007001a82792872a931d51ac6c6172676520726573756c74c400cc80cf0006379da05b6001020001c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0cd1400');
-INSERT INTO stored_queue.job VALUES (2914628246309187532, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 7794810177710569549, 4, false, false, false, false, '\x01977420dc007002b7368df70bef1fae', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x', '\x800006379da05b600201977420dc007002b7368df70bef1fae', NULL, '\x01dc0016c41001977420dc007002b7368df70bef1faea9657868617573746564c400cc80cf0006379da05b6002040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164b0636f6e6e656374696f6e20726573657400a8617474656d707473c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-8481032938638722798, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -2316150203516447709, 4, false, false, false, false, '\x01977420dc007003a7836730cd80d705', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x', '\x800006379da05b600301977420dc007003a7836730cd80d705', NULL, '\x01dc0016c41001977420dc007003a7836730cd80d705a974696d6564206f7574c400cc80cf0006379da05b6003040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a8746f6f20736c6f7700a774696d656f7574c00000c0c0');
-INSERT INTO stored_queue.job VALUES (45468774926573477, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 2203976947000355705, 4, false, false, false, false, '\x01977420dc0070048ca78d834c17a7b4', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x', '\x800006379da05b600401977420dc0070048ca78d834c17a7b4', NULL, '\x01dc0023c41001977420dc0070048ca78d834c17a7b4a872656a6563746564c400cc80cf0006379da05b6004040101c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a962616420696e70757400ad6e6f745f726574727961626c65c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c001');
-INSERT INTO stored_queue.job VALUES (3026862901192951450, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc007005845b51744b2d3f74', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c656420646570656e64656e74', '\x', '\x800006379da05b600501977420dc007005845b51744b2d3f74', NULL, '\x01dc0021c41001977420dc007005845b51744b2d3f74b363616e63656c6c656420646570656e64656e74c400cc80cf0006379da05b6005040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a464656164d934646570656e64656e63792030313937373432302d646330302d373030342d386361372d386438333463313761376234206465616400aa646570656e64656e6379c00000c0c0c0c0c0c0c0c0c0c0c41001977420dc0070048ca78d834c17a7b401c41001977420dc0070048ca78d834c17a7b4');
-INSERT INTO stored_queue.job VALUES (8341815618186928082, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc0070068b0037ce5fdf2190', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x', '\x800006379da05b600601977420dc0070068b0037ce5fdf2190', NULL, '\x01dc0016c41001977420dc0070068b0037ce5fdf2190a963616e63656c6c6564c400cc80cf0006379da05b6006040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a963616e63656c6c6564b76279206f70657261746f723a206e6f74206e656564656400a963616e63656c6c6564c00000c0c0');
-INSERT INTO stored_queue.job VALUES (5894354899676398344, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, 8486168286332148746, 4, false, false, false, false, '\x01977420dc007008ae08d2f37242b4c5', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x', '\x800006379da05b600801977420dc007008ae08d2f37242b4c5', NULL, '\x01dc0016c41001977420dc007008ae08d2f37242b4c5a6706f69736f6ec400cc80cf0006379da05b6008040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a464656164b76c65617365206f6620776f726b6572206578706972656400a6706f69736f6ea6776f726b65720001c0c0');
-INSERT INTO stored_queue.job VALUES (5894354899676398344, 1750000002000000, 0, 1750000012000000, NULL, NULL, NULL, NULL, 8285579457555360266, 0, false, false, true, false, '\x01977420dc00700980c30f22bf8cc548', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x', '\x800006379da05b600901977420dc00700980c30f22bf8cc548', NULL, '\x01dc0016c41001977420dc00700980c30f22bf8cc548a6726561706564c400cc80cf0006379da05b6009000101c0c0cf0006379da1127b00c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a6726561706564a6776f726b657200c0a6776f726b65720001c0c0');
-INSERT INTO stored_queue.job VALUES (-4593052476892913624, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc0070079e5e5cef8f256705', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x', '\x800006379da05b600701977420dc0070079e5e5cef8f256705', NULL, '\x01dc0017c41001977420dc0070079e5e5cef8f256705a765787069726564c400cc80cf0006379da05b6007040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da079e480a765787069726564c000a765787069726564c00000c0c0cf0006379da06aa240');
-INSERT INTO stored_queue.job VALUES (4041344531245261285, 1750000002000000, 5120, NULL, NULL, NULL, NULL, NULL, 8353635917748208126, 4, true, false, false, false, '\x01977420e3d0700092b03aa941093468', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x', '\x800006379da079e48001977420e3d0700092b03aa941093468', NULL, '\x01dc0016c41001977420e3d0700092b03aa941093468a86172636869766564c0cc80cf0006379da079e480040101c0c0c0c0c0c09493cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a464656164a962616420696e70757493cf0006379da079e480a86172636869766564ab6279206f70657261746f72cd1400ad6e6f745f726574727961626c65c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-4809595707569265795, 1750000002000000, 5120, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d070028dd4b76e7f4b4a87', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x', '\x800006379da079e48201977420e3d070028dd4b76e7f4b4a87', NULL, '\x01dc0016c41001977420e3d070028dd4b76e7f4b4a87aa6964656d706f74656e74c0cc80cf0006379da079e482000000c0c0c0a76f726465722037c0c09193cf0006379da079e480a8656e717565756564c0cd1400c0c00000c092a463697479aa53c3a36f205061756c6f');
-INSERT INTO stored_queue.job VALUES (1098629947601191603, 1750000002000000, 0, 1750003602000000, NULL, NULL, NULL, NULL, NULL, 0, false, false, false, false, '\x01977420e3d07003b799df90ee2cf6bc', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', '\x', '\x000006379da079e48301977420e3d07003b799df90ee2cf6bc', NULL, '\x01dc0016c41001977420e3d07003b799df90ee2cf6bca764656c61796564c40000cf0006379da079e483000000c0c0cf0006379e770d8880c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (7274124121913226967, 1750000002000000, 0, NULL, 1750003602000000, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07004ac98f15e0b920111', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x', '\x800006379da079e48401977420e3d07004ac98f15e0b920111', NULL, '\x01dc0017c41001977420e3d07004ac98f15e0b920111a86578706972696e67c400cc80cf0006379da079e484000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0cf0006379e770d8880');
-INSERT INTO stored_queue.job VALUES (5080129283178601070, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07005853e1e9c03a438ab', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x', '\x800006379da079e48501977420e3d07005853e1e9c03a438ab', NULL, '\x01dc001ec41001977420e3d07005853e1e9c03a438abab756e6971756520646f6e65c400cc80cf0006379da079e485000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a4646f6e6502');
-INSERT INTO stored_queue.job VALUES (4371756949511894543, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07006aa34ce34665d8430', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x', '\x800006379da079e48601977420e3d07006aa34ce34665d8430', NULL, '\x01dc001ec41001977420e3d07006aa34ce34665d8430ad756e69717565206c6561736564c400cc80cf0006379da079e486000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a66c656173656401');
-INSERT INTO stored_queue.job VALUES (-7203207224199417, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d0700796998b93bd12fb1f', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x', '\x800006379da079e48701977420e3d0700796998b93bd12fb1f', NULL, '\x01dc001ec41001977420e3d0700796998b93bd12fb1fab756e697175652033363030c400cc80cf0006379da079e487000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a433363030cf0006379e770d8880');
-INSERT INTO stored_queue.job VALUES (-8871118657449107173, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07008aa2588df563aa2eb', '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x', '\x030006379da079e48801977420e3d07008aa2588df563aa2eb', NULL, '\x01dc0016c41001977420e3d07008aa2588df563aa2ebaa72656c6174c3b372696fc40003cf0006379da079e488000000c0c0c0c0c0c09293cf0006379da079e480a8656e717565756564c093cf0006379da079e480ab72657363686564756c6564aa7072696f72697479203300c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (4384475240350212411, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07009ac04c7d5833b1fa9', '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\x', '\xff0006379da079e48901977420e3d07009ac04c7d5833b1fa9', NULL, '\x01dc0016c41001977420e3d07009ac04c7d5833b1fa9a673797374656dc400ccffcf0006379da079e489000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (8756110192311456785, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d0700aac70cef982cf82fa', '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x', '\x800006379da079e48a01977420e3d0700aac70cef982cf82fa', NULL, '\x01dc0016c41001977420e3d0700aac70cef982cf82faa6706175736564c400cc80cf0006379da079e48a000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (7490605794672092115, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, -7790586714437742702, 0, false, true, true, false, '\x01977420e3d0700bbdbf7be82f7532ef', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x', '\x800006379da079e48b01977420e3d0700bbdbf7be82f7532ef', NULL, '\x01dc0016c41001977420e3d0700bbdbf7be82f7532efa8726573746f726564c400cc80cf0006379da079e48b000001c0c0c0c0c0c09393cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a8726573746f726564a6776f726b657200c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-1259345104292959164, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -3815385027322700092, 2, false, false, false, true, '\x01977420ef887002be45bb22734008f7', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4201977420ef887002be45bb22734008f7', NULL, '\x01dc0024c41001977420ef887002be45bb22734008f7a473656e64c400cc80cf0006379da0a7ab420200cf0006379e6b4a149fc0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
-INSERT INTO stored_queue.job VALUES (-1259345104292959164, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -3815385027322700092, 2, false, false, false, true, '\x01977420ef887003bbfdd17c40c7b6c2', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4301977420ef887003bbfdd17c40c7b6c2', NULL, '\x01dc0024c41001977420ef887003bbfdd17c40c7b6c2a473656e64c400cc80cf0006379da0a7ab430200cf0006379e6b4a149fc0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
-INSERT INTO stored_queue.job VALUES (-1259345104292959164, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -3815385027322700092, 2, false, false, false, true, '\x01977420ef8870048d8ba35fb1bce64c', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4401977420ef8870048d8ba35fb1bce64c', NULL, '\x01dc0024c41001977420ef8870048d8ba35fb1bce64ca473656e64c400cc80cf0006379da0a7ab440200cf0006379e6b4a149fc0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
-INSERT INTO stored_queue.job VALUES (5010259895804294679, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, false, false, false, '\x01977420ef887000a738344d5ae26c92', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x646570656e64656e74', '\x', '\x800006379da0a7ab4001977420ef887000a738344d5ae26c92', NULL, '\x01dc0022c41001977420ef887000a738344d5ae26c92a9646570656e64656e74c400cc80cf0006379da0a7ab40000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700c93739d7588b80da100c41001977420e3d0700c93739d7588b80da1cf0006379da0f3f680');
-INSERT INTO stored_queue.job VALUES (6378307696023214019, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, -8662677691411436648, 1, false, false, false, false, '\x01977420e3d0700c93739d7588b80da1', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x', '\x800006379da079e48c01977420e3d0700c93739d7588b80da1', NULL, '\x01dc0023c41001977420e3d0700c93739d7588b80da1a772756e6e696e67c400cc80cf0006379da079e48c0100cf0006379e6b4a149fa6776f726b6572cf0006379dc46af140c0c0c0c4067061676520389693cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657295cf0006379da08926c0a8657874656e646564c003cf0006379da0a7ab4093cf0006379da0a7ab40aa636865636b706f696e74b064757261626c652c203620627974657393cf0006379da0a7ab40aa636865636b706f696e74a73620627974657393cf0006379da0a7ab40a8657874656e646564c000c0c00000ce23c34600c0c0ce0007a120a468616c66c406706167652037c0c0c0c0c0c0c0c001');
-INSERT INTO stored_queue.job VALUES (6378307696023214019, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, false, false, false, '\x01977420ef887001a368e9f903cac65b', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x70726f63656564696e6720646570656e64656e74', '\x', '\x800006379da0a7ab4101977420ef887001a368e9f903cac65b', NULL, '\x01dc0021c41001977420ef887001a368e9f903cac65bb470726f63656564696e6720646570656e64656e74c400cc80cf0006379da0a7ab41000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700c93739d7588b80da102c41001977420e3d0700c93739d7588b80da1');
-INSERT INTO stored_queue.job VALUES (228756433808040632, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, true, '\x01977420ef887007aa0ee73b6005b208', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef887007aa0ee73b6005b208', NULL, '\x01dc0024c41001977420ef887007aa0ee73b6005b208a473656e64c400cc80cf0006379da0a7ab47000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
-INSERT INTO stored_queue.job VALUES (-1259345104292959164, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -3815385027322700092, 2, false, false, false, true, '\x01977420ef8870059d0b5a8f025e6638', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4501977420ef8870059d0b5a8f025e6638', NULL, '\x01dc0024c41001977420ef8870059d0b5a8f025e6638a473656e64c400cc80cf0006379da0a7ab450200cf0006379e6b4a149fc0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
-INSERT INTO stored_queue.job VALUES (-1259345104292959164, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -3815385027322700092, 2, false, false, false, true, '\x01977420ef8870069832922dadbdd277', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4601977420ef8870069832922dadbdd277', NULL, '\x01dc0024c41001977420ef8870069832922dadbdd277a473656e64c400cc80cf0006379da0a7ab460200cf0006379e6b4a149fc0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
-INSERT INTO stored_queue.job VALUES (-6312735795789438766, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, true, '\x01977420ef887009ba421ed771105da5', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef887009ba421ed771105da5', NULL, '\x01dc0024c41001977420ef887009ba421ed771105da5a56f72646572c400cc80cf0006379da0a7ab49000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a67365636f6e64');
-INSERT INTO stored_queue.job VALUES (-911426391391663662, 1750000005000000, 0, 1750000125000000, NULL, NULL, NULL, NULL, -2215703895613342405, 0, false, false, true, true, '\x01977420ef887008a8b8184c8f9d8ba2', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef887008a8b8184c8f9d8ba2', NULL, '\x01dc0024c41001977420ef887008a8b8184c8f9d8ba2a56f72646572c400cc80cf0006379da0a7ab480001cf0006379e6b4a149fc0c0cf0006379da7ceb940c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a56669727374');
-INSERT INTO stored_queue.job VALUES (3472851753661213987, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420ef88700b82d22eff36238884', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4b01977420ef88700b82d22eff36238884', NULL, '\x01dc0016c41001977420ef88700b82d22eff36238884a873796e633a63726dc400cc80cf0006379da0a7ab4b000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (3472851753661213987, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420ef88700c931b0056dcb7fe31', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4c01977420ef88700c931b0056dcb7fe31', NULL, '\x01dc0016c41001977420ef88700c931b0056dcb7fe31a873796e633a63726dc400cc80cf0006379da0a7ab4c000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (1463289236596485539, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750003404641439, 1463289236596485539, 1, false, false, false, false, '\x01977420ef88700a80ee3804ef871934', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700a80ee3804ef871934', '\x776f726b6572', '\x01dc0016c41001977420ef88700a80ee3804ef871934a873796e633a63726dc400cc80cf0006379da0a7ab4a000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-395830728971584626, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, true, '\x01977420ef88700dbaf738ab5a4f9c5c', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700dbaf738ab5a4f9c5c', NULL, '\x01dc0024c41001977420ef88700dbaf738ab5a4f9c5ca473656e64c400cc80cf0006379da0a7ab4d000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
-INSERT INTO stored_queue.job VALUES (6207109335184315702, 1750000005000000, 0, 1750000015000000, NULL, NULL, NULL, NULL, 1248140662507349821, 0, false, false, true, false, '\x01977420ef88700e9da8c3d85cf04330', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x', '\x800006379da0a7ab4e01977420ef88700e9da8c3d85cf04330', NULL, '\x01dc0016c41001977420ef88700e9da8c3d85cf04330aa696e206261636b6f6666c400cc80cf0006379da0a7ab4e0001cf0006379e6b4a149fc0c0cf0006379da14041c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (5849360128585425393, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750003404641439, 5849360128585425393, 1, false, false, false, false, '\x01977420ef88700fa418b068c6bf8aaf', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x', '\x800006379da0a7ab4f01977420ef88700fa418b068c6bf8aaf', '\x776f726b6572', '\x01dc0016c41001977420ef88700fa418b068c6bf8aafab6a757374206c6561736564c400cc80cf0006379da0a7ab4f000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', false, '\x6f726465722037', '\x01977420e3d070028dd4b76e7f4b4a87');
-INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x646f6e65', '\x01977420e3d07005853e1e9c03a438ab');
-INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x6c6561736564', '\x01977420e3d07006aa34ce34665d8430');
-INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x33363030', '\x01977420e3d0700796998b93bd12fb1f');
+INSERT INTO stored_queue.feed VALUES (true, 1750004210695377, 1750004210695377);
+INSERT INTO stored_queue.job VALUES (-2930738335469348802, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 3142913459767800771, 2, false, false, false, false, '\x01977420dc007000868709165a9e794a', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x', '\x800006379da05b600001977420dc007000868709165a9e794a', NULL, '\x01dc001cc41001977420dc007000868709165a9e794aac736d616c6c20726573756c74c400cc80cf0006379da05b6000020001c0c0c0c0c0c0dc010193cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a57374617473a13593cf0006379da05b6000a57374617473a13693cf0006379da05b6000a57374617473a13793cf0006379da05b6000a57374617473a13893cf0006379da05b6000a57374617473a13993cf0006379da05b6000a57374617473a2313093cf0006379da05b6000a57374617473a2313193cf0006379da05b6000a57374617473a2313293cf0006379da05b6000a57374617473a2313393cf0006379da05b6000a57374617473a2313493cf0006379da05b6000a57374617473a2313593cf0006379da05b6000a57374617473a2313693cf0006379da05b6000a57374617473a2313793cf0006379da05b6000a57374617473a2313893cf0006379da05b6000a57374617473a2313993cf0006379da05b6000a57374617473a2323093cf0006379da05b6000a57374617473a2323193cf0006379da05b6000a57374617473a2323293cf0006379da05b6000a57374617473a2323393cf0006379da05b6000a57374617473a2323493cf0006379da05b6000a57374617473a2323593cf0006379da05b6000a57374617473a2323693cf0006379da05b6000a57374617473a2323793cf0006379da05b6000a57374617473a2323893cf0006379da05b6000a57374617473a2323993cf0006379da05b6000a57374617473a2333093cf0006379da05b6000a57374617473a2333193cf0006379da05b6000a57374617473a2333293cf0006379da05b6000a57374617473a2333393cf0006379da05b6000a57374617473a2333493cf0006379da05b6000a57374617473a2333593cf0006379da05b6000a57374617473a2333693cf0006379da05b6000a57374617473a2333793cf0006379da05b6000a57374617473a2333893cf0006379da05b6000a57374617473a2333993cf0006379da05b6000a57374617473a2343093cf0006379da05b6000a57374617473a2343193cf0006379da05b6000a57374617473a2343293cf0006379da05b6000a57374617473a2343393cf0006379da05b6000a57374617473a2343493cf0006379da05b6000a57374617473a2343593cf0006379da05b6000a57374617473a2343693cf0006379da05b6000a57374617473a2343793cf0006379da05b6000a57374617473a2343893cf0006379da05b6000a57374617473a2343993cf0006379da05b6000a57374617473a2353093cf0006379da05b6000a57374617473a2353193cf0006379da05b6000a57374617473a2353293cf0006379da05b6000a57374617473a2353393cf0006379da05b6000a57374617473a2353493cf0006379da05b6000a57374617473a2353593cf0006379da05b6000a57374617473a2353693cf0006379da05b6000a57374617473a2353793cf0006379da05b6000a57374617473a2353893cf0006379da05b6000a57374617473a2353993cf0006379da05b6000a57374617473a2363093cf0006379da05b6000a57374617473a2363193cf0006379da05b6000a57374617473a2363293cf0006379da05b6000a57374617473a2363393cf0006379da05b6000a57374617473a2363493cf0006379da05b6000a57374617473a2363593cf0006379da05b6000a57374617473a2363693cf0006379da05b6000a57374617473a2363793cf0006379da05b6000a57374617473a2363893cf0006379da05b6000a57374617473a2363993cf0006379da05b6000a57374617473a2373093cf0006379da05b6000a57374617473a2373193cf0006379da05b6000a57374617473a2373293cf0006379da05b6000a57374617473a2373393cf0006379da05b6000a57374617473a2373493cf0006379da05b6000a57374617473a2373593cf0006379da05b6000a57374617473a2373693cf0006379da05b6000a57374617473a2373793cf0006379da05b6000a57374617473a2373893cf0006379da05b6000a57374617473a2373993cf0006379da05b6000a57374617473a2383093cf0006379da05b6000a57374617473a2383193cf0006379da05b6000a57374617473a2383293cf0006379da05b6000a57374617473a2383393cf0006379da05b6000a57374617473a2383493cf0006379da05b6000a57374617473a2383593cf0006379da05b6000a57374617473a2383693cf0006379da05b6000a57374617473a2383793cf0006379da05b6000a57374617473a2383893cf0006379da05b6000a57374617473a2383993cf0006379da05b6000a57374617473a2393093cf0006379da05b6000a57374617473a2393193cf0006379da05b6000a57374617473a2393293cf0006379da05b6000a57374617473a2393393cf0006379da05b6000a57374617473a2393493cf0006379da05b6000a57374617473a2393593cf0006379da05b6000a57374617473a2393693cf0006379da05b6000a57374617473a2393793cf0006379da05b6000a57374617473a2393893cf0006379da05b6000a57374617473a2393993cf0006379da05b6000a57374617473a331303093cf0006379da05b6000a57374617473a331303193cf0006379da05b6000a57374617473a331303293cf0006379da05b6000a57374617473a331303393cf0006379da05b6000a57374617473a331303493cf0006379da05b6000a57374617473a331303593cf0006379da05b6000a57374617473a331303693cf0006379da05b6000a57374617473a331303793cf0006379da05b6000a57374617473a331303893cf0006379da05b6000a57374617473a331303993cf0006379da05b6000a57374617473a331313093cf0006379da05b6000a57374617473a331313193cf0006379da05b6000a57374617473a331313293cf0006379da05b6000a57374617473a331313393cf0006379da05b6000a57374617473a331313493cf0006379da05b6000a57374617473a331313593cf0006379da05b6000a57374617473a331313693cf0006379da05b6000a57374617473a331313793cf0006379da05b6000a57374617473a331313893cf0006379da05b6000a57374617473a331313993cf0006379da05b6000a57374617473a331323093cf0006379da05b6000a57374617473a331323193cf0006379da05b6000a57374617473a331323293cf0006379da05b6000a57374617473a331323393cf0006379da05b6000a57374617473a331323493cf0006379da05b6000a57374617473a331323593cf0006379da05b6000a57374617473a331323693cf0006379da05b6000a57374617473a331323793cf0006379da05b6000a57374617473a331323893cf0006379da05b6000a57374617473a331323993cf0006379da05b6000a57374617473a331333093cf0006379da05b6000a57374617473a331333193cf0006379da05b6000a57374617473a331333293cf0006379da05b6000a57374617473a331333393cf0006379da05b6000a57374617473a331333493cf0006379da05b6000a57374617473a331333593cf0006379da05b6000a57374617473a331333693cf0006379da05b6000a57374617473a331333793cf0006379da05b6000a57374617473a331333893cf0006379da05b6000a57374617473a331333993cf0006379da05b6000a57374617473a331343093cf0006379da05b6000a57374617473a331343193cf0006379da05b6000a57374617473a331343293cf0006379da05b6000a57374617473a331343393cf0006379da05b6000a57374617473a331343493cf0006379da05b6000a57374617473a331343593cf0006379da05b6000a57374617473a331343693cf0006379da05b6000a57374617473a331343793cf0006379da05b6000a57374617473a331343893cf0006379da05b6000a57374617473a331343993cf0006379da05b6000a57374617473a331353093cf0006379da05b6000a57374617473a331353193cf0006379da05b6000a57374617473a331353293cf0006379da05b6000a57374617473a331353393cf0006379da05b6000a57374617473a331353493cf0006379da05b6000a57374617473a331353593cf0006379da05b6000a57374617473a331353693cf0006379da05b6000a57374617473a331353793cf0006379da05b6000a57374617473a331353893cf0006379da05b6000a57374617473a331353993cf0006379da05b6000a57374617473a331363093cf0006379da05b6000a57374617473a331363193cf0006379da05b6000a57374617473a331363293cf0006379da05b6000a57374617473a331363393cf0006379da05b6000a57374617473a331363493cf0006379da05b6000a57374617473a331363593cf0006379da05b6000a57374617473a331363693cf0006379da05b6000a57374617473a331363793cf0006379da05b6000a57374617473a331363893cf0006379da05b6000a57374617473a331363993cf0006379da05b6000a57374617473a331373093cf0006379da05b6000a57374617473a331373193cf0006379da05b6000a57374617473a331373293cf0006379da05b6000a57374617473a331373393cf0006379da05b6000a57374617473a331373493cf0006379da05b6000a57374617473a331373593cf0006379da05b6000a57374617473a331373693cf0006379da05b6000a57374617473a331373793cf0006379da05b6000a57374617473a331373893cf0006379da05b6000a57374617473a331373993cf0006379da05b6000a57374617473a331383093cf0006379da05b6000a57374617473a331383193cf0006379da05b6000a57374617473a331383293cf0006379da05b6000a57374617473a331383393cf0006379da05b6000a57374617473a331383493cf0006379da05b6000a57374617473a331383593cf0006379da05b6000a57374617473a331383693cf0006379da05b6000a57374617473a331383793cf0006379da05b6000a57374617473a331383893cf0006379da05b6000a57374617473a331383993cf0006379da05b6000a57374617473a331393093cf0006379da05b6000a57374617473a331393193cf0006379da05b6000a57374617473a331393293cf0006379da05b6000a57374617473a331393393cf0006379da05b6000a57374617473a331393493cf0006379da05b6000a57374617473a331393593cf0006379da05b6000a57374617473a331393693cf0006379da05b6000a57374617473a331393793cf0006379da05b6000a57374617473a331393893cf0006379da05b6000a57374617473a331393993cf0006379da05b6000a57374617473a332303093cf0006379da05b6000a57374617473a332303193cf0006379da05b6000a57374617473a332303293cf0006379da05b6000a57374617473a332303393cf0006379da05b6000a57374617473a332303493cf0006379da05b6000a57374617473a332303593cf0006379da05b6000a57374617473a332303693cf0006379da05b6000a57374617473a332303793cf0006379da05b6000a57374617473a332303893cf0006379da05b6000a57374617473a332303993cf0006379da05b6000a57374617473a332313093cf0006379da05b6000a57374617473a332313193cf0006379da05b6000a57374617473a332313293cf0006379da05b6000a57374617473a332313393cf0006379da05b6000a57374617473a332313493cf0006379da05b6000a57374617473a332313593cf0006379da05b6000a57374617473a332313693cf0006379da05b6000a57374617473a332313793cf0006379da05b6000a57374617473a332313893cf0006379da05b6000a57374617473a332313993cf0006379da05b6000a57374617473a332323093cf0006379da05b6000a57374617473a332323193cf0006379da05b6000a57374617473a332323293cf0006379da05b6000a57374617473a332323393cf0006379da05b6000a57374617473a332323493cf0006379da05b6000a57374617473a332323593cf0006379da05b6000a57374617473a332323693cf0006379da05b6000a57374617473a332323793cf0006379da05b6000a57374617473a332323893cf0006379da05b6000a57374617473a332323993cf0006379da05b6000a57374617473a332333093cf0006379da05b6000a57374617473a332333193cf0006379da05b6000a57374617473a332333293cf0006379da05b6000a57374617473a332333393cf0006379da05b6000a57374617473a332333493cf0006379da05b6000a57374617473a332333593cf0006379da05b6000a57374617473a332333693cf0006379da05b6000a57374617473a332333793cf0006379da05b6000a57374617473a332333893cf0006379da05b6000a57374617473a332333993cf0006379da05b6000a57374617473a332343093cf0006379da05b6000a57374617473a332343193cf0006379da05b6000a57374617473a332343293cf0006379da05b6000a57374617473a332343393cf0006379da05b6000a57374617473a332343493cf0006379da05b6000a57374617473a332343593cf0006379da05b6000a57374617473a332343693cf0006379da05b6000a57374617473a332343793cf0006379da05b6000a57374617473a332343893cf0006379da05b6000a57374617473a332343993cf0006379da05b6000a57374617473a332353093cf0006379da05b6000a57374617473a332353193cf0006379da05b6000a57374617473a332353293cf0006379da05b6000a57374617473a332353393cf0006379da05b6000a57374617473a332353493cf0006379da05b6000a57374617473a332353593cf0006379da05b6000a57374617473a332353693cf0006379da05b6000a57374617473a332353793cf0006379da05b6000a57374617473a332353893cf0006379da05b6000a57374617473a332353993cf0006379da05b6000a9636f6d706c65746564c000c0c00600c0c0c0c0c0c0c404646f6e6504');
+INSERT INTO stored_queue.job VALUES (6279687292017854262, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 88035392769151992, 2, false, false, false, false, '\x01977420dc007001b85bc4b5ae12925b', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x', '\x800006379da05b600101977420dc007001b85bc4b5ae12925b', NULL, '\x01dc001cc41001977420dc007001b85bc4b5ae12925bac6c6172676520726573756c74c400cc80cf0006379da05b6001020001c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0cd1400');
+INSERT INTO stored_queue.job VALUES (-5431230678483475789, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -2487889203385909410, 4, false, false, false, false, '\x01977420dc00700298a0261fbfd6c1c5', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x', '\x800006379da05b600201977420dc00700298a0261fbfd6c1c5', NULL, '\x01dc0016c41001977420dc00700298a0261fbfd6c1c5a9657868617573746564c400cc80cf0006379da05b6002040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164b0636f6e6e656374696f6e20726573657400a8617474656d707473c00000c0c0');
+INSERT INTO stored_queue.job VALUES (516680947885293601, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -7266606344448142992, 4, false, false, false, false, '\x01977420dc0070038de06a4906384147', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x', '\x800006379da05b600301977420dc0070038de06a4906384147', NULL, '\x01dc0016c41001977420dc0070038de06a4906384147a974696d6564206f7574c400cc80cf0006379da05b6003040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a8746f6f20736c6f7700a774696d656f7574c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-5366176819870220608, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -4205962835655816134, 4, false, false, false, false, '\x01977420dc007004b03276a8fade3a32', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x', '\x800006379da05b600401977420dc007004b03276a8fade3a32', NULL, '\x01dc0023c41001977420dc007004b03276a8fade3a32a872656a6563746564c400cc80cf0006379da05b6004040101c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a962616420696e70757400ad6e6f745f726574727961626c65c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c001');
+INSERT INTO stored_queue.job VALUES (-195273710515346227, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc007005a91a9507e50c6d1f', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c656420646570656e64656e74', '\x', '\x800006379da05b600501977420dc007005a91a9507e50c6d1f', NULL, '\x01dc0021c41001977420dc007005a91a9507e50c6d1fb363616e63656c6c656420646570656e64656e74c400cc80cf0006379da05b6005040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a464656164d934646570656e64656e63792030313937373432302d646330302d373030342d623033322d373661386661646533613332206465616400aa646570656e64656e6379c00000c0c0c0c0c0c0c0c0c0c0c41001977420dc007004b03276a8fade3a3201c41001977420dc007004b03276a8fade3a32');
+INSERT INTO stored_queue.job VALUES (82884190045576649, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc007006a2d9a59b972ce243', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x', '\x800006379da05b600601977420dc007006a2d9a59b972ce243', NULL, '\x01dc0016c41001977420dc007006a2d9a59b972ce243a963616e63656c6c6564c400cc80cf0006379da05b6006040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a963616e63656c6c6564b76279206f70657261746f723a206e6f74206e656564656400a963616e63656c6c6564c00000c0c0');
+INSERT INTO stored_queue.job VALUES (1265244102716380448, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, -1144548984959269269, 4, false, false, false, false, '\x01977420dc007008ae3cbd1e4c0df3b8', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x', '\x800006379da05b600801977420dc007008ae3cbd1e4c0df3b8', NULL, '\x01dc0016c41001977420dc007008ae3cbd1e4c0df3b8a6706f69736f6ec400cc80cf0006379da05b6008040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a464656164b76c65617365206f6620776f726b6572206578706972656400a6706f69736f6ea6776f726b65720001c0c0');
+INSERT INTO stored_queue.job VALUES (1265244102716380448, 1750000002000000, 0, 1750000012000000, NULL, NULL, NULL, NULL, 7039392274952236694, 0, false, false, true, false, '\x01977420dc007009bab70cd4ecab50e6', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x', '\x800006379da05b600901977420dc007009bab70cd4ecab50e6', NULL, '\x01dc0016c41001977420dc007009bab70cd4ecab50e6a6726561706564c400cc80cf0006379da05b6009000101c0c0cf0006379da1127b00c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a6726561706564a6776f726b657200c0a6776f726b65720001c0c0');
+INSERT INTO stored_queue.job VALUES (-1302465031213063200, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc0070079a8711be9bd8e31e', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x', '\x800006379da05b600701977420dc0070079a8711be9bd8e31e', NULL, '\x01dc0017c41001977420dc0070079a8711be9bd8e31ea765787069726564c400cc80cf0006379da05b6007040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da079e480a765787069726564c000a765787069726564c00000c0c0cf0006379da06aa240');
+INSERT INTO stored_queue.job VALUES (1172094223436338221, 1750000002000000, 5120, NULL, NULL, NULL, NULL, NULL, -6574339879744312526, 4, true, false, false, false, '\x01977420e3d07000b453c19f45b68e22', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x', '\x800006379da079e48001977420e3d07000b453c19f45b68e22', NULL, '\x01dc0016c41001977420e3d07000b453c19f45b68e22a86172636869766564c0cc80cf0006379da079e480040101c0c0c0c0c0c09493cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a464656164a962616420696e70757493cf0006379da079e480a86172636869766564ab6279206f70657261746f72cd1400ad6e6f745f726574727961626c65c00000c0c0');
+INSERT INTO stored_queue.job VALUES (7799363772290231964, 1750000002000000, 5120, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07002b16fac788625ce3f', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x', '\x800006379da079e48201977420e3d07002b16fac788625ce3f', NULL, '\x01dc0016c41001977420e3d07002b16fac788625ce3faa6964656d706f74656e74c0cc80cf0006379da079e482000000c0c0c0a76f726465722037c0c09193cf0006379da079e480a8656e717565756564c0cd1400c0c00000c092a463697479aa53c3a36f205061756c6f');
+INSERT INTO stored_queue.job VALUES (3662310084873658405, 1750000002000000, 0, 1750003602000000, NULL, NULL, NULL, NULL, NULL, 0, false, false, false, false, '\x01977420e3d07003b83b05169b3c0336', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', '\x', '\x000006379da079e48301977420e3d07003b83b05169b3c0336', NULL, '\x01dc0016c41001977420e3d07003b83b05169b3c0336a764656c61796564c40000cf0006379da079e483000000c0c0cf0006379e770d8880c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-8232585147828668628, 1750000002000000, 0, NULL, 1750003602000000, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07004b7eecb97c011b3f2', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x', '\x800006379da079e48401977420e3d07004b7eecb97c011b3f2', NULL, '\x01dc0017c41001977420e3d07004b7eecb97c011b3f2a86578706972696e67c400cc80cf0006379da079e484000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0cf0006379e770d8880');
+INSERT INTO stored_queue.job VALUES (-2275104642278387290, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07005a027fa0a3f7f89c6', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x', '\x800006379da079e48501977420e3d07005a027fa0a3f7f89c6', NULL, '\x01dc001ec41001977420e3d07005a027fa0a3f7f89c6ab756e6971756520646f6e65c400cc80cf0006379da079e485000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a4646f6e6502');
+INSERT INTO stored_queue.job VALUES (6154953512765017129, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07006b23214e963c1fbe6', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x', '\x800006379da079e48601977420e3d07006b23214e963c1fbe6', NULL, '\x01dc001ec41001977420e3d07006b23214e963c1fbe6ad756e69717565206c6561736564c400cc80cf0006379da079e486000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a66c656173656401');
+INSERT INTO stored_queue.job VALUES (4898137111280670302, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07007be006c86428a801b', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x', '\x800006379da079e48701977420e3d07007be006c86428a801b', NULL, '\x01dc001ec41001977420e3d07007be006c86428a801bab756e697175652033363030c400cc80cf0006379da079e487000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a433363030cf0006379e770d8880');
+INSERT INTO stored_queue.job VALUES (5695856090893895656, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d070089ea91a901ac630dd', '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x', '\x030006379da079e48801977420e3d070089ea91a901ac630dd', NULL, '\x01dc0016c41001977420e3d070089ea91a901ac630ddaa72656c6174c3b372696fc40003cf0006379da079e488000000c0c0c0c0c0c09293cf0006379da079e480a8656e717565756564c093cf0006379da079e480ab72657363686564756c6564aa7072696f72697479203300c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (246498541786313980, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d0700988a1eaa2668c2f63', '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\x', '\xff0006379da079e48901977420e3d0700988a1eaa2668c2f63', NULL, '\x01dc0016c41001977420e3d0700988a1eaa2668c2f63a673797374656dc400ccffcf0006379da079e489000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (7831025453704697698, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d0700aabe05d21328553e0', '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x', '\x800006379da079e48a01977420e3d0700aabe05d21328553e0', NULL, '\x01dc0016c41001977420e3d0700aabe05d21328553e0a6706175736564c400cc80cf0006379da079e48a000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-4199618760374110135, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, -4019315019680646226, 0, false, true, true, false, '\x01977420e3d0700b9d616bf5d51268ce', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x', '\x800006379da079e48b01977420e3d0700b9d616bf5d51268ce', NULL, '\x01dc0016c41001977420e3d0700b9d616bf5d51268cea8726573746f726564c400cc80cf0006379da079e48b000001c0c0c0c0c0c09393cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a8726573746f726564a6776f726b657200c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (7178574401018084332, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -6240990291397940252, 2, false, false, false, true, '\x01977420ef88700298b1f1d890225795', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4201977420ef88700298b1f1d890225795', NULL, '\x01dc0024c41001977420ef88700298b1f1d890225795a473656e64c400cc80cf0006379da0a7ab420200cf0006379e9b557cd1c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
+INSERT INTO stored_queue.job VALUES (7178574401018084332, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -6240990291397940252, 2, false, false, false, true, '\x01977420ef887003bed5cfd411705cf8', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4301977420ef887003bed5cfd411705cf8', NULL, '\x01dc0024c41001977420ef887003bed5cfd411705cf8a473656e64c400cc80cf0006379da0a7ab430200cf0006379e9b557cd1c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
+INSERT INTO stored_queue.job VALUES (7178574401018084332, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -6240990291397940252, 2, false, false, false, true, '\x01977420ef887004b30ca88ec2b02c9f', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4401977420ef887004b30ca88ec2b02c9f', NULL, '\x01dc0024c41001977420ef887004b30ca88ec2b02c9fa473656e64c400cc80cf0006379da0a7ab440200cf0006379e9b557cd1c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
+INSERT INTO stored_queue.job VALUES (6642801130963893106, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, false, false, false, '\x01977420ef88700089588b6a4fd88a23', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x646570656e64656e74', '\x', '\x800006379da0a7ab4001977420ef88700089588b6a4fd88a23', NULL, '\x01dc0022c41001977420ef88700089588b6a4fd88a23a9646570656e64656e74c400cc80cf0006379da0a7ab40000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700ca432bb6a46b2a6bf00c41001977420e3d0700ca432bb6a46b2a6bfcf0006379da0f3f680');
+INSERT INTO stored_queue.job VALUES (7851074128774249397, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, -5826676424028578615, 1, false, false, false, false, '\x01977420e3d0700ca432bb6a46b2a6bf', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x', '\x800006379da079e48c01977420e3d0700ca432bb6a46b2a6bf', NULL, '\x01dc0023c41001977420e3d0700ca432bb6a46b2a6bfa772756e6e696e67c400cc80cf0006379da079e48c0100cf0006379e9b557cd1a6776f726b6572cf0006379dc46af140c0c0c0c4067061676520389693cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657295cf0006379da08926c0a8657874656e646564c003cf0006379da0a7ab4093cf0006379da0a7ab40aa636865636b706f696e74b064757261626c652c203620627974657393cf0006379da0a7ab40aa636865636b706f696e74a73620627974657393cf0006379da0a7ab40a8657874656e646564c000c0c00000ce23c34600c0c0ce0007a120a468616c66c406706167652037c0c0c0c0c0c0c0c001');
+INSERT INTO stored_queue.job VALUES (7851074128774249397, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, false, false, false, '\x01977420ef8870018e24c980fecc5b9e', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x70726f63656564696e6720646570656e64656e74', '\x', '\x800006379da0a7ab4101977420ef8870018e24c980fecc5b9e', NULL, '\x01dc0021c41001977420ef8870018e24c980fecc5b9eb470726f63656564696e6720646570656e64656e74c400cc80cf0006379da0a7ab41000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700ca432bb6a46b2a6bf02c41001977420e3d0700ca432bb6a46b2a6bf');
+INSERT INTO stored_queue.job VALUES (-3980476679504519616, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, true, '\x01977420ef8870078959d8f8a3ba0c4f', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef8870078959d8f8a3ba0c4f', NULL, '\x01dc0024c41001977420ef8870078959d8f8a3ba0c4fa473656e64c400cc80cf0006379da0a7ab47000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
+INSERT INTO stored_queue.job VALUES (7178574401018084332, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -6240990291397940252, 2, false, false, false, true, '\x01977420ef887005838c74ad3d77834b', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4501977420ef887005838c74ad3d77834b', NULL, '\x01dc0024c41001977420ef887005838c74ad3d77834ba473656e64c400cc80cf0006379da0a7ab450200cf0006379e9b557cd1c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
+INSERT INTO stored_queue.job VALUES (7178574401018084332, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -6240990291397940252, 2, false, false, false, true, '\x01977420ef887006ac9f0a430e7eedff', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4601977420ef887006ac9f0a430e7eedff', NULL, '\x01dc0024c41001977420ef887006ac9f0a430e7eedffa473656e64c400cc80cf0006379da0a7ab460200cf0006379e9b557cd1c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
+INSERT INTO stored_queue.job VALUES (-1254498438891876013, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, true, '\x01977420ef887009b7cbb36129b22a5f', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef887009b7cbb36129b22a5f', NULL, '\x01dc0024c41001977420ef887009b7cbb36129b22a5fa56f72646572c400cc80cf0006379da0a7ab49000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a67365636f6e64');
+INSERT INTO stored_queue.job VALUES (5275709819496214215, 1750000005000000, 0, 1750000125000000, NULL, NULL, NULL, NULL, 6893075699531780028, 0, false, false, true, true, '\x01977420ef88700899a760d4f35f6288', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef88700899a760d4f35f6288', NULL, '\x01dc0024c41001977420ef88700899a760d4f35f6288a56f72646572c400cc80cf0006379da0a7ab480001cf0006379e9b557cd1c0c0cf0006379da7ceb940c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a56669727374');
+INSERT INTO stored_queue.job VALUES (5149167553698798318, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420ef88700b85ea7813b16ff045', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4b01977420ef88700b85ea7813b16ff045', NULL, '\x01dc0016c41001977420ef88700b85ea7813b16ff045a873796e633a63726dc400cc80cf0006379da0a7ab4b000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (5149167553698798318, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420ef88700c82b04c2d972743d5', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4c01977420ef88700c82b04c2d972743d5', NULL, '\x01dc0016c41001977420ef88700c82b04c2d972743d5a873796e633a63726dc400cc80cf0006379da0a7ab4c000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-3895774923879307861, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750004210695377, -3895774923879307861, 1, false, false, false, false, '\x01977420ef88700a86cb9803317afcbe', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700a86cb9803317afcbe', '\x776f726b6572', '\x01dc0016c41001977420ef88700a86cb9803317afcbea873796e633a63726dc400cc80cf0006379da0a7ab4a000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-4745434519682154174, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, true, '\x01977420ef88700dae85875bf96185c4', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700dae85875bf96185c4', NULL, '\x01dc0024c41001977420ef88700dae85875bf96185c4a473656e64c400cc80cf0006379da0a7ab4d000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
+INSERT INTO stored_queue.job VALUES (-2746303589555301802, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, true, '\x01977420ef887010829be866c1a26232', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab5001977420ef887010829be866c1a26232', NULL, '\x01dc0025c41001977420ef887010829be866c1a26232a5656d626564c400cc80cf0006379da0a7ab50000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a978');
+INSERT INTO stored_queue.job VALUES (-2746303589555301802, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, false, false, true, '\x01977420ef88700eb43caf8faca52c29', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4e01977420ef88700eb43caf8faca52c29', NULL, '\x01dc0025c41001977420ef88700eb43caf8faca52c29a5656d626564c400cc80cf0006379da0a7ab4e000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9ccc9');
+INSERT INTO stored_queue.job VALUES (3584219694730459312, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, -4125921308631087854, 1, false, false, false, true, '\x01977420ef88700fbda41381e6b47053', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4f01977420ef88700fbda41381e6b47053', NULL, '\x01dc0025c41001977420ef88700fbda41381e6b47053a5656d626564c400cc80cf0006379da0a7ab4f0100cf0006379e9b557cd2a6776f726b6572cf0006379dc46af140c0c0c0c09593cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a872656c6561736564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a57374617473a7636f737420373000c0c00000ce23c34600c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a932');
+INSERT INTO stored_queue.job VALUES (3873750471393565997, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420ef8870118d6f4f36b1984821', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', '\x', '\x800006379da0a7ab5101977420ef8870118d6f4f36b1984821', NULL, '\x01dc0025c41001977420ef8870118d6f4f36b1984821a5696e646578c400cc80cf0006379da0a7ab51000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c000');
+INSERT INTO stored_queue.job VALUES (-4101970595664179488, 1750000005000000, 0, 1750000015000000, NULL, NULL, NULL, NULL, -8247441515887625933, 0, false, false, true, false, '\x01977420ef887012bcbcaa94f15af1b4', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x', '\x800006379da0a7ab5201977420ef887012bcbcaa94f15af1b4', NULL, '\x01dc0016c41001977420ef887012bcbcaa94f15af1b4aa696e206261636b6f6666c400cc80cf0006379da0a7ab520001cf0006379e9b557cd1c0c0cf0006379da14041c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (8767291208410320657, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750004210695377, 8767291208410320657, 1, false, false, false, false, '\x01977420ef88701394989b4b27cb3f85', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x', '\x800006379da0a7ab5301977420ef88701394989b4b27cb3f85', '\x776f726b6572', '\x01dc0016c41001977420ef88701394989b4b27cb3f85ab6a757374206c6561736564c400cc80cf0006379da0a7ab53000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88700eb43caf8faca52c29', 201);
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88700fbda41381e6b47053', 50);
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef887010829be866c1a26232', 120);
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef8870118d6f4f36b1984821', 0);
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', false, '\x6f726465722037', '\x01977420e3d07002b16fac788625ce3f');
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x646f6e65', '\x01977420e3d07005a027fa0a3f7f89c6');
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x6c6561736564', '\x01977420e3d07006b23214e963c1fbe6');
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x33363030', '\x01977420e3d07007be006c86428a801b');
 INSERT INTO stored_queue.job_limit VALUES ('\x6261636b6c6f67', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', NULL, 'scope', NULL, NULL, NULL, false, 6, '{"\\x00","\\xff"}');
 INSERT INTO stored_queue.job_limit VALUES ('\x656e76c3ad6f', NULL, '{"\\x3d73656e64"}', 'group', NULL, 2, 60000000, false, NULL, '{"\\x73656e64","\\x73656e6400"}');
 INSERT INTO stored_queue.job_limit VALUES ('\x6c696d69743a73796e63', NULL, '{"\\x3d63c3b3706961","\\x5e73796e633a"}', 'kind', 1, NULL, NULL, false, NULL, '{"\\x63c3b3706961","\\x63c3b370696100","\\x73796e633a","\\x73796e633aff"}');
 INSERT INTO stored_queue.job_limit VALUES ('\x6f7264657273', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '{"\\x5e6f72646572"}', 'all', 1, NULL, NULL, true, NULL, '{"\\x6f72646572","\\x6f72646572ff"}');
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef887008a8b8184c8f9d8ba2', NULL);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef887009ba421ed771105da5', NULL);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef887007aa0ee73b6005b208', 1750000065000000);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700a80ee3804ef871934', NULL);
-INSERT INTO stored_queue.lane_update VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700dbaf738ab5a4f9c5c');
+INSERT INTO stored_queue.job_limit VALUES ('\x746f6b656e73', NULL, '{"\\x3d656d626564"}', 'group', NULL, NULL, NULL, false, NULL, '{"\\x656d626564","\\x656d62656400"}');
+INSERT INTO stored_queue.key_setting VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 'group', NULL, NULL, NULL, 200, 30000000, NULL, NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef88700899a760d4f35f6288', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef887009b7cbb36129b22a5f', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700a86cb9803317afcbe', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef8870078959d8f8a3ba0c4f', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700dae85875bf96185c4', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4f01977420ef88700fbda41381e6b47053', NULL);
+INSERT INTO stored_queue.lane_update VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', NULL);
+INSERT INTO stored_queue.limit_budget VALUES ('\x746f6b656e73', NULL, 'group', '{"\\x656d626564","\\x656d62656400"}', 100, 60000000);
+INSERT INTO stored_queue.limit_spend OVERRIDING SYSTEM VALUE VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1750000005000000, 1, 50, '\x01977420ef88700fbda41381e6b47053', NULL);
+INSERT INTO stored_queue.limit_spend OVERRIDING SYSTEM VALUE VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1750000005000000, 2, 70, '\x01977420ef88700fbda41381e6b47053', NULL);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000c3a9', 1750000005000000, 0);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da0000000000000000000000000000000061', 1750000005000000, 0);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da0000000000000000000000000000000062', 1750000005000000, 0);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000c3a9', 1750000005000000, 1);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da0000000000000000000000000000000061', 1750000005000000, 1);
-INSERT INTO stored_queue.link VALUES ('\x01977420dc0070048ca78d834c17a7b4', '\x01977420dc007005845b51744b2d3f74');
-INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700c93739d7588b80da1', '\x01977420ef887000a738344d5ae26c92');
-INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700c93739d7588b80da1', '\x01977420ef887001a368e9f903cac65b');
-INSERT INTO stored_queue.meta VALUES (true, 1750003404641439, 1000000, '{"\\x63c3b3706961","\\x63c3b370696100","\\x6f72646572","\\x6f72646572ff","\\x73656e64","\\x73656e6400","\\x73796e633a","\\x73796e633aff"}', true);
-INSERT INTO stored_queue.migration VALUES (1, '2026-12-26 11:54:08.071655+00');
-INSERT INTO stored_queue.migration VALUES (2, '2026-12-26 11:54:08.071655+00');
+INSERT INTO stored_queue.limit_total VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1749999975000000, 120);
+INSERT INTO stored_queue.link VALUES ('\x01977420dc007004b03276a8fade3a32', '\x01977420dc007005a91a9507e50c6d1f');
+INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700ca432bb6a46b2a6bf', '\x01977420ef88700089588b6a4fd88a23');
+INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700ca432bb6a46b2a6bf', '\x01977420ef8870018e24c980fecc5b9e');
+INSERT INTO stored_queue.meta VALUES (true, 1750004210695377, 1000000, '{"\\x63c3b3706961","\\x63c3b370696100","\\x656d626564","\\x656d62656400","\\x6f72646572","\\x6f72646572ff","\\x73656e64","\\x73656e6400","\\x73796e633a","\\x73796e633aff"}', true);
+INSERT INTO stored_queue.migration VALUES (1, '2026-12-26 16:10:26.336588+00');
+INSERT INTO stored_queue.migration VALUES (2, '2026-12-26 16:10:26.336588+00');
+INSERT INTO stored_queue.parked_job VALUES ('\x01977420ef88700eb43caf8faca52c29', -2746303589555301802, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', NULL);
 INSERT INTO stored_queue.pause VALUES ('\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x', 1750000002000000, '\x6f70657261746f72');
 INSERT INTO stored_queue.pause VALUES ('\x', '\x6d61696c', 1750000002000000, '\x');
 INSERT INTO stored_queue.pause VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706f7274', 1750000002000000, '\x');
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eaca5a13b11d660df5cd6ce68cf0a27', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eacba879863aa6a2d0484fcd9d0c732', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eadf81ca53758fe8df07546bd4b494a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eae17215078da19736d9a64fc226622', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eae1bcc2da7e5ca911f96207eb268d6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eae1d6759ae6277c90d94f96a52da40', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eae26de423add6811055769e4a79c56', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eae288d975a3bb8b4abbd4f48c9374a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eae2b99585356da75f1cbc917dfd11d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eae316bdeea684103e07063983d5fbc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eae45cfd0628491d256e756be22dda3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eae5adaa58d4d6b11d2260adf3c2a9c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eae605edc48207bb1c765af2492a88b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eae6680746df830f78c824123ce8b63', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eae6bc013b72c4338e11f5e27c5daed', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eae6f1dbbb2e81eb01ba684e095b286', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eae94118dd5aebcdf3cdfc9086ac3f6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eae9cdd248a150187549287a2e3aa53', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eaea2cb7d51bca06e21078310906f79', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eaea86fa5f7aae645595f70d217224c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eaeb7ef0cb12b4f4cb04cef183fa6fc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eaec34cccfdcdd47c0b615e607934af', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eaed06cd1c8f6e76b947ded6f37de65', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eaedee95bd5e331f3208e5047045109', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eaee445efb8d641971045284562c15b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eaee72ca3a60a22e562632a3468eb9a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eaef16172d3f63029dbfe15ff28eddc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eaf1271641104d7cb8e11c4bdd51104', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eaf1992cd93295694b8146bc0f4b2da', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eaf22b5be60ecdbf31bae68a28f6b73', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eaf307e4eeeb3c5745e528823dfa6b2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eaf459e3af3176a11c90f38a8b2570c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eaf49230558c92fa8ba8a842a0bf6b9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eaf5ec9284b9cbc114e21f14881a09f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eaf64339c7ed1e2c126deb94196ef07', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eaf7423032a4815bda80ce8607267d5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eaf7a6017cadd2c1d3d1e6d99e49fcb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eaf7f8f2f91766365f4619cc9985ec3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eaf8171b3c6b02c5b4c04a9d7100aff', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eaf9d6f7e72f2c7dab9b26f9bff6047', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eafa05b076d27ed8d0484b99bed9138', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eafa247df18d7cf7208fd90bda7a525', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eafa3f0726e9b9da0d143b188212b57', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eafaed292c624d7e8ace8c13b43ef0a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eafb09a203da016ae0d9f6f1a33ef68', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eafb5edf823aaa50acbc52308cae0c7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eafb914dc283e50366dd29a0628eda2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eafba7c7453d323d0a254a0e4d59830', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eafcc6a4fb896d587e6393be9c67bf4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eafe3632abcfa9ad4a2d15046f293ed', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eafe941cbb4ce3d78bd7fad46332cfb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eafeec78f5a0ecb6603adc4cb2b14fa', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eaff13e72285854baf0050b16f4a4a4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb00acdb0feaaaede901b26410de31f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb010d5690c8f734ea3a34a1847b110', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb027a08846cb6c09d895a033f8f10d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb029a35d42e2905d161c9e03e2e32a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb02ae6d6e5340a774663d161005619', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb02c265d1c073f28d6b3eeac3416e3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb02dc817b8d3b297b83034b22920df', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb02f77b3393135641f951588c65f5f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb048b7ccd018398e598af092c60b43', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb04b0e540cd67ab484d9ff5b77cda5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb05b4b1b9fc17d30840e410b2a72fc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb05db499263a79e9a3b3a1867da010', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb05f9d71e17488f24dcf78f91dd13f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb069b4fb1b6f53f5f99f46a0a6e964', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb06ba52e9653d544f0c1c35cb39dba', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb06d6889c47d2ca3d4de45f195bf86', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb06f6673b7827e0711ae432b01df21', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb074dc10f27af746f747430d91bdb2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb098ab510e27a319db361aaf4d6114', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb09bd7e301950cbde887ac48cfd763', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb09e451dde58cf473b8bc6d50be27c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb0a002d8dd94d4801c50f77e484bc2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb0a1ac0e3478a4b18e1a93bfa3fc80', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb0a2e16be7e4c732420e3bf49b7fef', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb0a3f64f59c0e5f58be96b05883e5a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb0b74b65f1ae6c85157b5f681399d1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb0c75ac51608f12300f68f180c80a3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb0c96c5d267e668d731c5660d341d2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb0cb2e598d6de51989361f5ccbaf8c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb0ccdddf15cb5b20e8cb0cd7d1fd75', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb0ce91399aa4f6e68a0cf3a6d58205', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb0d02ea69ae87b4d638d33c80cf406', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb0d16177334df3ea417d0f21a62838', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb0d2969606a021a944402c87ea710c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb0e5db05eb5db518da5e3ecb10b49d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb0f17e1f7a278633a5e001b5e28496', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb0f3904a7e582270479c15c551a4e5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb0f588f8bd461de903fcc980758792', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb0f731a23ee28c07030cacc9edd554', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb104ac0ad1114a1be5df1351e95aff', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb10d1f2ac7063f315478c700009dc4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb10ec6b4e9a92269fca941f8a3af61', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb1100ba746ff01bd5082e6f2418c88', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb11133b5b764809cd6096b639354be', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb11256a4cb0dc05a257ebff450df1e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb113b903092e9ee283c70bb63fe29d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb133dfb90d16f51719783510a43015', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb13666a7dfea81dc2b7eb5375a6169', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb137ba5687e3cd1bc571946c0676b6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb138e92d5f74ce0f942fc049462007', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb13a0e8f121834df6be629e9d0be22', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb13b30b4860d728a72cfee4fb9cdf2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb13c4fe0fbe7efe03dc4ad842ed0ce', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb13d6fb0b4271238114a80d458bc2c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb15d7a6aebe061def0a6bf4d096ffc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb160b7947c21076c7597250b55df7b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb163083d39d0fd3dc2351816d56728', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb164674e5c174654c9ab5983ce7752', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb1659649e937908ed8f8261ee3f126', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb166bbfa96a9bf640c6dab7fd32ea0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb167dccccd2368742e47b1f38634c1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb181fa5361cb2603ef0c49b5aea1c9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb185258c925f21adb710c4388e6f37', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb1932f6bfe768089adea155a9733e4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb194d4b7a9328ab189a437816d8dbb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb1961d80d66f2d7374a2322d5bd5cc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb197543d017c2a3139f67c6c38a5f2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb198eaa1f11e57aa8c3ed956403d55', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb19a325c0d7dc9029eabbea9d46854', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb1a280de4e1e2cf314b180833639d5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb1b0d29cd28e22e10a1212c738ee30', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb1c2b89d42c181e53cff870cf0a1af', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb1c500963ae8e9978d055b9ffe63a5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb1cfd998f21b859eecc393e6dd2da2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb1d29c9e785adfff970c5728c7fd1b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb1d49e88d581994fbb01eb72aba3a5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb1e1394024601de3cf4fd7bde0fec6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb1ef89481e5b830c9534ac6ea53393', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb1f322a65e686f02eeb64df1343931', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb20171673471cf98d1a4abb6d53de9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb20e6ec779b4540a9f2e8165dbdfe6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb211d18b9cee9f4ea8701fe9ce75a7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb22026eecd2abbfa9484b2be9117f7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb22dc1b2ec9782f91637d62dc34beb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb230be0177e7e5e20e8b4767d4b774', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb232bc897ca15353c010ad2ba71930', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb23cf9cc5aa0f32fe1c7a05ba4b740', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb23f5da0e692de95f2a5265c4aed73', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb2415e008009370e871fd5e0baaa48', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb24c03e5fdb8c2ea7d6459ea08ca6a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb25f8df9593a4cd7b4c569d4b3a461', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb26c095e3744d34b622990985a2a21', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb26ebd247960de8d141938a42330ff', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb270bf4ea484ce4679bd939f355f8a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb272a2e060b2922aedff95bbe9e1d9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb27485fdaedbffb7e12226ccf5d1f9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb27652f4d6bbd21d6da66a4a5d7e27', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb293ff1e0fd1ea1f6052d67d93c74d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb2ad27b1d7732ea5e45eabca92cfa9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb2af69e0c9e90ecb53e0e43e572171', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb2b0d76ae13cdac2f28655d20e19ec', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb2b23bf261c2e63d2c7df138515770', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb2b37706bb2593d8f3de3ae3aca774', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb2b4c72bba06c7ca09f2607cc84fd6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb2c9f1ecf3854817f866fb0a595331', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb2cd4356f702b6fdd8164a3179839d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb2cf9703dba4fc65a91c6611db8173', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb2db181324bfa8bc82f55cbc41964d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb2dd40e04b871c365e04171ed97d56', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb2df338435ca8baaca2a06b3e319b8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb2e15c538316c330d6752a372d17cd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb2e336d17b0be238372aec8c9b2fba', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb2e65cb3dca1d5e8b33baf6e45a69a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb310368cde6511c6685a17d2b3855a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb319e8039ded1ac0f8b8eb1a21c2d8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb31c2b0f4bf2badfd0d37f41cb4f0b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb31ddc2d86e70d976c30ed7572c74e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb3235a391b112c9dedf812abfea3b5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb325471e021afdb0d1e739cd79e2c2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb34751c3a72d87bf3377022d6c4cf7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb34b819402ffdbc99b4e060c7e9915', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb34d68d533f7cac8227df27aea6ea2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb34eb65c5337bc99077cb696fb3f14', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb3599a24b93be86d0aa295074d3779', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb36782bce1e8733e77f220434b6aa5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb37714cc5e233d3e02b679d97716de', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb378b227f564cd58e9d5edf7c201fe', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb37a1182d37161c932cce8db2d4619', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb37b677d79b5bbd44cba9dfd8533db', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb37d066241f97b047fe43368af2999', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb37e533bb6a866bbc1b59086b66f65', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb37f9815574380f4f2e7779f959af4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb3956319603e27e021a334c33abea9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb3a62df25e93746ec1b07294dfdbd0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb3a805e36ae28b6d4d5606c1043a81', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb3a998a360e84ecba470c56351a4d1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb3abf89a2b804d755ab132cdd0e663', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb3ad4998132ed044902f5a5efdbda3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb3ae902e1156174c2eaf0fdd30cb49', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb3afd52559ecbe433e34a7efeb1bec', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb3b118cb603b459df396b1c835bbd5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb3b25ee1024a2e6834cd83424d64b6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb3c3a088c2c9bf1f896cb410b9141b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb3d53b1be8f3a559d6f6b1c9aa06e8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb3d724f6de4d8a45b582d71ff1f9f9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb3d8e6f867dee3d94a2286b2ae8b9c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb3da3eaf981f8e89fd849f07ed99bc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb3db8eef771a0585509a5c70a3a35d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb3dce2dd73c0d4671f14bc28edebdd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb3de2bf4e0bc8838898bf10977753d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb3df6e54752a1e95a257e5ef74306f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb3e0aabac917bda10973a5f66df45d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb3e43b9a2548df8c3aab5fbb289f91', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb401a0f69d4320ca7f03012b534035', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb4044590bf52428040e1761d832279', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb4069262c83c548cc2f4e14d079f5f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb4088fde1429b7d48a6ef980efd5f2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb411d31c366e1c41a6e789bc59574c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb41d0ec057d1d41c826fcd3d14f5f4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb41f27a4e55621980262f119c026a7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb4215ec3359fb3d623a5d5e4a97fba', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb4415eed6764bd8b7d5abf9fed7c97', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb44554c965fb1675d082ae8c5f75bb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb4486368728699a078cb46c137888a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb44b4669965b382fdb442d30f03f79', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb44db996c833e901b15f9319b7158b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb471a18858300a306f4fbd389d6e1d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb475b99ab0e65742efc60afc3c39ee', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb478ae5c359d8fda5bf065243046af', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb48346d5ec8246b07afe3000419ad8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb48f3f9fa2d251d7fce534ac3e898e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb49996fc9100ac2d9330654ac5a3e5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb49cc9ff2a4a71a64b5995b8c4a7d6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb4be374ef2ed46896da36b3265d5d6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb4c2bca55a25cd65ef4923b704fd57', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb4c594fd034347192e51d2f6d94333', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb4ddad315ec5d126e7b88f80ff806c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb4e24c0bd29869bf7072baef88700f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb4ec5d75a7ce050d3375c374addd5c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb4ef724640374b23b3b8c0cc39c731', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb4f2571a54af76bb2ed0631100e07f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb4f497c8016820e388fe9ed1a91197', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb4f6a2c57e95ab321cf3601aa4406c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb51bcc61748208df7893d3ccf88d49', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb51f9d6a2f1d1b6e934c2f115b7e91', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb5224ff3f95f934cdf05c70faebb1b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb524fb7b91a10134a3ebfe01112894', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb527ab1610cedd15d3c43b79351163', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb535f5c3c550a5bc3473e7a03a012a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb55afb89561e986f9547377f43a8c8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb55f19a48f5c86d46e5ee25f7ab4f1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb561d38bf5ee04bb4410e3add09fcc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb563d6cc5f5586c04616604b6e2e41', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb565ebe8d162b173c14c6733b3314f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb567883acb2ee4427d3086428be5ac', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb56c33176e1c20c6b9a9fbd217ae28', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb58930e37e069b37f0e19005817b41', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb58bf1091b7e99748a63128d736cbf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb58d6951ac46cae822950d245b9df0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb58f4613e65a1781c18e3923afbed5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb599b6d0107ba8a400b6e6a9f8baf4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb59bf97b740ccfc83fac5a03749c81', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb59d7053616afc138b40bf90f06428', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb59f0dde608736e0b2639975720613', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb5a0777fcfaeab434690fe006e458f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb5a25bc1461d2dc4a29b1b97e92664', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb5a3f1c5ab31fd7f70662e9668c57f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb5ba7f7504507a2c6ad737ff5b545e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb5bcfd3f98437ec21e58a09b998632', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb5bed82eaa920e6271647e9e6da43a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb5c1d1b145b643207e90708274a652', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb5c538d6e33cfe1c8087af69d05552', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb5d39efe8f952a8faf9c866eacaccc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb5ec58033c1c9921c22ca05486a31c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb5ef9c0d63427cce10a4630432b355', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb5f2620e2a4f987ec55e841f48852b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb5f448176e68605cc3f20c1c8b0d25', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb5fad3f708ec2c4bd763addc05cd56', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb5fd3798016db8255ae8cfdddf568e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb6064516e893110f2ed1e4fde52781', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb60ff178d9fd77de9580228651a401', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb65d671929ac781f6cf991cc538ce2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb6808f5796f9b61d63117a5a13e0f4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb696269c6938b47c423575609f3613', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb69c54c7277825eed2911caaea17e4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb6c57f6a22b93e2062abcf2286ca7f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb6c834ff9e647b455ea997e1d215b2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb6d0a95bc84ddc68c25c8cbef51dce', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb6d2d5c666958f7ce6afdc0850a56e', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb6e06bfdb855e2b15e5980169f57b0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb6f42e49edb6c42b720c5caa37afb0', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb7240bd562c505f2192ef6978e4e34', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb75272f340b53fb9e44c9396c3fbc5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb7a44c3961d3b252a1ae0490901efa', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb7ae9c46251ba3cde6a5ff787b6aea', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb7b254cbc9e38e2534ee6dca1b6286', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb7b77d2ec2766045d203f949f894a6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb7dacb6eea032a9334ce165852e08e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb7dd509c0edc035034576d5700b36b', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb7dfa86a441275b864f0685beff1e1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb7e2ebb4676c7a04d40b7680abfa1c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb7eeb60ce0a67edae26769c97e2438', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb7f509a6befa9467aeb323af67cecb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb81ecfdecf15e7a2a9364d6bc0ba41', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb823ee2cc19ade98bd4928f38571cc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb848e23c18b053763309881e2f559c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb853be160df5b1cec7dff0f9dd73ae', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb857163891bd460de7acf397f231aa', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb86268adc7db2b52cf09ee355bb9ae', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb871aca2d967134e71fda37a96062f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb89a096337644bc9923ab0908359b3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0000000000000000c2e2528f87364557ba523663a7419c90', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x00000000000000001296c40c6c614d8b80f3d3507487c861', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000000000000000038d343766f0f41a69699ace9681b6f42', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb8ea40e258729c1102117cd46bf499', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb8edea6a025b1c6f6a13f15517085d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb90600d1c760e6da797694318c6fd2', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb939ac2db11929d62b008d4219aa6f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb94328f4791445c6085fc051610dae', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb9534a8f1fbb5fd830e9bca0b2e565', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb963cba9748b5f1f997f4f02a0f278', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb965e5fa8f038d5b9b2f3f7036acb4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb9672a90f2a70e3949f2c179de1757', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb968484e12370ec8a859d9e9db160d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb96a6ba4e959c7928ba1bdaf0727ae', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb96bfff202e1f91f6c4f1ba9be6640', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb97204971569045d729f294ee4d5d7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883eb9b80ad6ecadccc5f26342ffadedab', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883ebaee02f7ad610fb6208a1edf8c877f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883ebb1707ad0e55f75ac60c2202057076', 5);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883ebbeddd83e30f8e2b4f7653f63c0730', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883ebbf3351719de74db97257ca9a95383', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883ebc08b474b93498a138b36652bb24e2', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883ebc212a5aefa18c4691333c1c2db146', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883ebc398a09e9e705dbb053e13948e686', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883ebc3e18a5afc4eb457277719bd62b6d', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883ebc610a88a66ac87233d0b8f1cfc413', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883ebc7cd81dc2c9684f5de012818e8965', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883ebc8dfd2ce29bbb30f6665eff9cbbea', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883ebc9615c889fa4d2093aaf42afedf68', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883ebc997e4ca8c35fa75d668622872794', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663883ebcaa9fefadfa19c1831eb799922413', 1);
+INSERT INTO stored_queue.pause VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', 1750000005000000, '\x6f70657261746f72');
+INSERT INTO stored_queue.pause_end VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', 1750000005000000, 1750000050000000);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd345febbf73ec395beee22380eeea44e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34609e10336f010f70c0b9b2ce91c26', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346379bbdde7e0a690afd744ecd954d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3463ad67b9c0a88aeff63249cc47e18', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3463c42464d05b009d0f990ead6b7ab', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3463d850f6c13599889dc787b218fb3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3463f1dc96e566fe18121c25ebd9098', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346405eec6d06ba547622f0386138ea', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34641c7f8d672fba140f299c4a062d6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34642f6660be9556432d24eab32acc8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346440d0bae962ebef296d5b8e8dcb7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346451d455999a942ceb1ecf4c1388b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3464629a878c238135c2b61776a2d8f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3464739cbc5bcae39171d63d9af8744', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34648aa7289e1d926640bbad6c86cfa', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34649bdcf7698932836c090505ea6b2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3464ad688138a31119b67fbe9df161f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3464be6b8e573c4f42ed44d68dc7cbe', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3464cf9a623ec078868753d8466803d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3464e079a948c61c182bc03fde1d84a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3464f1616fde62c1c6f72d084df2f2f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3465021e7bf490d2306dbc2de7c951a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3465129e8e8030e8872806caa68a8f3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346523aae6ee9612a41abf240bb164f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34653459701b98cbf661bbe688ee5b9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34654b07f04d8b791bf83654d47d533', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34655bf4ca37783ccfdef61fb1c147b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34656cef4d63dc558ed9d359b58c0ed', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34658123d8304ffb0ca2bc9bfdd8d95', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346591cc2d303b04753b026323de957', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3465a3352200bf74266a37f8fbbcb13', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3465b3e57b023516133632d0050b81a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3465c4828bf748adadc05a300fa9420', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3465d53c3c52882ce68c69f0dd2ef25', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3465e609f07617ca055b0d5a5d16efe', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3465f77c8907b108c5c0340917ef5da', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346608009d23901999d4ec5b7936657', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3466195234ecd3f19ca4e938a55e13d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346629f50072df24c8c9fd095cc9b23', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34663aad086f7627f57530f35a870ec', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34664b50bfbc8b204e863056cc26c73', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34665bea156671b873f6480e5488470', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34666ff0880f8d9e7ddccdbe450a120', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34668193948de589b4a81a324e0e408', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34669255a01ab559601700a33663f4d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3466a30269ea678ecddd71d4e5d659d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3466b3b82782e3dcb5f7bf64b76bc1c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3466c44452ff578f59c372f99e5e2c3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3466d5b1e87ade97a4d3b7692b9e3da', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3466e67192db992ffdde8c75d5ea248', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3466fb8a0073669f2baba7515d0b069', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34670c68607e302a5b3ae3099f4ba07', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34671cd1d4996831fc2e4b6ba2aa619', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34672e27743215ea85aae05f0d1d7b3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34673f2334ea54a6df2d10e5e50b2a4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3467505057c43fd89672aa85ec6c053', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346760f9d28f6ac2186d90ea5fbe01d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346775205d5c129cf040fe9c240d58e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346785f5e164815950a871cbe6fd10e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3467969efe23357462f1d916640e293', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3467a759e48d292f215837db3e13f5f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3467b7d3463a4a87a1a519cec5ac150', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3467c923442b47eebf6d7f9e9353544', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3467d9dedfa3f7783af856e1a722d62', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3467eaaabc0c15a9c1c69b3d051e873', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3467fb61776c2b8a5ec99d4e33da34b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34680cbc0e45a038e6a34629bd28bd4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34681d684f4fe3ad86717c0348320ac', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34682df1595908669a94138088ee780', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34683ea347e695f76a863e3f8267649', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34684fd62877feb7a4ddd12f8f16a5b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3468632f4bb12ecf682bb5b3f49c6bf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3468748db187c554a7dcabcfbe7013c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34688521e82d37ef54ae26ce0ec901c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3468967274ca72c10097cc55a87d27a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3468a73a89ccb2a0035715f92df0210', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3468b7ece6eb9c2e67fb41ef8bedbdb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3468c89a03438e35ee35d5a70ff535c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3468d9f41eadfaec0d9391792aa2544', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3468eab68d9339a041287627d9fe6a6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3468fb4f1281f989f1c2926346fcc9c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34690be24cd0d1296e85013bd7bfc71', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34691d218d2e09ca234d0bd0356614a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34692ead8ee67357401355d942ad705', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34693f4967087de33c541f14b66dcbc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34694fe1c8e123bd58e9d79d661a537', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346967c98649a79cc521ddc19bc6c99', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346978d59a7baa6e1eca60ec0a06e19', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346992826b6562fcbdd5f4d2cc57b50', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3469a48657ed05b74c45c9dc840a989', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3469b5d83e13d5d10a62bf6726c90c6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3469c6ae6a513c78f1639c023a0d6de', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3469d81708d7401847673b9f47dcc04', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3469e925837b05fcea87e00e07f97f9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3469fb1d4ecff43b2bb25f91be22650', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346a0ce7010f030856dbcccb291d770', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346a1e8826f032a8fc111dcb5e9e1fe', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346a303b48f47375ee36b946edf3b7c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346a438b76557d69f9a4b318e8a309b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346a57edf8f0dfff1e8ca6f81291b3d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346a6a7c8c0b8aa09a003a23d023dc4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346a7cad2106ffa6689bbf8abda2ebe', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346a8e51462dc368c3d46c1f83fe2fb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346aa0076eabd2a3e08f6964fcc48f2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346ab19351c240dbfb2ab72dfb15ce0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346ac46e81074a7e922408774c14932', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346ad701c8e63e38b825754f16a66ac', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346ae8ba760b418c39e6d5719661b90', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346afa5ce91d6bb77da3508bd9be053', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346b0bf1fba38254f46dd50995cd0d3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346b1da8bb9544074e54ca727a29897', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346b302c30565553b4fbaca69aae59c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346b42998eb0b1ffdd656ce2a7e7b07', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346b57a52b16e802918065db369b16c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346b69c7f85174873587bc304d5b210', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346b7bee3b1996f4b1fcb44e1948e88', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346b8e7cbb862f8be914dc3d087887d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346ba05f6fb9fd8dd28e8fb2911d40f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346bb2e588fb002c1cd0bd4452ae669', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346bc56e8f993256f0dacc6f203cc0d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346bdc9a8b0a67e3d46cdfd934a26b0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346bee88f32eb3b5b0142449f7cdd01', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346c0048796af74930aa27567a8b16c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346c124ca53d193a88f0a477a9dc6fb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346c254c8806e0fc30f8861a4bac794', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346c3759adff990a6ce8b8fe8f6c5b2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346c4be9fb074aefbaaa1deba3930be', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346c5eb0dd4946d833cba2b8e7c96f5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346c70c20684e78938197104054ae56', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346c82ef3bf79da93c7945f0f280ec2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346c952fea79ff7f030016261d42daa', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346ca7d080e1a098391708b10e57426', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346cba00d2b1b6c5672e5fb4803eec1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346ccce1ba1564724ff9595e92eec28', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346cdf62b868d80e25580a18e97de6d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346cf16d38c395a75f205722b80ad95', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346d0428816eb54b5eb45fd10fcd674', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346d16dc0ec21fea94e2c528707e38f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346d28f025ce133d2bf0109321363dd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346d3ba642f503d3320f224cd52b99b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346d510e3a0cf1d0e6ed84464b1a1cf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346d634f02c09564b0ca4fb253ca431', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346d7639f26b68f15c3a6d9822f6e1f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346d8852ddb5a9323b3108e078796be', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346d9a74ba579533fdde66abacbda47', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346dac83fe3c28112c73c4322166848', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346dbf77e3f81aecf6931b5a265b0d0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346dd187640f4f3ba676226b5135606', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346de4592ac32e27ef42b3acecde3e5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346df68de07a3db98b927ec519795ac', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346e097098d3ecc331fced78dcf89ca', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346e1b70e6375b6dd5d58efd1a5d7b9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346e2d87e5709c04ede98bb6f2f78c8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346e44faed3dbb0e07217279f25e61d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346e596e0d4a5204215820290bbc3dc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346e6bc6a380251a2a39de79039a6e5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346e7e1f4d676ea7f0edd4cfdb22a11', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346e9ac4ac7ab212077869dac3b6108', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346ead850c7e8bce204a87ff72a09dc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346ec16c11f8c2b8513c229b9f661d7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346ed3cdb9841dc7e396c3657994639', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346ee60a6caf9091373b887c383c9f5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346ef8b6abb6fc6fcea19125d5e6a09', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346f0b333e015a6906d4a063314987a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346f1e523ec11b070d52f01360cbd49', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346f30e337a489d376309e8961d8dd9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346f469cfdd2505be05183a9c9a65c5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346f5950b5eb15eff1d8197dbf0e4b5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346f6c3233c2ae5c53f943eff7b7edc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346f7ee6e644d465e63e89296be7885', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346f9213ca3db04d3a458d7f70ebf51', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346fa4d50471550fb9b8e72f747892a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346fb81a96ca2bac3f167c3ac5b86b6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346fcad296928cefc025ed1c7a60cf8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346fdd66c81f0aa6c692379f2b5abb8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd346ff09c7123e281d3bec6970dc661d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347005c52c6cbc8eff650969ea986c3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3470196555d8b48f148589d911a3132', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34702c5422659fdc2d14c2482523ac0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3470429eb6923321dcf58e9c0710a69', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34705aa61106feed38f51adc8c9d76a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34706e0d4c3adb5480a6cdd78cb6287', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34708112c08efca3a85e1dbfd22b955', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3470940dc8da357b570241b5dc639b0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3470a71fa2b990c2eff238b6a67687e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3470c017ca795dafe068d80cc0df882', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3470d32979ba36c2d9235999779e929', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3470e5e2639b0d101efcdd42a6bd030', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3470f8e2616bce4541c618a51f2be0f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34710c5a3d42a416c9b7248a6c0964c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34711fbb1979a5a5e1ed2827f24ecaf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347135dca8665e183e6b17d188cc164', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34714949c581caca780cc30c839173b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34715c39d21fbc89c8b8ee22504b932', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34716f09b7d9c70ce9a1a2c4f9de4ee', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347187387f2e4ae489a48d748001133', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34719a8f520050e4987266ca4cbfa56', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3471aeb1e7deae487ed5ff7f98e2226', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3471c1a5168b771ea1ab2b58e696981', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3471d5253810f8b9093fcfb564ebeb3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3471e8dad9c0705659996261fceed04', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3471fbc23a51ed861dce457acca44fb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34720ec9775080fdd3086e948216592', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347221aa5f3d53160541845cf13ca4c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347239ee64fb228392519703c3c212e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34724d1159ac737243260513b0acf87', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347260448968701892ffb5a69aae0f9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347273556aa709392905d59164c5839', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347286752bf5e5416ac349a354ee63a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34729a445d960446bfdc02e7936582a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3472adfb433115796ff86392a8fee8e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3472c0f7d55436d95ca653e34f5f84a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3472d403d74e94c5b6429ea74d6b90e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3472e7b6b2d0d303ccd0de1c6f76e6f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3472fae0899929aab8df66e80a9f41c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34730df29b9caed187a1a486365af09', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34732548ccdc8e5b4df5f9b9a8c6433', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34733aca0a40de36b119ed13398d2df', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34734eca9f4cb1f89123a13a77d3fe5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3473623f95862fcaa448bb78bd9c4d4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3473769325424f5ce54470feca6d3da', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34738a12ac15922a9c1b10d31de63a7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34739f7f88f8dd050306ba77fae275b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3473b285ae773893bf757dfede27329', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3473c5b59f2ebe8dbce20b135bd2ed8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3473d8e8d9f7e420e33606754544d56', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3473ec1dade8d33488f7be83f1a328b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3474066f0a90a91da6d0b7461fab24f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34741dfc2ec9f0686f96c51df9020e9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34743228942c5c32b17cff15b739f89', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347445b848c7f2fc3218c7ac6230dea', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347459c9b6ec54decffc9cc0ba0a174', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34746d1390e9ea8f6dceebd485f694b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347480922a51e3174f1114e8c7f14c2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3474954846176682481c32a6207de8d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3474a9a16e908d90b346ba9b4de3845', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3474bcfca5f94a59a5221703d127171', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3474d040bbc9d1336b89d4a4ccb8530', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3474e3e55272f934fea4ab16129e600', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3474f7e5167ab2cc9b51d5c73d7f2ad', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34750bed575495cf77d513b7592d989', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3475227db77147511ea4e8a92e8c283', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347535d8f52caf03b3223670f6020ca', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34754922f7d3c7ec6df66f1b47756e8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34755d11e0ae3614d3c67f19c60661a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3475709af5ac8492342e9450a203bea', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347583f81df812c698c90fcb4c0d8c0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34759d6bb94cd8dfd3fa8ea4fcaf304', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3475b20e2a2f5ef68567025be3309e9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3475c587f55e75756a0cc46e0c39bee', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3475d90105755168761b4c07a65b633', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3475ecfbe10b6138a39e95714c0ad22', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34760111f0d12365c5a6007ce456cf9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347617fd8f9a2b5109ec8700e85cd4a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34762ba85e37527336a1c92306f47a6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34763f4ab66edd999198da3bce6012c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3476538f6dc15d0aad163969c33d934', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34766722f46c25d78f7117888d79255', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34767afd6d49712fa83dc686f20829b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34768fefe55e5e079609637b452bada', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3476a469a930c677c20e5e5b8ee4ee0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3476b84ea3c95e122a1e003365ff09b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3476cd0bdcf2cdae74c07abf31be884', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3476ed0dcaa34d1f1fe414e1638da05', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34771923884df458ce8f7ba5252a765', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3477b5df2d1464bf540ddf4d0072395', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3477f218dba5eb42e4139421a1d3f08', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3478154f0db7d6e0ae196280e611aac', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347836332593195be5f760e1d4a3e47', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34784a39f84b3d2476d338132611eb3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34785d38008d9283fc238be41f0f63a', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34787e2eb078ce496c2c105c2f06477', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3478917b3855b98f8439d637df536e7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3478a380e6895b28124b38c33b14ccd', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347916fe3d34cf800de4610d4bb9498', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34796ea7df4a4cb8cef707b84fbdb80', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3479d9b8786816708ca54d1ea6f705d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347a0d3bcb8b08e1dbfc252dce42e73', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347a366d4b0cbd46ce1a4545c499a7c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347a4cf0c8f28e322440fa10aed0d89', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347a62fb698179c4f7336512c9e7481', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347a779dfee78f2f502035e67a2d935', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347a94ed9aa9b95dfe92b421cb074be', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347aa719505d101f7ed41dc6ef9ee39', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347b244176806f6d86b9e30283a1fa9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347b7fca7364781fbe58b1da6d60fb3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347cafc9809458ab8748d513509c284', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347cce14aeb7d119d5fa6d89ce21091', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347cf159887b5919bb61d8d7d987208', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347d19b3900d7b00d521dfd6d5230ea', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347d2e3834eabaef580b8eb52a5e3a0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347d4049f2a3bc349a8692f80a6fbad', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347d58563af555f1a5c179ce4643af2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347d7be0281931de1a6a021760ff709', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347de2081af95eba172a0582a3c9aef', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347e10b0156fc99e3a046d5ab3b728f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347e23ba1323d9d0e29a6c78bd72264', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347e47fa69ca659b021145baf21660a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347e6e7c3c86fb52f1044f8cb632422', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347e955456a63226bd100f639bad049', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347eab2b18f001c8104974270e7df9a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347ed21ac9367da64124053e6058ed6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347ee9d0d1055c300b453f06cb8fc79', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd347f334b00e5a6d9f178e5560d58f96', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd348043b3b8fbbe7f0e194ff4405dc2d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3480601663cea41b293f596d1d38a23', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34807263f5917e8f20a642131f2f5f5', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34813ac54f80496700e8940d645a608', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34816d703b67caf1de17dee00500714', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34817f46f9054807d49121a52b179bc', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34819db79353405b51f4886281d7c54', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3481b0b14d08a73e2b6def9a9f08204', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3481c7f280f8e90648893bdf2decc64', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3481dacfe0e9131e50581d53edac72b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3481ed2f8e09a2db5c628b3f0d2f9d8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3481ff0555da19f4e8e911034b54856', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd348226ab8f051238de9256869915259', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3482558cde9da542b799a142b77c492', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34851380b76e3f5fe4060b58d8680ca', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3485b47886fe0e78062038cfe7890a4', 5);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34884e2b69e59791d910e4161c3845d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34886f4c8065b84865cfe69d41799bc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34889033215ad713df857618cffc4f5', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34893e6ace4766786a53b7ddc6c1457', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3489565fe52979e54b82802d37b4df7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3489771ae53e0637d2eb85fb972fc08', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3489dd816b66188b718afaff703eae6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd348c19082e68b70e046ef2d72cae66a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd348ca23f6ad65c4134a5a8ef014f28b', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd348e8d099432a3ad19471e0af13f6ff', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd348ea370157b2a74a1945e478485f15', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd348ef6225fc9525bf8f1067e76e2861', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd348f339a632459d8b59feb0fccbdc16', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd348ff1062865f1e93fc7317d098a23b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34901fe7a9d997ff92c77a20d890c1b', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34904d4db3b6e7ca6ca102fa5f63224', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd3490643e8c1c654afed3d531fcbd19d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638bd34908974db0782648d77adc5adf957d', 1);
 INSERT INTO stored_queue.scope VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x61636d65');
 INSERT INTO stored_queue.scope VALUES ('\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564');
 INSERT INTO stored_queue.scope VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6c696d69746564');
-INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700a80ee3804ef871934', NULL);
-INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef887008a8b8184c8f9d8ba2', 9223372036854775807);
-INSERT INTO stored_queue.setting_request VALUES ('\x617263686976655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798286108550794);
-INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f73656373', '\x4a44dc15364204a80fe80e9039455cc1608281820fe2b24f1e5233ade6af1dd5', '\x3130', 1798286108550794);
-INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f736563735f62795f6b696e64', '\x44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a', '\x7b7d', 1798286108550794);
-INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f6361705f73656373', '\x8b34042b7a96b3ba94b27ad723ca8f57787eefbab2083b3098173c444aefbfdf', '\x33363030', 1798286108550794);
-INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f666163746f72', '\x4b227777d4dd1fc61c6f884f48641d02b4d121d3fd328cb08b5531fcacdabf8a', '\x34', 1798286108550794);
-INSERT INTO stored_queue.setting_request VALUES ('\x666169726e657373', '\x360c05205088fe390b52b275662ac6ba2fe1be3f77a7a17abf7299c23309fb3a', '\x227072696f7269747922', 1798286108550794);
-INSERT INTO stored_queue.setting_request VALUES ('\x6964656d706f74656e63795f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798286108550794);
-INSERT INTO stored_queue.setting_request VALUES ('\x6c656173655f67726163655f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798286815550794);
-INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f617474656d707473', '\xef2d127de37b942baad06145e54b0c619a1f22327b2ebbcfbec78f5564afe39d', '\x35', 1798286815550794);
-INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f63726173686573', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798286815550794);
-INSERT INTO stored_queue.setting_request VALUES ('\x70757267655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798286108550794);
+INSERT INTO stored_queue.scope VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x6d657465726564');
+INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700a86cb9803317afcbe', NULL);
+INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef88700899a760d4f35f6288', NULL);
+INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4701977420ef8870078959d8f8a3ba0c4f', NULL);
+INSERT INTO stored_queue.scope_head VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4f01977420ef88700fbda41381e6b47053', NULL);
+INSERT INTO stored_queue.setting_request VALUES ('\x617263686976655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798301486461614);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f73656373', '\x4a44dc15364204a80fe80e9039455cc1608281820fe2b24f1e5233ade6af1dd5', '\x3130', 1798301486461614);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f736563735f62795f6b696e64', '\x44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a', '\x7b7d', 1798301486461614);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f6361705f73656373', '\x8b34042b7a96b3ba94b27ad723ca8f57787eefbab2083b3098173c444aefbfdf', '\x33363030', 1798301486461614);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f666163746f72', '\x4b227777d4dd1fc61c6f884f48641d02b4d121d3fd328cb08b5531fcacdabf8a', '\x34', 1798301486461614);
+INSERT INTO stored_queue.setting_request VALUES ('\x666169726e657373', '\x360c05205088fe390b52b275662ac6ba2fe1be3f77a7a17abf7299c23309fb3a', '\x227072696f7269747922', 1798301486461614);
+INSERT INTO stored_queue.setting_request VALUES ('\x6964656d706f74656e63795f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798301486461614);
+INSERT INTO stored_queue.setting_request VALUES ('\x6c656173655f67726163655f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798302193461614);
+INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f617474656d707473', '\xef2d127de37b942baad06145e54b0c619a1f22327b2ebbcfbec78f5564afe39d', '\x35', 1798302193461614);
+INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f63726173686573', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798302193461614);
+INSERT INTO stored_queue.setting_request VALUES ('\x70757267655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798301486461614);
 INSERT INTO stored_queue.weight VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', 300);
 INSERT INTO stored_queue.worker VALUES ('\x776f726b6572', 1750000000000000, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', 1750000005000000, '\x7b2273636f7065223a205b2230386130343763323564623135313136613533303138306630643836393939653030303030303030303030303030303030303030303030303030303030303030222c202261636d65225d2c20226b696e6473223a205b5b2272656c61745c753030663372696f222c20747275655d2c205b2273796e633a222c2066616c73655d5d2c2022636f6e63757272656e6379223a20342c202272756e6e696e67223a20312c20227363686564756c6573223a205b5b2272656c61745c753030663372696f222c205b2230386130343763323564623135313136613533303138306630643836393939653030303030303030303030303030303030303030303030303030303030303030222c202261636d65225d2c2022302033202a202a202a20555443222c205b313735303030303030303030303030305d5d5d7d');
-SELECT pg_catalog.setval('stored_queue.arrival_number_seq', 33, true);
+SELECT pg_catalog.setval('stored_queue.arrival_number_seq', 36, true);
 SELECT pg_catalog.setval('stored_queue.change_arrival_seq', 5, true);
+SELECT pg_catalog.setval('stored_queue.limit_spend_number_seq', 2, true);
 ALTER TABLE ONLY stored_queue.access_tokens
     ADD CONSTRAINT access_tokens_pkey PRIMARY KEY (is_only_row);
 ALTER TABLE ONLY stored_queue.arrival
@@ -2763,20 +3866,34 @@ ALTER TABLE ONLY stored_queue.data
     ADD CONSTRAINT data_pkey PRIMARY KEY (key);
 ALTER TABLE ONLY stored_queue.feed
     ADD CONSTRAINT feed_pkey PRIMARY KEY (is_only_row);
+ALTER TABLE ONLY stored_queue.job_cost
+    ADD CONSTRAINT job_cost_pkey PRIMARY KEY (id);
 ALTER TABLE ONLY stored_queue.job_key
     ADD CONSTRAINT job_key_pkey PRIMARY KEY (scope, is_unique, key);
 ALTER TABLE ONLY stored_queue.job_limit
     ADD CONSTRAINT job_limit_pkey PRIMARY KEY (name);
 ALTER TABLE ONLY stored_queue.job
     ADD CONSTRAINT job_pkey PRIMARY KEY (id);
+ALTER TABLE ONLY stored_queue.key_setting
+    ADD CONSTRAINT key_setting_pkey PRIMARY KEY (name, key);
 ALTER TABLE ONLY stored_queue.lane
     ADD CONSTRAINT lane_pkey PRIMARY KEY (scope, job_group, kind);
+ALTER TABLE ONLY stored_queue.limit_budget
+    ADD CONSTRAINT limit_budget_pkey PRIMARY KEY (name);
+ALTER TABLE ONLY stored_queue.limit_spend
+    ADD CONSTRAINT limit_spend_pkey PRIMARY KEY (name, key, at, number);
+ALTER TABLE ONLY stored_queue.limit_total
+    ADD CONSTRAINT limit_total_pkey PRIMARY KEY (name, key);
 ALTER TABLE ONLY stored_queue.link
     ADD CONSTRAINT link_pkey PRIMARY KEY (dependency, dependent);
 ALTER TABLE ONLY stored_queue.meta
     ADD CONSTRAINT meta_pkey PRIMARY KEY (is_only_row);
 ALTER TABLE ONLY stored_queue.migration
     ADD CONSTRAINT migration_pkey PRIMARY KEY (telha_version);
+ALTER TABLE ONLY stored_queue.parked_job
+    ADD CONSTRAINT parked_job_pkey PRIMARY KEY (id);
+ALTER TABLE ONLY stored_queue.pause_end
+    ADD CONSTRAINT pause_end_pkey PRIMARY KEY (scope, kind);
 ALTER TABLE ONLY stored_queue.pause
     ADD CONSTRAINT pause_pkey PRIMARY KEY (scope, kind);
 ALTER TABLE ONLY stored_queue.pending_release
@@ -2814,16 +3931,22 @@ CREATE INDEX job_listed ON stored_queue.job USING btree (archived, scope, state,
 CREATE INDEX job_ready ON stored_queue.job USING btree (kind, place) WHERE (ready AND (state = 0));
 CREATE INDEX job_ready_in_scope ON stored_queue.job USING btree (scope, kind, grouped, place) WHERE ready;
 CREATE INDEX job_requeued ON stored_queue.job USING btree (((scope || job_group)), place) WHERE requeued;
+CREATE INDEX key_setting_cooling ON stored_queue.key_setting USING btree (cooldown_until) WHERE (cooldown_until IS NOT NULL);
 CREATE INDEX lane_closed ON stored_queue.lane USING btree (closed_until) WHERE (closed_until IS NOT NULL);
 CREATE INDEX lane_open ON stored_queue.lane USING btree (scope, kind, place) WHERE (closed_until IS NULL);
 CREATE INDEX lane_update_live ON stored_queue.lane_update USING btree (scope);
+CREATE INDEX limit_spend_by_age ON stored_queue.limit_spend USING btree (name, at);
+CREATE INDEX limit_spend_of_job ON stored_queue.limit_spend USING btree (id);
 CREATE INDEX limit_start_by_age ON stored_queue.limit_start USING btree (name, at);
 CREATE INDEX limit_start_of_key ON stored_queue.limit_start USING btree (name, key, at, seq);
+CREATE INDEX parked_job_of_key ON stored_queue.parked_job USING btree (scope, job_group);
 CREATE INDEX reserved_slot_by_end ON stored_queue.reserved_slot USING btree (ends_at);
 CREATE INDEX reserved_slot_of_key ON stored_queue.reserved_slot USING btree (((scope || job_group)));
 CREATE INDEX scope_head_closed ON stored_queue.scope_head USING btree (closed_until) WHERE (closed_until IS NOT NULL);
 CREATE INDEX scope_head_in_turn ON stored_queue.scope_head USING btree (kind, scope, place) WHERE (closed_until IS NULL);
 CREATE INDEX scope_head_open ON stored_queue.scope_head USING btree (kind, place) WHERE (closed_until IS NULL);
+CREATE TRIGGER pause_again BEFORE INSERT ON stored_queue.pause FOR EACH ROW EXECUTE FUNCTION stored_queue.pause_again_v1();
+CREATE TRIGGER pause_changed AFTER INSERT OR DELETE ON stored_queue.pause FOR EACH ROW EXECUTE FUNCTION stored_queue.pause_changed_v1();
 CREATE TRIGGER refill AFTER DELETE OR TRUNCATE ON stored_queue.access_tokens FOR EACH STATEMENT EXECUTE FUNCTION stored_queue.refill_v1();
 ALTER TABLE stored_queue.access_tokens ENABLE ALWAYS TRIGGER refill;
 CREATE TRIGGER refill AFTER DELETE OR TRUNCATE ON stored_queue.feed FOR EACH STATEMENT EXECUTE FUNCTION stored_queue.refill_v1();

@@ -22,6 +22,7 @@ CREATE TABLE {schema}.limit_spend (
     number bigint GENERATED ALWAYS AS IDENTITY,
     cost bigint NOT NULL,
     id bytea NOT NULL,  -- of the job, whose last row for each limit is that of its latest lease
+    generation bigint,  -- of the lease, if `telha copy` wrote the row; a claim does not know it
     PRIMARY KEY (name, key, at, number)
 ) WITH (autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 10000, vacuum_truncate = false);
 CREATE INDEX limit_spend_by_age ON {schema}.limit_spend (name, at);
