@@ -49,11 +49,23 @@ def expected_oldest_ready(queue: Queue, scope: Scope | None = None, kinds: Any =
     )
 
 
+def possible_oldest_ready(queue: Queue, scope: Scope | None) -> set[int | None]:
+    """Return the valid results of `Queue.oldest_ready`. Under limits, it may overlook jobs behind others."""
+    if not queue.limits():
+        return {expected_oldest_ready(queue, scope)}
+    jobs = [job for job in all_jobs(queue, scope) if job.state == JobState.PENDING and not queue.why_waiting(job)]
+    times = {job.job_id: max(job.created_at, job.not_before or 0) for job in jobs}
+    ready = sorted(queue.list(scope, ready=True, limit=1000), key=lambda job: (job.priority, job.created_at))
+    if ready and (latest := times.get(ready[0].job_id)):
+        return {at_us for at_us in times.values() if at_us <= latest}
+    return {None, *times.values()}
+
+
 def assert_stats_match(queue: Queue) -> None:
     """Assert that all statistics match the listed jobs. Requires that no other thread is writing."""
     for scope in (None, *queue.scopes()):
-        before, actual = expected_oldest_ready(queue, scope), queue.oldest_ready(scope)
-        assert actual in (before, expected_oldest_ready(queue, scope))  # a delayed job may become due between the calls
+        before, actual = possible_oldest_ready(queue, scope), queue.oldest_ready(scope)
+        assert actual in before or actual in possible_oldest_ready(queue, scope)  # a delayed job may have become due
         assert queue.counts_by_kind(scope) == expected_counts_by_kind(queue, scope)
         assert queue.counts(scope) == expected_counts(queue, scope)
 

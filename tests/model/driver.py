@@ -14,6 +14,7 @@ from random import Random
 from typing import Any, NamedTuple
 
 from telha_queue import QueueConfig
+from tests.model import budget_rules  # noqa: F401  # registers its rules
 from tests.model.machine import Machine
 from tests.model.rules import RULES, Draw, NotApplicable
 
@@ -52,6 +53,8 @@ PROFILES = {
 PROFILES["joins"] = PROFILES["graph"]._replace(groups=("graph", "joins"))
 PROFILES["limits"] = PROFILES["full"]._replace(groups=("core", "extended", "limits"))
 PROFILES["fair"] = PROFILES["limits"]._replace(config=PROFILES["full"].config.replace(fairness="fair"))
+PROFILES["budgets"] = PROFILES["full"]._replace(groups=("budgets",))
+PROFILES["fair_budgets"] = PROFILES["fair"]._replace(groups=("budgets",))
 
 
 class Step(NamedTuple):

@@ -67,7 +67,7 @@ def change_violations(old: JobRecord, new: JobRecord, *, single_transition: bool
     return [f"{text}: {describe(old)} -> {describe(new)}" for text, holds in checks.items() if not holds]
 
 
-def lease_order(jobs: list[JobRecord], kinds: object, paused: set[tuple], now_us: int) -> list[JobRecord]:
+def lease_order(jobs: list[JobRecord], paused: set[tuple], now_us: int) -> list[JobRecord]:
     """Return the ready jobs by priority, then by age. `paused` holds (scope, kind) pairs, with None for any."""
     ready = [
         job
@@ -75,7 +75,6 @@ def lease_order(jobs: list[JobRecord], kinds: object, paused: set[tuple], now_us
         if job.state == PENDING
         and not job.is_held
         and (job.not_before or 0) <= now_us < (job.expires_at or now_us + 1)
-        and matches_kind(job.kind, kinds)
         and paused.isdisjoint({(job.scope, None), (None, job.kind), (job.scope, job.kind)})
     ]
     return sorted(ready, key=lambda job: (job.priority, job.created_at))

@@ -14,7 +14,7 @@ from telha_queue.job import ReapReport
 from telha_queue.testing import ManualClock
 from tests.model import invariants
 from tests.model.limit_oracle import LimitOracle
-from tests.stats_checks import assert_stats_match, changes_by_job
+from tests.stats_checks import assert_stats_match, changes_by_job, possible_oldest_ready
 
 MAX_UUID = UUID(int=2**128 - 1)
 SCOPES = (Scope.SYSTEM, Scope.named("acme"), Scope.named("other"), Scope.tenant(MAX_UUID, MAX_UUID))
@@ -112,10 +112,11 @@ class Machine:
 
     def ready_ids(self, scope: Scope | None, kinds: object) -> list[UUID]:
         """Return the jobs that were ready when this step began, in priority order."""
-        jobs = list(self.jobs.values())
+        jobs, now_us = list(self.jobs.values()), self.now_us()
         paused = {(pause.scope, pause.kind) for pause in self.reference.paused()}
-        due = invariants.lease_order([job for job in jobs if scope in (None, job.scope)], kinds, paused, self.now_us())
-        return [job.job_id for job in self.limits.allowed(due, jobs, self.now_us())]
+        due = invariants.lease_order(jobs, paused, now_us)
+        wanted = [job for job in due if scope in (None, job.scope) and invariants.matches_kind(job.kind, kinds)]
+        return [job.job_id for job in self.limits.allowed(wanted, due, jobs, scope is not None, now_us)]
 
     def now_us(self) -> int:
         """Return the time that a call made now must use. The caller must then make such a call."""
@@ -188,8 +189,8 @@ class Machine:
         _assert_equal("counts_by_kind", queue.counts_by_kind(scope), reference.counts_by_kind(scope))
         if self.limits.by_name:
             _assert_equal("ready counts", queue.ready_counts_by_kind(scope), reference.ready_counts_by_kind(scope))
-        if self.all_features:
-            _assert_equal("oldest_ready", queue.oldest_ready(scope), reference.oldest_ready(scope))
+        if self.all_features and (oldest := queue.oldest_ready(scope)) != reference.oldest_ready(scope):
+            assert oldest in possible_oldest_ready(reference, scope), f"oldest_ready: got {oldest} in scope {scope}"
 
     def _check_changes(self, jobs: list[JobRecord], max_transitions: int | None) -> None:
         newest_us = max((job.created_at for job in self.jobs.values()), default=-1)

@@ -24,6 +24,9 @@ KIND_FILTERS = (None, None, None, "a", Exact("a"), ("b", Exact("ab")), "nothing"
 GROUPS = (None, "g", "g", "g2")
 LIMIT_WINDOWS_SECS = {"x": 1, "y": 5, "z": 60}
 """Each limit keeps its window, because engines may differ on which old starts a longer one counts."""
+BUDGET_WINDOWS_SECS = {"x": 5, "y": 1, "z": 20}
+BUDGETS = (6, 10, 10, 20)
+COSTS = (0, 1, 1, 2, 3, 5, 8, 12)
 WORKERS = ("w1", "w2")
 PRIORITIES = (0, 1, 1, 2, 255)
 DELAYS_SECS = (None, None, None, 0, 1, 7.5)
@@ -39,7 +42,7 @@ class Rule(NamedTuple):
     weight: float
     """Relative frequency."""
     group: str = "core"
-    """One of "core", "extended", "graph", "joins" and "limits". Each profile in driver.py selects groups."""
+    """Each profile in driver.py selects some groups."""
     max_transitions: int | None = 1
     """How many job transitions a step may make: 0, 1, or None for any number."""
     may_purge: bool = False
@@ -107,6 +110,8 @@ class Draw(Random):
         if self._machine.all_features and self.flag(1 / 3):
             on_conflict = self.choice(("return", "raise", "replace", "replace", "coalesce", "coalesce"))
             unique = Unique(self.choice(("u1", "u2")), self.choice(("leased", "done", "done", 5)), on_conflict)
+            if self.flag(1 / 3):
+                unique = Unique.debounce(unique.key, self.choice((0.5, 5, 60)))
         return JobSpec(
             self.choice(("a", "ab", "b")),
             self.choice(BLOBS),
@@ -118,6 +123,7 @@ class Draw(Random):
             expires_secs=self.choice((1, 3, 6, 30)) if self.flag(0.4) else None,
             unique=unique,
             group=self.choice(GROUPS) if self.flag() else None,
+            cost=self.choice(COSTS),
         )
 
     def dependent(self, spec: JobSpec, depends_on: list[Any]) -> JobSpec:
@@ -539,6 +545,8 @@ def join_add(machine, draw):
     draw.shuffle(parents)
     unique = Unique("join", on_conflict=draw.choice(("return", "replace", "coalesce"))) if draw.flag(0.3) else None
     spec = JobSpec("join", expires_secs=draw.choice((None, 15)), unique=unique)
+    if draw.flag(0.2):
+        spec = spec._replace(unique=Unique.debounce("join", 5), delay_secs=draw.choice((1, 9)))
     machine.call("enqueue", ACME, **draw.dependent(spec, parents)._asdict())
 
 
@@ -584,7 +592,8 @@ def set_limit(machine, draw):
         limit = machine.limits.by_name.get(name, limit)
     rate = (draw.randint(1, 4), LIMIT_WINDOWS_SECS[name]) if draw.flag(0.4) else None
     running, waiting = 1 if ordered else draw.choice((None, None, 1, 2, 3)), draw.choice((None, None, None, 2, 8))
-    limit = limit._replace(running=running, rate=rate, ordered=ordered, waiting=waiting)
+    cost_rate = (draw.choice(BUDGETS), BUDGET_WINDOWS_SECS[name]) if draw.flag(0.2) else None
+    limit = limit._replace(running=running, rate=rate, ordered=ordered, waiting=waiting, cost_rate=cost_rate)
     if machine.call("set_limit", **limit._asdict()) is None:
         machine.limits.set(limit)
     machine.call("limits")

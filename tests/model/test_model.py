@@ -15,12 +15,21 @@ from tests.seed import SEED
 from tests.selection import scaled
 
 EXAMPLES = int(os.environ.get("TELHA_ORACLE_EXAMPLES") or scaled(100))
-STEPS_PER_EXAMPLE = {"core": 25, "full": 50, "graph": 25, "joins": 4, "limits": 10, "fair": 10}
+STEPS_PER_EXAMPLE = {
+    "core": 25,
+    "full": 50,
+    "graph": 25,
+    "joins": 4,
+    "limits": 10,
+    "fair": 10,
+    "budgets": 10,
+    "fair_budgets": 10,
+}
 
 
 @pytest.mark.timeout(300)
 @pytest.mark.parametrize("profile", driver.PROFILES)
-@pytest.mark.matrix(keep=["rocks-full", "rocks-joins", "rocks-limits", "rocks-fair", "served-full"])
+@pytest.mark.matrix(keep=["rocks-full", "rocks-joins", "rocks-limits", "rocks-fair", "rocks-*budgets", "served-full"])
 def test_engine_matches_reference(engines, profile):
     _, failure = driver.explore(engines, profile, SEED, EXAMPLES * STEPS_PER_EXAMPLE[profile] // engines.slowdown)
     assert failure is None, failure
