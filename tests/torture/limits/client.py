@@ -6,18 +6,20 @@ import json
 import sys
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
+from math import inf
 from random import Random
 from threading import Event, Semaphore
 
-from telha_queue import Exact, JobRecord, JobSpec, Queue, QueueConfig, Scope, connect
+from telha_queue import Exact, JobRecord, JobSpec, Queue, QueueConfig, Scope, Unique, connect
 from telha_queue.errors import BacklogFull, InvalidTransition, LeaseConflict, StorageError
 from tests.polling import wait_until
-from tests.torture.limits.audit import audit
-from tests.torture.limits.oracle import Limit
+from tests.torture.limits.audit import MAX_WAIT_SECS, REPORTING_KIND, actual_cost, audit
+from tests.torture.limits.oracle import Limit, Oracle
 
 WORKERS = 8
 SCOPES = [Scope.named(name) for name in "ab"]
-KINDS = ("sync:a", "sync:b", "mail", "order")
+KINDS = ("sync:a", "sync:b", "mail", "order", "llm:a", "llm:b")
+COSTS = (1, 2, 4, 7, 12)
 RELAY = Scope.named("relay")
 LIMITS = {
     "groups": Limit("group", kinds="sync:", running=2),
@@ -26,7 +28,14 @@ LIMITS = {
     "orders": Limit("group", kinds="order", running=1, ordered=True, waiting=4),
     "tenants": Limit("scope", running=6, waiting=60),
     "relay": Limit("all", RELAY, running=1, rate=(3, 0.05)),
+    "tokens": Limit("all", kinds=REPORTING_KIND, cost_rate=(20, 0.1)),
+    "tenant tokens": Limit("scope", kinds=REPORTING_KIND, cost_rate=(15, 0.1), waiting=8),
 }
+OVERRIDES = {"tenant tokens": {"cost_rate": (50, 3), "waiting": 12}, "tenants": {"running": 4}}
+"""Those of the first scope. The long window outlasts a restart."""
+COOLING, PAUSED = Scope.named("cooling"), Scope.named("paused")
+"""Each has a job that is held back for longer than the run."""
+DEBOUNCED = JobSpec("llm:a", cost=4, delay_secs=0.02, unique=Unique.debounce("key", MAX_WAIT_SECS))
 
 
 class Client:
@@ -43,6 +52,12 @@ class Client:
         self._queue.set_weight(SCOPES[0], 2)
         for name, limit in LIMITS.items():
             self._queue.set_limit(name, **limit._asdict())
+        for name, numbers in OVERRIDES.items():
+            self._queue.set_limit_override(name, scope=SCOPES[0], **numbers)
+        self._queue.cool_down("tenants", 86_400, scope=COOLING)
+        self._queue.pause(PAUSED, duration_secs=86_400)
+        for scope in (COOLING, PAUSED):
+            self._queue.enqueue(scope, "held")
 
     def start(self) -> None:
         """Work in the background until `stop`."""
@@ -63,10 +78,14 @@ class Client:
             work.result()
 
     def audit(self) -> object:
-        # A client that was killed right after a cancellation has left its slot reserved.
+        # A client that was killed right after a cancellation has left its slot reserved. The short
+        # cooldowns and pauses end sooner than that.
         free_at_us = self._queue.last_seen_us() + round(self._queue.config.lease_ttl_secs * 1e6)
         wait_until(lambda: self._queue.now_us() > free_at_us)
-        return audit(self._queue, LIMITS)
+        oracle = Oracle(LIMITS)
+        oracle.overrides.update({name: {SCOPES[0].key: numbers} for name, numbers in OVERRIDES.items()})
+        oracle.cooldowns["tenants"][COOLING.key] = oracle.paused[PAUSED, None] = inf
+        return audit(self._queue, oracle)
 
     def fill_relay(self) -> None:
         self._queue.enqueue_many(RELAY, [JobSpec("relay")] * WORKERS, atomic=True)
@@ -82,7 +101,8 @@ class Client:
     def _run(self, rng: Random) -> None:
         queue = self._queue
         while not self._stopping.is_set():
-            specs = [JobSpec(rng.choice(KINDS), group=rng.choice("xy")) for _ in range(rng.randint(1, 3))]
+            specs = [JobSpec(kind, group=rng.choice("xy"), cost=rng.choice(COSTS)) for kind in rng.choices(KINDS, k=4)]
+            specs = specs[: rng.randint(1, 4)] + [DEBOUNCED] * (rng.random() < 0.2)
             try:
                 queue.enqueue_many(rng.choice(SCOPES), specs, atomic=rng.random() < 0.3)
             except BacklogFull:
@@ -90,17 +110,22 @@ class Client:
             except StorageError as error:  # a resent call cannot know whether its first attempt filled the backlog
                 if error.outcome != "unknown" or "the backlog of limit" not in str(error):
                     raise
-            scope, kinds = rng.choice([None, None, *SCOPES]), rng.choice((None, None, "sync:", Exact("order")))
+            scope, kinds = rng.choice([None, None, *SCOPES]), rng.choice((None, None, "sync:", Exact("order"), "llm:a"))
             for job in queue.lease_many(scope, rng.choice((1, 1, 5)), kinds, worker_id="w"):
                 with suppress(LeaseConflict, InvalidTransition):  # the lease may have been reaped
                     self._finish(job, rng)
             if (roll := rng.random()) < 0.1:
                 steps_clock = roll < 0.01 and self._mode != "postgres"
                 queue.reap_expired(queue.now_us() + 500_000 if steps_clock else None)
+            elif roll < 0.12:
+                queue.pause(rng.choice(SCOPES), rng.choice(KINDS), duration_secs=0.02)
             self._steps.release()
 
     def _finish(self, job: JobRecord, rng: Random) -> None:
-        match rng.randrange(8):
+        is_reporting = job.kind.startswith(REPORTING_KIND)
+        if is_reporting and rng.random() < 0.7:
+            self._queue.report_cost(job, actual_cost(job.cost))
+        match rng.randrange(9):
             case 0:
                 self._queue.fail(job, "error", delay_secs=rng.choice((0, 0.02)))
             case 1:
@@ -114,6 +139,8 @@ class Client:
             case 5:
                 for following in self._queue.finish_many([job], n=2, worker_id=job.worker_id)[1]:
                     self._finish(following, rng)
+            case 6 if not is_reporting and rng.random() < 0.3:
+                self._queue.throttle(job, 0.01)
             case _:
                 self._queue.complete(job)
 

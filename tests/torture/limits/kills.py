@@ -102,7 +102,7 @@ def _run_queue(mode: str, request: Request, number: int) -> Result:
     return Result(KILLS_PER_QUEUE, counters=counters, failures=messages)
 
 
-METRICS = ("leases", "leases that reached a limit")
+METRICS = ("leases", "leases that reached a limit", "leases that reached a budget")
 EMBEDDED = Harness(
     name="limit-kills",
     description="Kills a process whose eight threads compete under limits",

@@ -71,6 +71,7 @@ def _run_sequence(request: Request, storage: Callable, number: int) -> Result:
             for _ in range(STEPS):
                 sequence.step()
             sequence.check_storage()
+            sequence.drain()
         except Exception as error:  # noqa: BLE001  # any error needs the calls that led to it
             problem = error if isinstance(error, AssertionError) else traceback.format_exc(-3)
             lines = [f"sequence {number} ({fairness}): {problem}", sequence.state(), *sequence.log[-LOGGED_STEPS:]]

@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from itertools import count
+from math import inf
 from random import Random
 from types import SimpleNamespace
 
-from telha_queue import Exact, JobRecord, JobSpec, JobState, Queue, Scope
+from telha_queue import Exact, JobRecord, JobSpec, JobState, Queue, Scope, Unique
 from telha_queue.errors import BacklogFull
 from telha_queue.testing import ManualClock
+from tests.torture.limits import prediction
 from tests.torture.limits.oracle import Limit, Oracle, describe, matches
 
 SCOPES = sorted((Scope.named(name) for name in "abc"), key=lambda scope: scope.key)
@@ -19,6 +21,11 @@ FILTERS = (None, None, None, "sync:", Exact("mail"))
 GROUPS = (None, "g", "g", "g1", "é")
 WINDOW_SECS = {"first": None, "second": None, "short": 2, "long": 7}
 """By limit name. A window never changes, because an engine may already have trimmed what a longer one would cover."""
+BUDGET_WINDOW_SECS = {"first": None, "second": 3, "short": 5, "long": 7}
+LONGEST_WINDOW_SECS = 9
+BUDGETS = (8, 12, 30)
+COSTS = (0, 1, 1, 1, 2, 3, 5, 8, 13)
+MAX_WAIT_SECS = 4
 MAX_PENDING_JOBS = 70
 
 
@@ -39,13 +46,18 @@ class Sequence:
         """Make one random call with a random client. Raises AssertionError if its result is wrong."""
         actions = {
             self._enqueue: 16,
-            self._lease: 24,
+            self._debounce: 3,
+            self._lease: 22,
+            self._wait: 4,
+            self._report_cost: 4,
+            self._change_override: 4,
+            self._cool_down: 1,
             self._finish: 24,
             self._operate: 7,
             self._report_cancelled: 2,
             self._count_ready: 8,
             self._step_clock: 9,
-            self._change_limit: 5,
+            self._change_limit: 6,
             self._change_scope: 2,
             self._reap: 3,
             self._restart: 2,
@@ -54,13 +66,32 @@ class Sequence:
         self._oracle.load(self._queue)
         self._rng.choices(list(actions), list(actions.values()))[0]()
 
+    def drain(self) -> None:
+        """Assert that a worker finishes every job that is not oversized, so that no jobs wait for each other."""
+        oracle = self._oracle
+        while oracle.paused:
+            self._call("resume", *oracle.paused.popitem()[0])
+        for _ in range(2 * MAX_PENDING_JOBS):
+            oracle.load(self._queue)
+            self._queue.complete_many(oracle.leased)
+            for job in filter(oracle.is_oversized, oracle.pending):
+                self._queue.cancel(job.scope, job.job_id)
+            self._set_clock(oracle.now_us + 3600 * 10**6)
+            self._reap()
+            oracle.load(self._queue)
+            if not oracle.pending:
+                return
+            assert self._call("lease_many", None, 1000, worker_id="w"), f"deadlock among {_describe(oracle.pending)}"
+        raise AssertionError("the backlog does not drain")
+
     def check_storage(self) -> None:
         findings = self._clients[0].fsck().findings
         assert not findings, f"fsck found {findings}"
 
     def state(self) -> str:
         oracle = self._oracle
-        return f"limits {oracle.limits}; leased {_describe(oracle.leased)}; paused {oracle.paused}"
+        keys = f"overrides {dict(oracle.overrides)}; cooldowns {dict(oracle.cooldowns)}; paused {oracle.paused}"
+        return f"at {oracle.now_us}: limits {oracle.limits}; {keys}; leased {_describe(oracle.leased)}"
 
     def _call(self, method: str, *args: object, **options: object) -> object:
         self.log.append(f"{method} {_describe(args)} {options or ''}")
@@ -78,7 +109,9 @@ class Sequence:
         extras = [{}] * 6 + [{"priority": 1}, {"delay_secs": 3}, {"expires_secs": 4}]
         extras.append({"depends_on": parents or None, "dependency_policy": "proceed" if parents else "hold"})
         specs = [
-            JobSpec(choice(KINDS), b"%d" % next(self._numbers), group=choice(GROUPS), **choice(extras))
+            JobSpec(
+                choice(KINDS), b"%d" % next(self._numbers), group=choice(GROUPS), cost=choice(COSTS), **choice(extras)
+            )
             for _ in range(choice((1, 1, 2, 4, 12)))
         ]
         before = len(oracle.pending)
@@ -90,6 +123,22 @@ class Sequence:
         self._set_clock(oracle.now_us + 100)  # keeps `created_at` distinct between clients
         return len(oracle.pending) > before
 
+    def _debounce(self) -> None:
+        choice, oracle = self._rng.choice, self._oracle
+        scope, secs = choice(SCOPES[:2]), choice((1, 3, 9))
+        spec = JobSpec(KINDS[0], b"%d" % next(self._numbers), delay_secs=secs, cost=choice(COSTS))
+        spec = spec._replace(unique=Unique.debounce("key", MAX_WAIT_SECS))
+        holders = [job for job in oracle.pending if job.unique_key and job.scope == scope and not job.lease_generation]
+        (job,) = self._call("enqueue_many", scope, [spec])
+        if not isinstance(job, BacklogFull) or holders:
+            assert (job.payload, job.cost) == (spec.payload, spec.cost), "the debounced job is not the latest"
+        for holder in holders:
+            due_us = min(oracle.now_us + secs * 10**6, holder.created_at + MAX_WAIT_SECS * 10**6)
+            expected = holder.job_id, max(holder.not_before or 0, due_us)
+            assert (job.job_id, job.not_before) == expected, f"{describe(holder)} was not postponed to {expected}"
+            self.counters["debounced jobs"] += 1
+        self._set_clock(oracle.now_us + 100)
+
     def _filter(self) -> tuple[Scope | None, str | None]:
         return self._rng.choice([None] * 3 + SCOPES), self._rng.choice(FILTERS)
 
@@ -97,39 +146,54 @@ class Sequence:
         (scope, kinds), n = self._filter(), self._rng.choice((1, 1, 1, 2, 8))
         self._check_lease(self._call("lease_many", scope, n, kinds, worker_id="w"), n, scope, kinds)
 
+    def _predict(self, oracle: Oracle, n: int, scope: Scope | None, kinds: str | None) -> Iterable[list[JobRecord]]:
+        """Return the valid results of a lease."""
+        if scope is None and self._queue.config.fairness == "fair":
+            return prediction.in_turns(oracle, self._weights, kinds, n)
+        return [prediction.in_priority_order(oracle, scope, kinds, n)]
+
     def _check_lease(self, jobs: list[JobRecord], n: int, scope: Scope | None, kinds: str | None) -> None:
-        oracle, is_fair = self._oracle, self._queue.config.fairness == "fair"
-        turns = {(tenant, left) for tenant in SCOPES for left in range(4)}  # a batch may start anywhere in a round
+        oracle, before = self._oracle, self._oracle.trial()
         for job in jobs:
             assert not oracle.blockers(job), f"limit exceeded: {describe(job)} despite {oracle.blockers(job)}"
-            eligible = oracle.eligible(scope, kinds)
-            if is_fair:
-                scopes = {other.scope for other in eligible}
-                turns = {self._next_turn(*turn, scopes) for turn in turns}
-                turns = {turn for turn in turns if turn[0] == job.scope}
-                assert turns, f"{describe(job)} was leased out of turn; weights {self._weights}"
-                eligible = [other for other in eligible if other.scope == job.scope]
-            assert _describe(eligible[:1]) == _describe([job]), f"{describe(job)} overtook {_describe(eligible[:1])}"
             oracle.lease(job, oracle.now_us)
+        if _describe(jobs) not in map(_describe, self._predict(before, n, scope, kinds)):
+            valid = list(self._predict(before, n, scope, kinds))
+            is_short = any(_describe(each[: len(jobs)]) == _describe(jobs) for each in valid if len(each) > len(jobs))
+            expected = " or ".join(sorted(set(map(_describe, valid))))
+            raise AssertionError(f"{'idle slot' if is_short else 'wrong order'}: expected {expected}")
         self.counters["leases"] += len(jobs)
         if len(jobs) < n:
-            idle = oracle.eligible(scope, kinds)
-            assert not idle, f"idle slot: {_describe(idle)} could be leased"
             due = [job for job in oracle.pending if matches(job, scope, kinds) and oracle.is_due(job)]
             self.counters.update({f"held by {rule.split()[1]}" for job in due for rule in oracle.blockers(job)})
 
-    def _next_turn(self, scope: Scope, left: int, eligible: set[Scope]) -> tuple[Scope | None, int]:
-        """Return the scope of the next fair lease, and the leases that then remain of its turn."""
-        if left and scope in eligible:
-            return scope, left - 1
-        following = (other for other in (SCOPES * 2)[SCOPES.index(scope) + 1 :] if other in eligible)
-        return next(((other, self._weights[other] - 1) for other in following), (None, 0))
+    def _wait(self) -> None:
+        """Lease all that is ready, and check that a waiter would then neither spin nor sleep through a ready job."""
+        (scope, kinds), oracle = self._filter(), self._oracle
+        while jobs := self._call("lease_many", scope, 100, kinds, worker_id="w"):
+            self._check_lease(jobs, 100, scope, kinds)
+        self._check_lease([], 100, scope, kinds)
+        due_us = self._call("next_due", scope, kinds, self._queue.ready_ticket(scope)) or inf
+        assert due_us > oracle.now_us, "a waiter would spin"
+        reaped_us = min(
+            (job.expires_at for job in oracle.pending if job.expires_at), default=inf
+        )  # the reaper wakes it
+        later = oracle.trial()
+        for end_us in [end_us for end_us in oracle.next_ends() if end_us < min(due_us, reaped_us)][-2:]:
+            later.now_us = end_us
+            assert not all(self._predict(later, 1, scope, kinds)), f"a waiter would sleep through {end_us}"
+
+    def _report_cost(self) -> None:
+        if leased := self._oracle.leased:
+            job, cost = self._rng.choice(leased), self._rng.choice(COSTS)
+            self._call("report_cost", job, cost)
+            self._oracle.report_cost(job, cost)
 
     def _finish(self) -> None:
         if not (leased := self._oracle.leased):
             return
         job, delay_secs = self._rng.choice(leased), self._rng.choice((0, 2))
-        match self._rng.randrange(7):
+        match self._rng.randrange(8):
             case 0:
                 self._call("fail", job, "error", delay_secs=delay_secs)
             case 1:
@@ -146,6 +210,9 @@ class Sequence:
                 self._check_lease([following] if following else [], 1, job.scope, None)
             case 5:
                 self._call("complete_many", leased[::2], atomic=True)
+            case 6 if self._rng.random() < 0.5:
+                self._call("throttle", job, delay_secs)
+                self._oracle.throttle(job, self._oracle.now_us + delay_secs * 10**6)
             case _:
                 self._call("complete", job)
 
@@ -172,7 +239,7 @@ class Sequence:
 
     def _count_ready(self) -> None:
         scope, kinds = self._filter()
-        ready = sorted(map(describe, self._oracle.ready(scope, kinds)))
+        ready = sorted(map(describe, prediction.in_priority_order(self._oracle, scope, kinds)))
         assert self._call("ready_count", scope, kinds=kinds) == len(ready), f"wrong ready count: expected {ready}"
         listed = self._call("list", scope, kinds=kinds, ready=True, limit=1000)
         assert sorted(map(describe, listed)) == ready, f"wrong ready list: expected {ready}"
@@ -180,9 +247,7 @@ class Sequence:
     def _step_clock(self) -> None:
         now_us = self._oracle.now_us
         times = [now_us + secs * 10**6 for secs in (-3600, -1, 1, 1, 2, 30)]
-        ends = [at + WINDOW_SECS[name] * 10**6 for name, starts in self._oracle.starts.items() for at, _ in starts]
-        ends += [end_us for end_us, _ in self._oracle.cancelled]
-        if end_us := min((end_us for end_us in ends if end_us > now_us), default=0):
+        for end_us in self._oracle.next_ends()[:1]:
             times += [end_us - 1, end_us] * 2
         at_us = self._rng.choice(times)
         self.log.append(f"clock {at_us - now_us:+} us")
@@ -197,31 +262,79 @@ class Sequence:
     def _change_limit(self) -> None:
         choice, oracle = self._rng.choice, self._oracle
         name = choice(list(WINDOW_SECS))
-        old = oracle.limits.pop(name, None)
+        old, new = oracle.limits.pop(name, None), None
         if old and self._rng.random() < 0.3:
             self._call("remove_limit", name)
-            oracle.starts.pop(name, None)
-            return
-        selector = (choice(("group", "group", "scope", "kind", "all")), *self._filter())
-        if old and choice((True, False)):
-            selector = old[:3]
-        if not old or selector != old[:3]:
-            oracle.starts.pop(name, None)
-        rate = WINDOW_SECS[name] and (choice((1, 2, 5)), WINDOW_SECS[name])
-        running = choice((None, None, 1, 3) if rate else (1, 1, 2, 4))
-        ordered = running == 1 and self._rng.random() < 0.7
-        oracle.limits[name] = Limit(*selector, running, rate, ordered, choice((None, None, None, 4, 20)))
-        self._call("set_limit", name, **oracle.limits[name]._asdict())
+        else:
+            selector = (choice(("group", "group", "scope", "kind", "all")), *self._filter())
+            if old and choice((True, False)):
+                selector = old[:3]
+            has_budget = BUDGET_WINDOW_SECS[name] and self._rng.random() < 0.6
+            cost_rate = (choice(BUDGETS), BUDGET_WINDOW_SECS[name]) if has_budget else None
+            has_rate = WINDOW_SECS[name] and (not cost_rate or self._rng.random() < 0.3)
+            rate = (choice((1, 2, 5)), WINDOW_SECS[name]) if has_rate else None
+            running = choice((None, None, None, 1, 3) if rate or cost_rate else (1, 1, 2, 4))
+            ordered = running == 1 and self._rng.random() < 0.7
+            new = Limit(*selector, running, rate, ordered, choice((None, None, None, 4, 20)), cost_rate)
+            oracle.limits[name] = new
+            self._call("set_limit", name, **new._asdict())
+        for rule in ("rate", "cost_rate"):
+            if not (old and new and old[:3] == new[:3] and getattr(new, rule)):
+                oracle.starts.pop((name, rule), None)
+        if not (old and new and old.by == new.by):
+            oracle.overrides.pop(name, None)
+            oracle.cooldowns.pop(name, None)
+
+    def _keys(self) -> list[tuple[str, object, dict[str, object]]]:
+        """Return at most one random key in use: its limit's name, its value in the oracle, and its arguments."""
+        oracle = self._oracle
+        keys = [(*each, job) for job in oracle.pending[:10] + oracle.leased[:10] for each in oracle.limits_of(job)]
+        if not keys:
+            return []
+        name, limit, job = self._rng.choice(keys)
+        parts = {"group": ("scope", "group"), "all": ()}.get(limit.by, (limit.by,))
+        return [(name, limit.key(job), {part: getattr(job, part) for part in parts})]
+
+    def _change_override(self) -> None:
+        choice, oracle = self._rng.choice, self._oracle
+        for name, key, arguments in self._keys():
+            if not arguments:
+                return
+            limit, window_secs = oracle.limits[name], choice((None, None, None, 1, LONGEST_WINDOW_SECS))
+            numbers = {
+                "running": not limit.ordered and choice((1, 5)),
+                "rate": (choice((1, 8)), window_secs or WINDOW_SECS[name]),
+                "cost_rate": (choice((3, *BUDGETS)), window_secs or BUDGET_WINDOW_SECS[name]),
+                "waiting": choice((2, 40)),
+            }
+            numbers = {
+                rule: n for rule, n in numbers.items() if n and getattr(limit, rule) and self._rng.random() < 0.7
+            }
+            old, oracle.overrides[name][key] = oracle.overrides[name].get(key, {}), numbers
+            self._call("set_limit_override" if numbers else "remove_limit_override", name, **arguments, **numbers)
+            self.counters["overrides"] += 1
+            for rule, windows in (("rate", WINDOW_SECS), ("cost_rate", BUDGET_WINDOW_SECS)):
+                old_secs, new_secs = (each.get(rule, (0, windows[name]))[1] for each in (old, numbers))
+                if new_secs and new_secs > old_secs:  # the engine may have trimmed starts that now count
+                    self._set_clock(oracle.now_us + LONGEST_WINDOW_SECS * 10**6)
+
+    def _cool_down(self) -> None:
+        for name, key, arguments in self._keys():
+            secs = self._rng.choice((0, 1, 5))
+            self._call("cool_down", name, secs, **arguments)
+            self._oracle.cooldowns[name][key] = self._oracle.now_us + secs * 10**6
 
     def _change_scope(self) -> None:
-        scope, paused = self._rng.choice(SCOPES), self._oracle.paused
-        if paused:
-            self._call("resume", paused.pop())
-        elif self._rng.random() < 0.4:
-            paused.add(scope)
-            self._call("pause", scope)
+        scope, oracle = self._rng.choice(SCOPES), self._oracle
+        if endless := [target for target, end_us in oracle.paused.items() if end_us == inf]:
+            del oracle.paused[endless[0]]
+            self._call("resume", *endless[0])
+        elif self._rng.random() < 0.6:
+            secs = self._rng.choice((None, 1, 5))
+            oracle.pause(scope, None, oracle.now_us + secs * 10**6 if secs else inf)
+            self._call("pause", scope, duration_secs=secs)
         else:
-            self._weights[scope] = self._rng.randint(1, 3)
+            self._weights[scope] = self._rng.randint(1, prediction.MAX_WEIGHT)
             self._call("set_weight", scope, self._weights[scope])
 
     def _reap(self) -> None:

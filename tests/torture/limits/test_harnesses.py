@@ -25,4 +25,5 @@ def test_leases_match_oracle_across_restarts_and_clock_steps(harness):
 @pytest.mark.matrix
 @pytest.mark.parametrize("harness", [kills.EMBEDDED, kills.SHARED, kills.POSTGRES], ids=["rocks", "shared", "postgres"])
 def test_limits_hold_among_eight_workers_across_kills(harness):
-    assert check(harness).counters["leases that reached a limit"] > 0
+    counters = check(harness).counters
+    assert counters["leases that reached a limit"] > counters["leases that reached a budget"] > 0

@@ -10,7 +10,7 @@ from tests.seed import SEED
 from tests.torture.harness import Request
 from tests.torture.limits import properties
 from tests.torture.limits.audit import audit
-from tests.torture.limits.oracle import Limit
+from tests.torture.limits.oracle import Limit, Oracle
 from tests.torture.limits.sequence import Sequence
 
 
@@ -21,7 +21,12 @@ def test_memory_engine_matches_oracle(tmp_path):
 @pytest.mark.matrix
 @pytest.mark.parametrize(
     ("fault", "message"),
-    [({"running": 99, "ordered": False}, "limit exceeded"), ({"running": 1}, "idle slot")],
+    [
+        ({"running": 99, "ordered": False}, "limit exceeded"),
+        ({"running": 1}, "idle slot"),
+        ({"cost_rate": (999, 1)}, "limit exceeded"),
+        ({"cost_rate": (30, 999)}, "idle slot"),
+    ],
 )
 def test_sequences_detect_wrong_limit(tmp_path, monkeypatch, fault, message):
     set_limit = Queue.set_limit
@@ -37,6 +42,8 @@ def test_sequences_detect_wrong_limit(tmp_path, monkeypatch, fault, message):
         ({"rate": (3, 60)}, {"rate": (2, 60)}, "limit exceeded (limit: rate)"),
         ({"running": 1}, {"running": 1, "ordered": True}, "limit exceeded (limit: ordered)"),
         ({"waiting": 4}, {"waiting": 3}, "limit exceeded (waiting)"),
+        ({"cost_rate": (9, 60)}, {"cost_rate": (8, 60)}, "limit exceeded (limit: cost_rate)"),
+        ({"cost_rate": (8, 60)}, {"cost_rate": (9, 60)}, "idle slot"),
         ({"running": 2}, {"running": 3}, "idle slot"),
         ({"rate": (3, 60)}, {"rate": (4, 60)}, "idle slot"),
     ],
@@ -46,9 +53,9 @@ def test_audit_detects_wrong_limit(enforced, expected, message):
     queue.keep_changes()
     queue.set_limit("limit", by="group", **enforced)
     for _ in range(4):
-        queue.enqueue(Scope.SYSTEM, "job", group="g")
+        queue.enqueue(Scope.SYSTEM, "job", group="g", cost=3)
     queue.fail(queue.lease_next(Scope.SYSTEM, worker_id="w"), "error")
     queue.lease_many(None, 4, worker_id="w")
-    assert audit(queue, {"limit": Limit("group", **enforced)})[0] == []
-    [failure], _ = audit(queue, {"limit": Limit("group", **expected)})
+    assert audit(queue, Oracle({"limit": Limit("group", **enforced)}))[0] == []
+    [failure], _ = audit(queue, Oracle({"limit": Limit("group", **expected)}))
     assert failure.startswith(message)
