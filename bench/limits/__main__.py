@@ -12,24 +12,35 @@ from functools import partial
 import psycopg
 
 from bench import both_engines, report
-from bench.limits import measure
+from bench.limits import budgets, measure
 from bench.limits.scenarios import SCENARIOS, Scenario
 from bench.load import Measurement, Options
 
 PAGE = report.PAGE.with_name("limits.md")
+NAMES = (*SCENARIOS, "budgets")
 
 
 def main() -> int:
     """Return 0 if every selected benchmark meets its targets, otherwise 1."""
     parser = argparse.ArgumentParser(prog="python -m bench.limits", description=__doc__)
-    parser.add_argument("--only", nargs="+", choices=SCENARIOS, help="run these scenarios; do not update the docs")
+    parser.add_argument("--only", nargs="+", choices=NAMES, help="run these scenarios; do not update the docs")
     arguments = both_engines.parse_arguments(parser)
-    scenarios = [SCENARIOS[name] for name in dict.fromkeys(arguments.only or SCENARIOS)]
-    return both_engines.run(partial(_run, scenarios), arguments, None if arguments.only else PAGE)
+    names = list(dict.fromkeys(arguments.only or NAMES))
+    return both_engines.run(partial(_run, names), arguments, None if arguments.only else PAGE)
 
 
-def _run(
-    scenarios: list[Scenario], engine: str, new_location: Callable[[], str], options: Options
+def _run(names: list[str], engine: str, new_location: Callable[[], str], options: Options) -> Iterator[Measurement]:
+    secs = 0.5 if options.quick else 1.5
+    yield from _run_scenarios(
+        [SCENARIOS[name] for name in names if name in SCENARIOS], engine, new_location, options, secs
+    )
+    for case in budgets.CASES if "budgets" in names else ():
+        scaled = case._replace(groups=case.groups // options.size(1, 20))
+        yield from budgets.compare(scaled, new_location(), new_location(), secs)
+
+
+def _run_scenarios(
+    scenarios: list[Scenario], engine: str, new_location: Callable[[], str], options: Options, secs: float
 ) -> Iterator[Measurement]:
     """Fill all queues in parallel, then measure one at a time."""
     queues = [(new_location(), scenario, scenario.size // options.size(1, 20)) for scenario in scenarios]
@@ -46,7 +57,7 @@ def _run(
             if engine == "postgres":
                 with psycopg.connect(large, autocommit=True) as connection:
                     connection.execute("VACUUM ANALYZE")  # so that autovacuum does not start during the timing
-            leases = measure.compare_leases(scenario, large, empty, new_location(), 0.5 if options.quick else 1.5)
+            leases = measure.compare_leases(scenario, large, empty, new_location(), secs)
             for result in (*leases, *measure.compare_footprints(*footprints)):
                 label = f"{scenario.label.format(size)}: {result.label}"
                 yield result._replace(label=label, target=result.target if engine == "rocks" else None)
