@@ -197,3 +197,15 @@ def test_scope_without_room_in_its_own_budget_loses_its_turn(fair):
     add_priced(fair, "a60 b60 c1", A)
     add_priced(fair, "d30 e30 f30", B)
     assert names(lease_singly(fair)) == "a60 d30 e30 f30"
+
+
+def test_job_behind_a_refused_one_closes_no_other_budget(fair):
+    fair.set_limit("both", cost_rate=(100, 60))
+    fair.set_limit("large", kinds="large", cost_rate=(100, 60))
+    add_priced(fair, "a60", C, "large")
+    lease_all(fair)
+    fair.set_limit("both", cost_rate=(120, 60))
+    add_priced(fair, "b50", A, "large")
+    add_priced(fair, "c70", B, "large")
+    add_priced(fair, "d10", C)
+    assert names(lease_all(fair)) == "d10"

@@ -35,6 +35,8 @@ class Usage:
             if self._rule_blocks(job):
                 continue
             budgets, contender = self._budgets_of(job), _contender(job)
+            if any(budget.has_refused(contender) for budget in budgets):
+                continue
             if all(budget.admits(contender, call, self._is_holder(job)) for budget in budgets):
                 for budget in budgets:
                     budget.take(contender)

@@ -71,9 +71,13 @@ class Budget:
         self._refused_kinds: set[str] = set()
         self._is_closed = False
 
+    def has_refused(self, job: Contender) -> bool:
+        """Whether an earlier refusal covers a job. It is then skipped, so that it closes no other budget."""
+        return self._is_closed or job.kind in self._refused_kinds
+
     def admits(self, job: Contender, call: Call, is_holder: bool) -> bool:
         """Whether a job fits. After a refusal, no job of its kind does, nor any job if scopes take turns in the key."""
-        if self._is_closed or job.kind in self._refused_kinds:
+        if self.has_refused(job):
             return False
         if self.fits(job, call, is_holder):
             return True

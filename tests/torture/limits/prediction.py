@@ -53,6 +53,8 @@ class _Call:
             if any(not rule.endswith("cost_rate") for rule in oracle.blockers(job)):
                 continue
             budgets = sorted((_width(limit), name, limit) for name, limit in oracle.limits_of(job) if limit.cost_rate)
+            if any(self._lane(job, name, limit) in self._refused for _, name, limit in budgets):
+                continue
             if all(self._fits(job, name, limit) for _, name, limit in budgets):
                 oracle.lease(job, oracle.now_us)
                 self._due.remove(job)
@@ -65,10 +67,14 @@ class _Call:
         rivals = rivals[:1] + [first for first in earlier[:1] if has_turns and first.cost > job.cost]
         kept = [each.cost for each in rivals if all(holder == each for holder in oracle.holders(each).values())]
         need = job.cost + (0 if job in oracle.holders(job).values() else max(kept, default=0))
-        lane = name, limit.key(job), None if has_turns else job.kind
         if (min(need, limit.cost_rate[0]) if has_turns else need) > oracle.room(name, limit, "cost_rate", job):
-            self._refused.add(lane)
-        return lane not in self._refused
+            self._refused.add(self._lane(job, name, limit))
+            return False
+        return True
+
+    def _lane(self, job: JobRecord, name: str, limit: Limit) -> tuple[str, object, str | None]:
+        """Return what a refusal of this job closes."""
+        return name, limit.key(job), None if self._is_fair and _width(limit) == 2 else job.kind
 
 
 def _width(limit: Limit) -> int:

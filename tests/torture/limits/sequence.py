@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterable
+from contextlib import suppress
 from itertools import count
 from math import inf
 from random import Random
 from types import SimpleNamespace
 
 from telha_queue import Exact, JobRecord, JobSpec, JobState, Queue, Scope, Unique
-from telha_queue.errors import BacklogFull
+from telha_queue.errors import BacklogFull, UniqueConflict
 from telha_queue.testing import ManualClock
 from tests.torture.limits import prediction
 from tests.torture.limits.oracle import Limit, Oracle, describe, matches
@@ -224,7 +225,8 @@ class Sequence:
         job = self._rng.choice(jobs)
         self.log.append(f"on {describe(job)}:")
         if jobs is dead:
-            self._call("retry", job.scope, job.job_id)
+            with suppress(UniqueConflict):
+                self._call("retry", job.scope, job.job_id)
         elif job.state == JobState.PENDING and not job.expires_at and self._rng.random() < 0.6:
             change = self._rng.choice(({"priority": 0}, {"priority": 200}, {"delay_secs": 0}, {"delay_secs": 3}))
             self._call("reschedule", job.scope, job.job_id, **change)

@@ -22,15 +22,19 @@ def test_memory_engine_matches_oracle(tmp_path):
 @pytest.mark.parametrize(
     ("fault", "message"),
     [
-        ({"running": 99, "ordered": False}, "limit exceeded"),
-        ({"running": 1}, "idle slot"),
-        ({"cost_rate": (999, 1)}, "limit exceeded"),
-        ({"cost_rate": (30, 999)}, "idle slot"),
+        (lambda _: {"running": 99, "ordered": False}, "limit exceeded"),
+        (lambda _: {"running": 1}, "idle slot"),
+        (lambda budget: {"cost_rate": budget and (budget[0], budget[1] - 2)}, "limit exceeded"),
+        (lambda budget: {"cost_rate": budget and (budget[0], budget[1] + 9)}, "idle slot"),
     ],
 )
 def test_sequences_detect_wrong_limit(tmp_path, monkeypatch, fault, message):
     set_limit = Queue.set_limit
-    monkeypatch.setattr(Queue, "set_limit", lambda queue, name, **rules: set_limit(queue, name, **rules | fault))
+
+    def set_wrong_limit(queue, name, **rules):
+        set_limit(queue, name, **rules | fault(rules["cost_rate"]))
+
+    monkeypatch.setattr(Queue, "set_limit", set_wrong_limit)
     monkeypatch.setattr(Sequence, "_count_ready", lambda _: None)
     assert message in "".join(properties.run(Request("ci", 6, 1, tmp_path), properties.in_memory).failures)
 
