@@ -28,10 +28,10 @@ LIMITS = {
     "orders": Limit("group", kinds="order", running=1, ordered=True, waiting=4),
     "tenants": Limit("scope", running=6, waiting=60),
     "relay": Limit("all", RELAY, running=1, rate=(3, 0.05)),
-    "tokens": Limit("all", kinds=REPORTING_KIND, cost_rate=(20, 0.1)),
+    "tokens": Limit("all", kinds=REPORTING_KIND, cost_rate=(28, 0.1)),
     "tenant tokens": Limit("scope", kinds=REPORTING_KIND, cost_rate=(15, 0.1), waiting=8),
 }
-OVERRIDES = {"tenant tokens": {"cost_rate": (50, 3), "waiting": 12}, "tenants": {"running": 4}}
+OVERRIDES = {"tenant tokens": {"cost_rate": (120, 2), "waiting": 12}, "tenants": {"running": 4}}
 """Those of the first scope. The long window outlasts a restart."""
 COOLING, PAUSED = Scope.named("cooling"), Scope.named("paused")
 """Each has a job that is held back for longer than the run."""

@@ -24,7 +24,7 @@ WINDOW_SECS = {"first": None, "second": None, "short": 2, "long": 7}
 """By limit name. A window never changes, because an engine may already have trimmed what a longer one would cover."""
 BUDGET_WINDOW_SECS = {"first": None, "second": 3, "short": 5, "long": 7}
 LONGEST_WINDOW_SECS = 9
-BUDGETS = (8, 12, 30)
+BUDGETS = (8, 13, 20)
 COSTS = (0, 1, 1, 1, 2, 3, 5, 8, 13)
 MAX_WAIT_SECS = 4
 MAX_PENDING_JOBS = 70
@@ -42,6 +42,8 @@ class Sequence:
         self._oracle = Oracle({})
         self._weights = dict.fromkeys(SCOPES, 1)
         self._numbers = count()
+        self._is_metered = rng.random() < 0.6
+        """Whether most limits are broad budgets, which are otherwise seldom exhausted."""
 
     def step(self) -> None:
         """Make one random call with a random client. Raises AssertionError if its result is wrong."""
@@ -263,21 +265,24 @@ class Sequence:
 
     def _change_limit(self) -> None:
         choice, oracle = self._rng.choice, self._oracle
-        name = choice(list(WINDOW_SECS))
+        is_broad = self._is_metered and self._rng.random() < 0.8
+        name = choice([name for name, secs in BUDGET_WINDOW_SECS.items() if secs or not is_broad])
         old, new = oracle.limits.pop(name, None), None
         if old and self._rng.random() < 0.3:
             self._call("remove_limit", name)
         else:
             selector = (choice(("group", "group", "scope", "kind", "all")), *self._filter())
+            if is_broad:
+                selector = selector[0], None, choice((None, None, "sync:"))
             if old and choice((True, False)):
                 selector = old[:3]
-            has_budget = BUDGET_WINDOW_SECS[name] and self._rng.random() < 0.6
+            has_budget = BUDGET_WINDOW_SECS[name] and (is_broad or self._rng.random() < 0.3)
             cost_rate = (choice(BUDGETS), BUDGET_WINDOW_SECS[name]) if has_budget else None
-            has_rate = WINDOW_SECS[name] and (not cost_rate or self._rng.random() < 0.3)
+            has_rate = WINDOW_SECS[name] and (not cost_rate or self._rng.random() < 0.2)
             rate = (choice((1, 2, 5)), WINDOW_SECS[name]) if has_rate else None
             running = choice((None, None, None, 1, 3) if rate or cost_rate else (1, 1, 2, 4))
             ordered = running == 1 and self._rng.random() < 0.7
-            new = Limit(*selector, running, rate, ordered, choice((None, None, None, 4, 20)), cost_rate)
+            new = Limit(*selector, running, rate, ordered, choice((None,) * (3 + 6 * is_broad) + (4, 20)), cost_rate)
             oracle.limits[name] = new
             self._call("set_limit", name, **new._asdict())
         for rule in ("rate", "cost_rate"):
@@ -349,6 +354,7 @@ class Sequence:
         self._clock.set_us(now_us - is_set_back * 10**9)
         self.log.append(f"restart {crashes=} {is_set_back=}")
         self._clients = self._reopen(crashes)
+        self._queue = self._clients[0]
         self._set_clock(max(client.now_us() for client in self._clients) + 100)
         self.counters["restarts"] += 1
 
