@@ -25,7 +25,7 @@ def test_memory_engine_matches_oracle(tmp_path):
         (lambda _: {"running": 99, "ordered": False}, "limit exceeded"),
         (lambda _: {"running": 1}, "idle slot"),
         (lambda budget: {"cost_rate": budget and (budget[0], budget[1] - 2)}, "limit exceeded"),
-        (lambda budget: {"cost_rate": budget and (budget[0], budget[1] + 9)}, "idle slot"),
+        (lambda budget: {"cost_rate": budget and (budget[0], budget[1] + 9)}, "wrong order"),
     ],
 )
 def test_sequences_detect_wrong_limit(tmp_path, monkeypatch, fault, message):
