@@ -31,13 +31,13 @@ def test_pause_lets_running_job_finish_and_delays_next(queue, start_worker, wait
     assert worker.wait_idle(20)
     assert queue.get(ACME, second.job_id).state is JobState.PENDING
     [paused] = worker.status()["paused"]
-    assert (paused["scope"], paused["kind"], paused["actor"]) == (None, "hold", "alice")
+    assert (paused["scope"], paused["kind"], paused["actor"], paused["until"]) == (None, "hold", "alice", None)
     console = Console(width=100)
     with console.capture() as capture:
         console.print(
             workers_view(WorkersSample([worker.status()] * 2, {}), WorkersSample([worker.status()] * 2, {}), 1)
         )
-    lines = [line.split() for line in capture.get().splitlines()]
+    lines = [line.split()[:3] for line in capture.get().splitlines()]
     assert lines.count(["all", "hold", "alice"]) == 1
     queue.resume(kind="hold")
     wait_until(lambda: queue.get(ACME, second.job_id).state is JobState.COMPLETED)

@@ -171,6 +171,10 @@ def test_command_runs_the_selected_tasks_and_exits(backend):
     assert statuses_after("--batch", "--worker-id=nightly") == ["SUCCESSFUL"] * 3
     assert backend.get_result(results[0].id).worker_ids == ["nightly"]
 
+    backend.queue.pause(backend.scope, duration_secs=0.3)
+    results = [tasks.echo.enqueue()]
+    assert statuses_after("--batch", "--wait-for-limits") == ["SUCCESSFUL"]
+
 
 @pytest.mark.parametrize(("engine", "errors"), [("sqlite3", ["telha_queue.E003"]), ("postgresql", [])])
 def test_database_must_be_postgresql(configure, monkeypatch, engine, errors):
