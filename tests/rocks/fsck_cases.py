@@ -193,6 +193,11 @@ CASES = {
         ["pause_wrong"],
         ["pause_wrong"],
     ),
+    "timed pause truncated": (
+        lambda ldb, j: ldb.put("default", b"timed:\0zzz", bytes(15)),
+        ["pause_wrong"],
+        ["pause_wrong"],
+    ),
     "pause with invalid timestamp": (
         lambda ldb, j: ldb.put("default", b"pause:\0zzz", b"\xff" * 8),
         ["pause_wrong"],
@@ -294,6 +299,10 @@ CASES = {
             "weight of zero": (b"weight:" + ACME.key, bytes(2)),
             "weight with malformed key": (b"weight:x", b"\0\3"),
             "start without a time": (b"start:crm\0", b"mail"),
+            "budget of zero": (b"budget:crm", bytes(16)),
+            "override truncated": (b"override:crm\0mail", bytes(40)),
+            "cost without an amount": (b"cost:crm\0" + bytes(32), b"mail"),
+            "cooldown without a time": (b"cooldown:crm\0", b"mail"),
         }.items()
     },
     "clock truncated": (lambda ldb, j: ldb.put("default", b"clock", b"short"), ["clock_wrong"], ["clock_wrong"]),

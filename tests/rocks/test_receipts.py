@@ -14,7 +14,7 @@ import pytest
 from telha_queue import JobSpec, JobState, Queue, QueueConfig
 from telha_queue.errors import LeaseConflict, StorageError
 from telha_queue.testing import ManualClock
-from tests.rocks.writing_calls import ACME, WRITES, Jobs, comparable, contents, leased
+from tests.rocks.writing_calls import ACME, METERED_WRITES, WRITES, Jobs, comparable, contents, leased
 from tests.torture.crash.live_copy import copy_live_directory
 
 SLOT = b"s" * 16
@@ -43,14 +43,15 @@ def queue(path: Path, clock: ManualClock) -> Iterator[Queue]:
 
 
 @pytest.mark.parametrize("durability", ["sync", "group", "os"])
-@pytest.mark.parametrize("name", WRITES)
+@pytest.mark.parametrize("name", WRITES | METERED_WRITES)
 @pytest.mark.matrix(keep=["enqueue-*", "complete-sync", "lease*-sync", "finish*-sync"])
 def test_retry_after_crash_returns_first_result_and_changes_nothing(path, clock, name, durability):
     config, crashed = QueueConfig(durability=durability), path.with_name("crashed")
+    write = (WRITES | METERED_WRITES)[name]
     with Queue.open(path, config, clock) as queue:
-        jobs = Jobs(queue, limited=name == "remove_limit")
+        jobs = Jobs(queue, limited=name in (*METERED_WRITES, "remove_limit"))
         with call(queue):
-            first = comparable(WRITES[name](queue, jobs))
+            first = comparable(write(queue, jobs))
         copy_live_directory(path, crashed)
         expected = contents(queue)
     clock.advance(1)
@@ -58,7 +59,7 @@ def test_retry_after_crash_returns_first_result_and_changes_nothing(path, clock,
         assert receipts(queue) == [SLOT]
         for _ in range(2):
             with call(queue, retry=True):
-                assert comparable(WRITES[name](queue, jobs)) == first
+                assert comparable(write(queue, jobs)) == first
         assert contents(queue) == expected
         assert not queue.fsck().findings
 

@@ -22,6 +22,9 @@ class Jobs:
 
     def __init__(self, queue: Queue, *, limited: bool = False) -> None:
         queue.keep_changes()
+        if limited:
+            queue.set_limit("old", by="kind", running=100, cost_rate=(1000, 60))
+            queue.set_limit_override("old", kind="x", running=50)
         self.done = queue.complete(leased(queue))
         self.dead = queue.fail(leased(queue), "error", retryable=False)
         self.held, self.parent = leased(queue), leased(queue)
@@ -32,8 +35,6 @@ class Jobs:
         self.ids = [self.done.job_id, self.pending.job_id, MISSING, self.dead.job_id]
         queue.enqueue(ACME, "child", depends_on=[self.parent])
         queue.pause(ACME, "paused")
-        if limited:
-            queue.set_limit("old", running=100)
 
 
 def transact(queue: Queue, jobs: Jobs) -> object:
@@ -92,9 +93,17 @@ WRITES: dict[str, Callable[[Queue, Jobs], object]] = {
     "keep_changes": lambda q, _: q.keep_changes(5000),
     "set_limit": lambda q, _: q.set_limit("new", running=1),
     "remove_limit": lambda q, _: q.remove_limit("old"),
+    "pause_for": lambda q, _: q.pause(ACME, duration_secs=60),
     "configure": lambda q, _: q.configure(max_attempts=9),
     "set_weight": lambda q, _: q.set_weight(ACME, 3),
 }
+METERED_WRITES: dict[str, Callable[[Queue, Jobs], object]] = {
+    "report_cost": lambda q, j: q.report_cost(j.held, 70),
+    "set_limit_override": lambda q, _: q.set_limit_override("old", kind="y", cost_rate=(5, 1)),
+    "remove_limit_override": lambda q, _: q.remove_limit_override("old", kind="x"),
+    "cool_down": lambda q, _: q.cool_down("old", 60, kind="x"),
+}
+"""These need `Jobs(limited=True)`."""
 
 
 def comparable(result: object) -> object:
@@ -106,4 +115,5 @@ def comparable(result: object) -> object:
 
 
 def contents(queue: Queue) -> object:
-    return queue.list(), queue.list(archived=True), queue.paused(), queue.limits(), queue.weights(), queue.changes()
+    limits = [(limit, queue.limit_overrides(limit.name), queue.limit_usage(limit.name)) for limit in queue.limits()]
+    return queue.list(), queue.list(archived=True), queue.paused(), limits, queue.weights(), queue.changes()
