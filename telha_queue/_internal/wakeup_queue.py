@@ -211,11 +211,13 @@ class WakeupQueue:
         return False
 
     def _may_lease_blocked_job(self, scope: Scope | None, kinds: KindArgument) -> bool:
-        """A fair lease keeps less of a budget for other jobs than `oldest_ready` assumes."""
+        """Of a budget that scopes share, a fair or scoped lease may keep less room than `oldest_ready` assumes."""
         queue = self._queue
-        is_fair = scope is None and queue.config.fairness == "fair"
-        has_budget = is_fair and any(limit.cost_count for limit in queue._engine.limits())
-        return has_budget and queue.counts(None, kinds)[JobState.PENDING] > 0
+        if scope is None and queue.config.fairness != "fair":
+            return False
+        limits = queue._engine.limits()
+        is_shared = any(each.cost_count and each.scope is None and each.by in ("kind", "all") for each in limits)
+        return is_shared and queue.counts(scope, kinds)[JobState.PENDING] > 0
 
     def _adjust_for_limits(
         self, group: _WaitGroup, leader: Waiter, scope: Scope | None, kinds: KindArgument, since_us: int

@@ -23,7 +23,6 @@ from telha_queue._internal.wakeup_queue import WakeupQueue, always_connected
 from telha_queue.bulk import BulkReport
 from telha_queue.config import QueueConfig
 from telha_queue.data import MAX_KEY_BYTES, STEPS_FAMILY, Data, Rows
-from telha_queue.engines.interface import LimitKey
 from telha_queue.errors import (
     InvalidScope,
     JobError,
@@ -504,7 +503,7 @@ class Session(Operations):
 
 
 def _overrides_in(
-    queue: Queue, limit: Limit, scopes: Iterable[Scope], count: int, after: LimitKey | None
+    queue: Queue, limit: Limit, scopes: Iterable[Scope], count: int, after: tuple[bytes | None, str | None] | None
 ) -> Iterator[LimitOverride]:
     """Yield up to `count` overrides of each scope, in key order. Seeks to each, because others may have millions."""
     after_scope, after_group = after or (None, None)

@@ -12,7 +12,7 @@ from telha_queue.client import LeaseStream
 from telha_queue.server.access import Permission
 from telha_queue.testing import ManualClock
 from tests.conftest import FAST_CONFIG, TIMEOUT_SECS
-from tests.server.conftest import ACME
+from tests.server.conftest import ACME, GLOBEX
 
 BUDGET = 100, 60
 
@@ -69,6 +69,17 @@ def test_fair_waiter_is_woken_for_a_job_that_only_a_fair_lease_admits(directory,
         assert queue.oldest_ready(None, "embed") is None
         assert wakeups.wait(None, "embed", ticket, TIMEOUT_SECS)
         assert queue.lease_next_any("embed", worker_id="w")
+
+
+def test_scoped_waiter_is_woken_for_a_job_that_only_a_scoped_lease_admits(jobs: Queue) -> None:
+    jobs.set_limit("llm", cost_rate=BUDGET)
+    jobs.enqueue_many(GLOBEX, [JobSpec("embed", cost=1), JobSpec("unserved", cost=90)])
+    wakeups = WakeupQueue(jobs)
+    ticket = wakeups.ticket(ACME)
+    jobs.enqueue(ACME, "embed", cost=50)
+    assert jobs.oldest_ready(ACME) is None
+    assert wakeups.wait(ACME, None, ticket, TIMEOUT_SECS)
+    assert jobs.lease_next(ACME, worker_id="w")
 
 
 @pytest.mark.parametrize("address", ["127.0.0.1:0", "unix:telha.sock"])
