@@ -489,7 +489,7 @@ class Queue(QueueBase):
         `cost_rate`, or else every one with `running`. Without such a limit, the job's kind is paused in its scope.
         Longer cooldowns and pauses are kept. Raises InvalidArgument if the named limit does not apply to the job.
         """
-        return self._throttle(lease, check_limit.throttle_us(delay_secs), limit, lambda scope: True)
+        return self._throttle(lease, check_limit.throttle_us(delay_secs), limit, None)
 
     # Transactions and application data
 
@@ -1256,9 +1256,10 @@ class Queue(QueueBase):
         if scope is not None and scope.name is not None and scope.key not in self._named_scopes:
             self._store_scope_name(scope.key, scope.name)
 
-    def _throttle(self, lease: JobRecord | Lease, delay_us: int, limit: str | None, may_hold: MayHold) -> JobRecord:
+    def _throttle(self, lease: JobRecord | Lease, delay_us: int, limit: str | None, may_hold: MayHold | None) -> JobRecord:
         name = None if limit is None else check_limit.limit_name(limit)
-        if (remote := getattr(self._engine, "throttle", None)) is not None:  # the server knows the caller's rights
+        remote = getattr(self._engine, "throttle", None)
+        if remote is not None and may_hold is None:  # a server applies the rights of the client's token
             job: JobRecord = remote(token(lease), delay_us, name, self._now_us())
             return job
         return throttle(self._engine, token(lease), delay_us, name, may_hold, self._now_us())

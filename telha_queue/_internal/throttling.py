@@ -17,7 +17,7 @@ MayHold = Callable[[bytes | None], bool]
 
 
 def throttle(
-    engine: Engine, token: LeaseToken, delay_us: int, name: str | None, may_hold: MayHold, now_us: int
+    engine: Engine, token: LeaseToken, delay_us: int, name: str | None, may_hold: MayHold | None, now_us: int
 ) -> JobRecord:
     """Hold back the job's keys and then release it, so that its slot never goes to a job that is held back too."""
     scope = cast(bytes, token.scope)
@@ -25,7 +25,7 @@ def throttle(
     if name is not None and not _keys(limits, engine.get(scope, token.job_id)):
         raise InvalidArgument(f"no limit {name!r} with running, rate or cost_rate applies to the job; omit the name")
     job = engine.stats(token, f"throttled for {delay_us / 1_000_000:g} s", now_us)  # verifies the lease
-    keys = [(limit, key) for limit, key in _keys(limits, job) if may_hold(key[0] or limit.scope)]
+    keys = [(limit, key) for limit, key in _keys(limits, job) if may_hold is None or may_hold(key[0] or limit.scope)]
     metered = [(limit, key) for limit, key in keys if limit.rate_count or limit.cost_count]
     if (until_us := min(now_us + delay_us, MAX_TIME_US)) > now_us:
         held = [engine.cool_down(limit.name, *key, until_us, True, now_us) for limit, key in metered or keys]

@@ -239,7 +239,7 @@ class WakeupQueue:
             return since_us
         key = None if scope is None else scope.key
         due_us = self._queue._engine.next_due_us(key, kind_filter(kinds), poll_us)
-        if due_us is not None and due_us <= now_us:
+        if due_us is not None and due_us <= now_us and (is_limited or due_us > poll_us):
             return max(due_us, poll_us + 1)
         return None if is_limited else since_us
 

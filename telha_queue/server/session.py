@@ -279,12 +279,8 @@ class Session(Operations):
     def throttle(self, lease: JobRecord | Lease, delay_secs: float, *, limit: str | None = None) -> JobRecord:
         """Throttle the caller's own lease, holding back only keys that count no job outside its scopes."""
         principal = self.principal
-        return self._target._throttle(
-            _bind_lease(principal, lease),
-            throttle_us(delay_secs),
-            limit,
-            lambda key: principal.can_access(None if key is None else _cached_scope(key)),
-        )
+        may_hold = None if principal.scopes is None else {scope.key for scope in principal.scopes}.__contains__
+        return self._target._throttle(_bind_lease(principal, lease), throttle_us(delay_secs), limit, may_hold)
 
     def operate_many(
         self, action: str, jobs: Iterable[JobRecord], *, actor: str | None = None, reason: str = ""

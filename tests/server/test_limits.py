@@ -51,7 +51,7 @@ def test_http_changes_limits_and_weights(jobs, http_client):
     body = {"name": "a/b", "kinds": kinds, "by": "group", "running": 1, "ordered": True, "waiting": 1}
     body["rate"] = {"starts": 6, "secs": 1.5}
     [limit] = http.post("/v1/limits", json=body | {"scope": "acme"}).json()["limits"]
-    assert limit == body | {"scope": limit["scope"], "scope_name": "acme"}
+    assert limit == body | {"scope": limit["scope"], "scope_name": "acme", "cost_rate": None}
     assert http.post("/v1/limits", json=body | {"running": 2}).status_code == 422
     assert jobs.limits() == [Limit("a/b", ACME, (Exact("mail"), "sync:"), "group", 1, (6, 1.5), True, 1)]
 

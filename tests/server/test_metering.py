@@ -39,6 +39,13 @@ def tenant(address, make_token):
         yield lambda *may: stack.enter_context(connect(address, token=make_token("bob", ACME, permissions=may)))
 
 
+@pytest.fixture
+def queue(queue):
+    if hasattr(queue._engine, "transport"):
+        pytest.skip("a server never serves the queue of another")
+    return queue
+
+
 def cooling(queue):
     return {limit.name for limit in queue.limits() for key in queue.limit_usage(limit.name) if key.cooldown_until}
 
@@ -117,7 +124,7 @@ def test_throttle_does_not_reveal_a_foreign_job(queue):
 
 
 @pytest.mark.parametrize("by", ["scope", "group"])
-def test_tenant_pages_through_only_its_own_overrides(engines, queue, by):
+def test_tenant_pages_through_only_its_own_overrides(queue, by):
     scopes = [Scope(number.to_bytes(16) + space.to_bytes(16)) for number in (1, 2) for space in range(3)]
     groups = [None] if by == "scope" else ["a", "b", "c"]
     queue.set_limit("llm", by=by, running=1)

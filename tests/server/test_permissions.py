@@ -127,7 +127,6 @@ LEASE_CALLS: dict[str, Callable[[Session, Any], Any]] = {
     "stats": lambda s, lease: s.stats(lease, "x"),
     "report_cost": lambda s, lease: s.report_cost(lease, 5),
     "throttle": lambda s, lease: s.throttle(lease, 5),
-    "throttle:named": lambda s, lease: s.throttle(lease, 5, limit="per-kind"),
     "transaction.complete": lambda s, lease: transact(s, "complete", lease),
     "transaction.fail": lambda s, lease: transact(s, "fail", lease, "x"),
     "transaction.release": lambda s, lease: transact(s, "release", lease),
@@ -196,6 +195,10 @@ ROWS: dict[str, Row] = {
             ("data:scan", READ, lambda s, family, key: s.data(family).scan(key), case in ("step", "short key")),
         )
     },
+    "throttle:named": Row(LEASE, lambda s, j: s.throttle(j.mine, 5, limit="per-kind")),
+    "throttle:named, lost": Row(
+        LEASE, lambda s, j: s.throttle(j.lost, 5, limit="per-kind"), True, raises=LeaseConflict
+    ),
     "lease_next": Row(LEASE, lambda s, j: s.lease_next(ACME, worker_id="w")),
     "lease_many": Row(LEASE, lambda s, j: s.lease_many(ACME, 2, worker_id="w")),
     "finish_many:lease": Row(LEASE, lambda s, j: s.finish_many([], scope=ACME, n=2, worker_id="w")),

@@ -199,7 +199,7 @@ def test_largest_valid_requests_are_accepted(jobs, serve, http_client):
             transaction.put("notes", b"%d" % number, b"")
     fields = http_client(server=server).get("/openapi.json").json()["components"]["schemas"]["NewWorkItem"]
     job = dict.fromkeys(fields["properties"]) | {"kind": "x", "scope": "acme", "priority": 1, "headers": headers}
-    job |= {"dependency_policy": "hold", "depends_on": []}
+    job |= {"dependency_policy": "hold", "depends_on": [], "cost": 1}
     items = [job | {"unique": {"key": uuid4().hex, "until": "done", "on_conflict": "raise"}} for _ in range(1000)]
     items[:40] = [item | {"depends_on": [*map(str, ids)]} for item in items[:40]]
     response = http_client(server=server).post("/v1/bulk/enqueue", content=json.dumps(items), headers=JSON_HEADERS)

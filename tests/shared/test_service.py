@@ -123,9 +123,6 @@ def test_invalid_arguments_store_nothing(connect, store):
         ("set_scope_name", SCOPE.key, "another name"),
         ("pause", None, None, "", 0),
         ("pause.1", SCOPE.key, None, "", 0, -1),
-        ("enqueue", SCOPE.key, job(cost=10**12 + 1), 0),
-        ("enqueue", SCOPE.key, job(cost=10**12 + 1, headers=("a", "b")), 0),
-        ("enqueue_many", SCOPE.key, [job(), job(cost=10**12 + 1)], False, 0),
         ("enqueue", SCOPE.key, job(unique=("key", 1, DEBOUNCE)), 0),
         ("set_limit", LimitSpec("llm", None, None, "all", None, None, None, False, None, 5, None), 0),
         ("set_override", OverrideSpec("llm", SCOPE.key, None, cost_count=0, cost_us=1), 0),
@@ -139,6 +136,15 @@ def test_invalid_arguments_store_nothing(connect, store):
     with pytest.raises(UnsupportedByEngine, match="no method 'close'"):
         channel.call("close", ())
     assert (store.list(), store.paused(), store.fsck().found) == ([], [], {})
+
+
+def test_cost_that_no_client_would_send_is_rejected(connect, store):
+    channel, valid = connect(), encode(("enqueue_many", (SCOPE.key, [job(), job(cost=77)], True, 0), None))
+    for cost in (-1, 10**12 + 1):
+        channel.sock.sendall(frame(valid.replace((77).to_bytes(8, "little"), cost.to_bytes(8, "little", signed=True))))
+        with pytest.raises(InvalidArgument, match="cost must be"):
+            channel.receive()
+    assert store.list() == []
 
 
 def test_oversized_request_is_not_sent(connect):
