@@ -228,20 +228,20 @@ class WakeupQueue:
         """
         with self._lock:
             ticket = (group.followers[-1] if group.followers else leader).ticket
-        now_us = ticket_time_us(group.queue_ticket)
+        engine, now_us = self._queue._engine, ticket_time_us(group.queue_ticket)
         poll_us = unpack_time_us(ticket, self._queue.now_us())
         is_current = not (ticket ^ group.queue_ticket) & COUNTER_MASK
         has_woken_too_many = group.woken_count and poll_us > group.first_woken_us
-        is_limited = (is_current or has_woken_too_many) and self._queue._engine.limits()
+        is_limited = (is_current or has_woken_too_many) and engine.limits()
         if is_limited and has_woken_too_many:
             group.woken_count = 0
-        if not is_current or (not is_limited and since_us > poll_us):
+        if not is_current:
+            return since_us
+        if not is_limited and (since_us > poll_us or not any(pause.until for pause in engine.paused(poll_us))):
             return since_us
         key = None if scope is None else scope.key
-        due_us = self._queue._engine.next_due_us(key, kind_filter(kinds), poll_us)
-        if due_us is not None and due_us <= now_us and (is_limited or due_us > poll_us):
-            return max(due_us, poll_us + 1)
-        return None if is_limited else since_us
+        due_us = engine.next_due_us(key, kind_filter(kinds), poll_us)
+        return max(due_us, poll_us + 1) if due_us is not None and due_us <= now_us else None
 
     def _wake(self, group: _WaitGroup, leader: Waiter, count: int) -> None:
         """Wake up to `count` waiters in FIFO order, skipping any whose last poll already saw the ready jobs."""

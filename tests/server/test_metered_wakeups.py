@@ -9,19 +9,14 @@ import pytest
 from telha_queue import JobSpec, Queue, connect
 from telha_queue._internal.wakeup_queue import WakeupQueue
 from telha_queue.client import LeaseStream
+from telha_queue.client.engine import ServerEngine
+from telha_queue.shared.engine import SharedEngine
 from telha_queue.server.access import Permission
 from telha_queue.testing import ManualClock
 from tests.conftest import FAST_CONFIG, TIMEOUT_SECS
 from tests.server.conftest import ACME, GLOBEX
 
 BUDGET = 100, 60
-
-
-@pytest.fixture
-def jobs(directory, clock: ManualClock):
-    """Unlike a queue that has the clock itself, this one is not woken when the clock moves."""
-    with Queue.open(directory, FAST_CONFIG, lambda: clock()) as queue:
-        yield queue
 
 
 def exhaust(queue: Queue):
@@ -46,7 +41,10 @@ CASES = {
 
 
 @pytest.mark.parametrize("case", CASES)
-def test_waiter_is_woken(jobs: Queue, clock: ManualClock, case: str) -> None:
+def test_waiter_is_woken(engine, clock: ManualClock, case: str) -> None:
+    if isinstance(engine, (ServerEngine, SharedEngine)):
+        pytest.skip("waiters queue up in the process that has the store")
+    jobs = Queue(engine, FAST_CONFIG, lambda: clock())  # given the clock itself, it would be woken when that moves
     block, unblock = CASES[case]
     lease = block(jobs)
     jobs.enqueue(ACME, "embed", cost=50)

@@ -25,6 +25,9 @@ BODIES = {
     "/v1/work-items/{job_id}/signals": {"name": "x", "scope": "acme"},
     "/v1/limits": {"name": "x", "running": 1},
     "/v1/limits/remove": {"name": "x"},
+    "/v1/limits/overrides": {"name": "per-kind", "kind": "x", "running": 1},
+    "/v1/limits/overrides/remove": {"name": "per-kind", "kind": "secret-kind"},
+    "/v1/limits/cooldown": {"name": "per-kind", "kind": "x", "secs": 5},
     "/v1/schedules": {"name": "x", "kind": "x", "every_secs": 60},
     **{f"/v1/schedules/{action}": {"name": "x"} for action in ("edit", "pause", "resume", "run", "remove")},
     "/v1/weights": {"scope": "acme", "weight": 3},
@@ -36,7 +39,7 @@ WITHOUT_READ = {
     *("POST /v1/work-items", "POST /v1/bulk/enqueue", "POST /v1/pause", "POST /v1/resume"),
     *(f"POST /v1/work-items/{{job_id}}/{action}" for action in ("retry", "cancel", "reschedule", "signals")),
     *("POST /v1/schedules", "GET /schedules/add", "POST /schedules/add"),
-    *("POST /pauses", "POST /pauses/resume", "GET /filter"),
+    *("POST /pauses", "POST /pauses/resume", "GET /filter", "GET /limits/find"),
 }
 """The requests that a token with every ordinary permission except `read:work_item` may make."""
 
@@ -54,10 +57,11 @@ def test_every_route_page_and_tool(jobs, http_client, make_token, granted):
     for method, path in routes:
         url = path.format(job_id=stored.dead.job_id, action="retry", number=1)
         url += {
-            "/v1/limits/usage": "?name=per-kind",
+            **dict.fromkeys(("/v1/limits/usage", "/v1/limits/overrides", "/limits/overrides"), "?name=per-kind"),
+            "/limits/key": "?name=per-kind&key=secret-kind",
             "/v1/schedules/show": "?name=x",
             "/find": f"?q={stored.dead.job_id}",
-        }.get(path, "")
+        }.get(path if method == "GET" else "", "")
         body = {} if method == "GET" else {"json": BODIES.get(path, {})} if path in paths else {"data": form}
         response = http.request(method, url, **body)
         texts.append(response.text)
@@ -72,6 +76,7 @@ def test_every_route_page_and_tool(jobs, http_client, make_token, granted):
         assert allowed == reads - {
             "GET /schedules/add",
             "GET /schedules/edit",
+            *("GET /limits/add", "GET /limits/edit", "GET /limits/key"),
             "GET /bulk/{action}",
             "GET /dead/retry",
             "GET /jobs/{job_id}/copy",
