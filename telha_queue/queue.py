@@ -1256,7 +1256,9 @@ class Queue(QueueBase):
         if scope is not None and scope.name is not None and scope.key not in self._named_scopes:
             self._store_scope_name(scope.key, scope.name)
 
-    def _throttle(self, lease: JobRecord | Lease, delay_us: int, limit: str | None, may_hold: MayHold | None) -> JobRecord:
+    def _throttle(
+        self, lease: JobRecord | Lease, delay_us: int, limit: str | None, may_hold: MayHold | None
+    ) -> JobRecord:
         name = None if limit is None else check_limit.limit_name(limit)
         remote = getattr(self._engine, "throttle", None)
         if remote is not None and may_hold is None:  # a server applies the rights of the client's token

@@ -10,8 +10,8 @@ from telha_queue import JobSpec, Queue, connect
 from telha_queue._internal.wakeup_queue import WakeupQueue
 from telha_queue.client import LeaseStream
 from telha_queue.client.engine import ServerEngine
-from telha_queue.shared.engine import SharedEngine
 from telha_queue.server.access import Permission
+from telha_queue.shared.engine import SharedEngine
 from telha_queue.testing import ManualClock
 from tests.conftest import FAST_CONFIG, TIMEOUT_SECS
 from tests.server.conftest import ACME, GLOBEX
