@@ -6,6 +6,7 @@ from collections.abc import Callable
 from typing import TypeVar
 
 from telha_queue.engines.interface import KeyUsages, LimitBlocks
+from telha_queue.engines.postgres import schema_2
 from telha_queue.engines.postgres.limit_rows import read_key, read_override
 from telha_queue.engines.postgres.limits import Limits
 
@@ -78,7 +79,9 @@ class LimitUsage(Limits):
     def limit_usage(self, name: str, max_keys: int, now_us: int) -> KeyUsages:
         def read() -> KeyUsages:
             self.database.read("SELECT set_config('jit', 'off', true)")
-            rows = self.database.read(_USAGE, (name.encode(), max_keys, now_us))
+            rows = self.database.read(
+                _USAGE if self._is_migrated() else schema_2.USAGE, (name.encode(), max_keys, now_us)
+            )
             return [
                 (
                     *read_key(by, key),
@@ -96,9 +99,8 @@ class LimitUsage(Limits):
         return self.database.transaction(read, snapshot=True)
 
     def blocking_limits(self, scope: bytes, job_id: bytes, now_us: int) -> LimitBlocks:
-        if not self._is_migrated() and not self.limits():
-            return []
-        rows = self._read_usage(lambda: self.database.read(_BLOCKS, (scope, job_id, now_us)), now_us)
+        query = _BLOCKS if self._is_migrated() else schema_2.BLOCKS
+        rows = self._read_usage(lambda: self.database.read(query, (scope, job_id, now_us)), now_us)
         return [(name.decode(errors="replace"), reason, until_us, other) for name, reason, until_us, other in rows]
 
     def _read_usage(self, read: Callable[[], T], now_us: int) -> T:

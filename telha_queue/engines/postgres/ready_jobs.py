@@ -11,6 +11,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from telha_queue.engines.interface import Kinds, LimitKey, LimitSpec
+from telha_queue.engines.postgres import schema_2
 from telha_queue.engines.postgres.filters import kind_bounds
 from telha_queue.engines.postgres.lease_replay import Candidate, LimitState, replay_lease
 from telha_queue.engines.postgres.limit_rows import OVERRIDE_NUMBERS, key_bytes, read_key, read_override
@@ -76,10 +77,11 @@ _SLOTS = """
     SELECT {schema}.limit_key_v1(per, j.scope, kind, job_group), count(*)
     FROM {schema}.job_limit l, {schema}.taken_slots_v1($2) j
     WHERE name = $1 AND {schema}.limit_matches_v1(l, j.scope, kind, grouped) GROUP BY 1"""
-_STARTS = """
-    SELECT key, count(*) FROM {schema}.limit_start s WHERE name = $1 AND at > $2::bigint - coalesce(
-        (SELECT rate_us FROM {schema}.key_setting WHERE $4 AND name = $1 AND key = s.key), $3
-    ) GROUP BY key"""
+_STARTS = "SELECT key, count(*) FROM {schema}.limit_start WHERE name = $1 AND at > $2 GROUP BY key"
+_OWN_STARTS = """
+    SELECT key, (SELECT count(*) FROM (
+        SELECT FROM {schema}.limit_start WHERE name = $1 AND key = windows.key AND at > after ORDER BY at, seq
+    ) starts) FROM unnest($2::bytea[], $3::bigint[]) windows (key, after)"""
 _HOLDERS = """
     SELECT {schema}.limit_key_v1(per, j.scope, kind, job_group), (array_agg(place ORDER BY place))[:2]
     FROM {schema}.job_limit l, {schema}.job j
@@ -143,9 +145,10 @@ class ReadyJobs(LimitUsage):
     def _candidates(self, scope: bytes | None, kinds: Kinds, holders: list[bytes], now_us: int) -> list[Candidate]:
         """Return the due jobs that a lease could reach, in lease order and without their costs."""
         parameters = scope, kind_bounds(kinds), now_us
+        query = _LANE_HEADS if self._is_migrated() else schema_2.LANE_HEADS
         rows = {
             (head[:_PLACE_BYTES], job_scope, kind, head[_PLACE_BYTES:])
-            for job_scope, kind, heads in self.database.read(_LANE_HEADS, parameters)
+            for job_scope, kind, heads in self.database.read(query, parameters)
             for head in heads
         }
         rows.update(self.database.read(_OTHER_CANDIDATES, (*parameters, holders)))
@@ -158,19 +161,26 @@ class ReadyJobs(LimitUsage):
         """Read the settings and the usage of the keys of some jobs."""
         spec = limit.spec
         keys = [*{key for job in jobs if (key := limit.key_of(job))}]
-        stored_keys = [key_bytes(key) for key in keys]
-        for stored, is_cooling, *numbers in self.database.read(_SETTINGS, (spec.name.encode(), stored_keys, now_us)):
+        is_migrated, parameters = self._is_migrated(), (spec.name.encode(), [*map(key_bytes, keys)], now_us)
+        for stored, is_cooling, *numbers in self.database.read(_SETTINGS, parameters) if is_migrated else ():
             key = read_key(spec.by, stored)
             limit.overridden[key] = with_override(spec, read_override(spec.name, spec.by, stored, numbers))
             if is_cooling:
                 limit.cooling.add(key)
         if spec.running:
-            limit.running.update(self._by_key(spec, _SLOTS, now_us))
-        if spec.rate_count:
-            limit.starts.update(self._by_key(spec, _STARTS, now_us, spec.rate_us, bool(limit.overridden)))
+            limit.running.update(self._by_key(spec, _SLOTS if is_migrated else schema_2.SLOTS, now_us))
+        if spec.rate_us:
+            starts = self._by_key(spec, _STARTS, now_us - spec.rate_us)
+            windows = {key: own.rate_us for key, own in limit.overridden.items() if own.rate_us != spec.rate_us}
+            limit.starts.update(starts | self._in_windows(spec, _OWN_STARTS, windows, now_us))
         if spec.cost_count:
-            starts_us = [now_us - (limit.spec_of(key).cost_us or 0) for key in keys]
-            limit.spent = self._by_key(spec, _SPENT, stored_keys, starts_us)
+            limit.spent = self._in_windows(spec, _SPENT, {key: limit.spec_of(key).cost_us for key in keys}, now_us)
+
+    def _in_windows(
+        self, limit: LimitSpec, query: str, windows_us: dict[LimitKey, int | None], now_us: int
+    ) -> dict[LimitKey, Any]:
+        after_us = [now_us - (window_us or 0) for window_us in windows_us.values()]
+        return self._by_key(limit, query, [*map(key_bytes, windows_us)], after_us) if windows_us else {}
 
     def _by_key(self, limit: LimitSpec, query: str, *parameters: object) -> dict[LimitKey, Any]:
         rows = self.database.read(query, (limit.name.encode(), *parameters))
