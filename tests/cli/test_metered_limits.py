@@ -8,7 +8,7 @@ from uuid import UUID
 
 import pytest
 
-from telha_queue import Queue, Scope
+from telha_queue import Queue, Scope, connect
 from telha_queue.cli import pauses
 from telha_queue.errors import UnsupportedByEngine
 from telha_queue.limits import Limit, LimitOverride, WaitReason
@@ -157,12 +157,14 @@ def test_rare_reasons(reason, phrase):
 
 
 @pytest.mark.parametrize("by", ["scope", "group", "kind"])
-def test_find_returns_exactly_the_override_of_a_key(open_queue, monkeypatch, by):
+@pytest.mark.parametrize("engine", ["directory", "postgres"])
+@pytest.mark.matrix(keep=["directory-*"])
+def test_find_returns_exactly_the_override_of_a_key(request, open_queue, monkeypatch, engine, by):
     monkeypatch.setattr(overrides, "MAX_LIST", 2)
     scopes = [None] if by == "kind" else [Scope.SYSTEM, Scope.tenant(UUID(int=1)), Scope.tenant(UUID(int=2)), ACME]
     names = [None] if by == "scope" else ["a", "a0", "a1", "a2", "a3", "b", "é"]
     keys = [(scope, name) for scope in scopes for name in names]
-    with open_queue() as queue:
+    with open_queue() if engine == "directory" else connect(request.getfixturevalue("postgres_url")) as queue:
         queue.set_limit("x", by=by, running=1)
         for number, (scope, name) in enumerate(keys):
             assert overrides.find(queue, "x", scope, name) is None

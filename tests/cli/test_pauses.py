@@ -40,12 +40,12 @@ def test_paused_and_stats_list_pauses(telha: Telha) -> None:
     telha("pause", "--scope", "acme", "--kind", "ingest:md")
     for command in ("paused", "stats"):
         lines = telha(command).stdout.splitlines()
-        assert lines[-2].split() == ["PAUSED", "SINCE", "FOR", "BY", "WHAT"]
+        assert lines[-2].split() == ["PAUSED", "SINCE", "FOR", "ENDS", "BY", "WHAT"]
         assert lines[-1].endswith("alice  kind ingest:md in scope acme")
         [document] = json.loads(telha(command, "--json").stdout)["paused"]
         assert document.pop("at") > 0
         assert document == {
-            "scope": str(ACME.tenant_id), "scope_name": "acme", "kind": "ingest:md", "actor": "alice"
+            "scope": str(ACME.tenant_id), "scope_name": "acme", "kind": "ingest:md", "actor": "alice", "until": None
         }  # fmt: skip
     assert json.loads(telha("stats", "--scope", "system", "--json").stdout)["paused"] == []
 

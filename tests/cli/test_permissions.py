@@ -37,6 +37,11 @@ def dead(queue: Queue) -> object:
     return queue.cancel(ACME, queue.enqueue(ACME, "mail").job_id).job_id
 
 
+def limit_key(queue: Queue) -> object:
+    queue.set_limit("crm", by="scope", running=1)
+    return "crm --scope acme --json"
+
+
 def no_setup(queue: Queue) -> object:
     return "--json"
 
@@ -53,6 +58,10 @@ MUTATING: dict[str, tuple[Permission, Prepare, str]] = {
     "resume --scope acme": (Permission.WRITE, no_setup, "resumed"),
     "limits set crm --running 2": (Permission.ADMIN, no_setup, "crm"),
     "limits remove crm": (Permission.ADMIN, no_setup, "removed"),
+    "limits set-override --running 2": (Permission.ADMIN, limit_key, "acme"),
+    "limits remove-override": (Permission.ADMIN, limit_key, "removed"),
+    "limits cool-down --for 30s": (Permission.ADMIN, limit_key, "cooldown_until"),
+    "limits end-cooldown": (Permission.ADMIN, limit_key, "cooldown_until"),
     "limits set-weight acme 3": (Permission.ADMIN, no_setup, "weight"),
     "config set max_attempts=9": (Permission.ADMIN, no_setup, "stored"),
     "config unset max_attempts": (Permission.ADMIN, no_setup, "default"),
@@ -64,7 +73,7 @@ MUTATING: dict[str, tuple[Permission, Prepare, str]] = {
 READ_ONLY = {
     *("jobs list", "jobs export", "jobs show", "jobs graph", "jobs result", "jobs wait", "jobs watch"),
     *("top", "workers", "stats", "changes", "paused", "limits list", "limits weights", "config show"),
-    *("schedules list", "schedules show"),
+    *("limits overrides", "schedules list", "schedules show"),
 }
 SCHEDULE_CHANGES = {f"schedules {name}" for name in ("add", "edit", "pause", "resume", "run", "remove")}
 """These need several permissions, which tests/schedules/test_permissions.py checks."""
@@ -170,6 +179,11 @@ def test_tenant_reads_own_jobs_without_scope_flag(
             set_schedule(queue, scope, "hourly", JobSpec(kind), every_secs=3600)
         queue.announce_worker(ACME, "telha.schedule", worker_id="w", started_at=1)
         id_args = ["hourly", "--scope", "acme"] if args == "schedules show" else []  # a name is not unique
+    if args.startswith("limits"):
+        queue.set_limit("shared", by="scope", running=1)
+        for name in ("acme", "secret"):
+            queue.set_limit_override("shared", scope=Scope.named(name), running=2)
+        id_args = ["shared"] if args == "limits overrides" else []
     result = telha(*args.split(), *id_args)
     notices = {
         "paused": "nothing is paused\n",
