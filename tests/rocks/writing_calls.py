@@ -99,8 +99,8 @@ WRITES: dict[str, Callable[[Queue, Jobs], object]] = {
 }
 METERED_WRITES: dict[str, Callable[[Queue, Jobs], object]] = {
     "report_cost": lambda q, j: q.report_cost(j.held, 70),
-    "set_limit_override": lambda q, _: q.set_limit_override("old", kind="y", cost_rate=(5, 1)),
-    "remove_limit_override": lambda q, _: q.remove_limit_override("old", kind="x"),
+    "set_override": lambda q, _: q.set_limit_override("old", kind="y", cost_rate=(5, 1)),
+    "remove_override": lambda q, _: q.remove_limit_override("old", kind="x"),
     "cool_down": lambda q, _: q.cool_down("old", 60, kind="x"),
 }
 """These need `Jobs(limited=True)`."""
