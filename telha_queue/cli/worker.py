@@ -41,6 +41,7 @@ MAX_PROCESSES = 512
 @click.option("--scope", metavar="SCOPE", type=arguments.scope, help="Lease only jobs in this scope.")
 @click.option("--processes", type=int, metavar="N", help="Run N worker processes, and restart any that exit.")
 @click.option("--batch", is_flag=True, help="Exit when no job is running or due.")
+@click.option("--wait-for-limits", is_flag=True, help="With --batch, also wait for jobs that limits hold back.")
 @click.option("--max-tasks", type=int, metavar="N", help="Exit after running N jobs.")
 @click.option("--concurrency", default=16, show_default=True, help="Maximum number of running jobs per process.")
 @click.option("--prefetch", default=0, show_default=True, help="Jobs to lease in advance; useful when writes are slow.")
@@ -73,6 +74,7 @@ def worker(
     create: bool,
     processes: int | None,
     batch: bool,
+    wait_for_limits: bool,
     max_tasks: int | None,
     log_format: str,
     target: str,
@@ -94,6 +96,8 @@ def worker(
     QueueConfig.from_env()  # reject misspelled variables, which connecting to a server would not check
     if max_tasks is not None and max_tasks < 1:
         raise CommandError(f"--max-tasks must be at least 1, not {max_tasks}")
+    if wait_for_limits and not batch:
+        raise CommandError("--wait-for-limits requires --batch")
     if processes is not None and (batch or max_tasks):
         raise CommandError("--processes restarts workers that exit; omit it to use --batch or --max-tasks")
     link = SupervisorLink.inherit()
@@ -108,7 +112,10 @@ def worker(
         queue = _open(stack, app, path, create, target)
         instance = _build_worker(queue, app, source, settings, _explicit_flags(options))
         current_link.set(None)
-        code = instance.run(until_idle=batch, max_jobs=max_tasks) if link is None else _run_supervised(instance, link)
+        if link is None:
+            code = instance.run(until_idle=batch, max_jobs=max_tasks, wait_for_limits=wait_for_limits)
+        else:
+            code = _run_supervised(instance, link)
         instance._prepare_exit()
     raise click.exceptions.Exit(code)
 

@@ -24,10 +24,22 @@ def test_worker_exits_by_itself(telha_process, path, tmp_path, flag, completed):
 
 
 @pytest.mark.matrix
+def test_batch_can_wait_for_limits(telha_process, path, tmp_path):
+    (tmp_path / "finite.py").write_text(MODULE)
+    with Queue.open(path, shared=True) as queue:
+        queue.set_limit("slow", rate=(1, 0.5))
+        for _ in range(3):
+            queue.enqueue(Scope.named("acme"), "work")
+        assert telha_process("worker", "--batch", "--wait-for-limits", "finite", cwd=tmp_path).wait(60) == 0
+        assert queue.counts()[JobState.COMPLETED] == 3
+
+
+@pytest.mark.matrix
 @pytest.mark.parametrize(
     ("flags", "text"),
     [
         ("--max-tasks=0", "at least 1, not 0"),
+        ("--wait-for-limits", "requires --batch"),
         ("--batch --processes=2", "omit it"),
         ("--max-tasks=1 --processes=2", "omit it"),
     ],
