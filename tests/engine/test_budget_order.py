@@ -7,7 +7,7 @@ from named_jobs import ACME, GLOBEX, add, add_priced, lease_all, lease_singly, l
 
 from telha_queue import Scope
 
-pytestmark = pytest.mark.matrix(keep=["memory*", "rocks*"])
+pytestmark = pytest.mark.matrix(keep=["rocks*"])
 
 A, B, C = sorted(map(Scope.named, ("acme", "globex", "initech")), key=lambda scope: scope.key)
 

@@ -11,7 +11,7 @@ from telha_queue.config import WAKE_KIND
 from telha_queue.errors import InvalidArgument, LeaseConflict
 from telha_queue.limits import MAX_BUDGET, MAX_COST, Limit, LimitUsage, WaitReason
 
-pytestmark = pytest.mark.matrix(keep=["memory*", "rocks*"])
+pytestmark = pytest.mark.matrix(keep=["rocks*"])
 
 
 def used(queue, name="llm"):
@@ -120,7 +120,6 @@ def test_call_overtaken_by_a_later_one_cannot_exceed_the_budget(queue, engine, c
     assert job.events[-1].at >= start_us + 10_000_000
 
 
-@pytest.mark.matrix(keep=["memory*"])
 def test_invalid_budget_is_rejected(queue):
     for cost_rate in ((0, 60), (MAX_BUDGET + 1, 60), (1.5, 60), (True, 60), (10, 0), (10, -1), 10, (1, 2, 3)):
         with pytest.raises(InvalidArgument, match="cost_rate"):

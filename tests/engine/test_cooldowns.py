@@ -11,7 +11,7 @@ from telha_queue.config import WAKE_KIND
 from telha_queue.errors import InvalidArgument, LeaseConflict
 from telha_queue.limits import MAX_THROTTLE_SECS, LimitUsage, WaitReason
 
-pytestmark = pytest.mark.matrix(keep=["memory*", "rocks*"])
+pytestmark = pytest.mark.matrix(keep=["rocks*"])
 
 
 def cooling(queue):
@@ -97,7 +97,6 @@ def test_waiter_wakes_when_the_cooldown_ends(engine):
     assert queue.lease_next(ACME, worker_id="w", wait_secs=LONG_SECS).events[-1].at >= job.events[0].at + 50_000
 
 
-@pytest.mark.matrix(keep=["memory*"])
 def test_invalid_cooldown_is_rejected(queue):
     queue.set_limit("api", by="scope", running=1)
     queue.set_limit("backlog", waiting=1)

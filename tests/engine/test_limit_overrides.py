@@ -11,7 +11,7 @@ from telha_queue.engines.interface import OverrideSpec
 from telha_queue.errors import BacklogFull, InvalidArgument
 from telha_queue.limits import LimitOverride, LimitUsage, WaitReason
 
-pytestmark = pytest.mark.matrix(keep=["memory*", "rocks*"])
+pytestmark = pytest.mark.matrix(keep=["rocks*"])
 
 
 @pytest.mark.parametrize(
@@ -154,7 +154,6 @@ def test_overrides_survive_restart(queue, clock, reopen):
     assert lease_when_due(queue, clock) == ("b20", 500)
 
 
-@pytest.mark.matrix(keep=["memory*"])
 def test_invalid_override_is_rejected(queue):
     queue.set_limit("api", scope=ACME, by="group", running=1, ordered=True, rate=(5, 60))
     queue.set_limit("single", running=1)

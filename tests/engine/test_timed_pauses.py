@@ -11,7 +11,7 @@ from telha_queue.errors import InvalidArgument
 from telha_queue.limits import WaitReason
 from telha_queue.reports import MAX_PAUSES, Pause
 
-pytestmark = pytest.mark.matrix(keep=["memory*", "rocks*"])
+pytestmark = pytest.mark.matrix(keep=["rocks*"])
 
 
 @pytest.mark.parametrize("is_limited", [False, True], ids=["unlimited", "limited"])
@@ -120,7 +120,6 @@ def test_waiter_wakes_when_the_pause_ends(engine):
     assert queue.lease_next(ACME, worker_id="w", wait_secs=LONG_SECS).events[-1].at >= job.events[0].at + 50_000
 
 
-@pytest.mark.matrix(keep=["memory*"])
 def test_invalid_duration_is_rejected(queue):
     for secs in (0, -1, float("nan"), "30", True):
         with pytest.raises(InvalidArgument, match="duration_secs"):

@@ -29,7 +29,7 @@ STEPS_PER_EXAMPLE = {
 
 @pytest.mark.timeout(300)
 @pytest.mark.parametrize("profile", driver.PROFILES)
-@pytest.mark.matrix(keep=["rocks-full", "rocks-joins", "rocks-limits", "rocks-fair", "rocks-*budgets", "served-full"])
+@pytest.mark.matrix(keep=["rocks-full", "rocks-joins", "rocks-limits", "rocks-fair", "rocks-budgets", "served-full"])
 def test_engine_matches_reference(engines, profile):
     _, failure = driver.explore(engines, profile, SEED, EXAMPLES * STEPS_PER_EXAMPLE[profile] // engines.slowdown)
     assert failure is None, failure
