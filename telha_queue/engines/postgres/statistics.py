@@ -74,14 +74,16 @@ class Statistics(EngineBase):
         return self._integer("SELECT {schema}.estimate_archived_v1($1)", _EXACT_ARCHIVED) or 0
 
     def oldest_ready(self, scope: bytes | None, kinds: Kinds, now_us: int) -> int | None:
-        return self._integer("SELECT {schema}.oldest_ready_v1($1, $2, $3)", scope, kind_bounds(kinds), now_us)
+        return self._integer(
+            "SELECT {schema}.oldest_ready_v1($1, $2, $3)", scope, kind_bounds(kinds), now_us, prepare=True
+        )
 
     def next_due_us(self, scope: bytes | None, kinds: Kinds, now_us: int) -> int | None:
-        return self._integer(_NEXT_DUE, scope, kind_bounds(kinds), now_us)
+        return self._integer(_NEXT_DUE, scope, kind_bounds(kinds), now_us, prepare=True)
 
     def last_seen_us(self) -> int:
         return max(self._integer("SELECT max(at) FROM {schema}.count_delta") or 0, self._last_seen_us)
 
-    def _integer(self, sql: str, *params: Any) -> int | None:
-        value: int | None = self.database.read(sql, params)[0][0]
+    def _integer(self, sql: str, *params: Any, prepare: bool = False) -> int | None:
+        value: int | None = self.database.read(sql, params, prepare=prepare)[0][0]
         return value

@@ -76,10 +76,13 @@ CREATE TYPE {schema}.outlook_v1 AS (
 );
 
 -- Summarizes the blocks of a job that a filter matches. If it must wait for the holder of an ordered key, and the
--- filter matches that, the times are those of the holder.
-CREATE FUNCTION {schema}.job_outlook_v1(p_place bytea, p_scope bytea, p_kinds bytea[], p_now bigint, p_max_rows integer)
-RETURNS {schema}.outlook_v1 LANGUAGE plpgsql STABLE AS $$
+-- filter matches that, the times are those of the holder. `opens_at` is of use only with p_is_waiter, which also
+-- counts the room that a call with this scope keeps.
+CREATE FUNCTION {schema}.job_outlook_v1(
+    p_place bytea, p_scope bytea, p_kinds bytea[], p_now bigint, p_is_waiter boolean
+) RETURNS {schema}.outlook_v1 LANGUAGE plpgsql STABLE AS $$
 DECLARE
+    v_max_rows CONSTANT integer := CASE WHEN p_is_waiter THEN 256 ELSE 1 END;
     o {schema}.outlook_v1;
     v_blocks record;
     v_since bigint;
@@ -95,7 +98,7 @@ BEGIN
             min(limit_level) FILTER (WHERE reason NOT IN ('cost', 'oversized')) AS blocked_level,
             min(limit_level) FILTER (WHERE reason = 'cost') AS refused_level,
             (array_agg(other ORDER BY limit_level) FILTER (WHERE reason = 'ordered'))[1] AS holder
-        INTO v_blocks FROM {schema}.job_blocks_v1(p_place, p_scope IS NOT NULL, p_now, p_max_rows);
+        INTO v_blocks FROM {schema}.job_blocks_v1(p_place, p_is_waiter AND p_scope IS NOT NULL, p_now, v_max_rows);
         o.ready_since := CASE WHEN v_blocks.blocks = 0 THEN v_since END;
         o.opens_at := CASE WHEN v_blocks.timed = v_blocks.blocks THEN v_blocks.until END;
         IF v_is_holder = 0 THEN
@@ -204,7 +207,7 @@ BEGIN
         v_places := {schema}.candidates_v1(p_scope, ARRAY[v_kind], '', v_sample, p_now);
         FOREACH v_place IN ARRAY v_places LOOP
             CONTINUE WHEN {schema}.created_at_v1(v_place) >= p_oldest;
-            o := {schema}.job_outlook_v1(v_place, p_scope, p_kinds, p_now, 1);
+            o := {schema}.job_outlook_v1(v_place, p_scope, p_kinds, p_now, false);
             p_oldest := least(p_oldest, o.ready_since);
             CONTINUE kinds WHEN o.blocked_level = 0;  -- all its lanes are open, however many there are
             v_most := CASE o.refused_level WHEN 0 THEN v_sample ELSE v_most END;
@@ -243,7 +246,7 @@ BEGIN
         CONTINUE WHEN v_front.scope = ANY (v_blocked_scopes);
         o := {schema}.job_outlook_v1(
             CASE WHEN p_are_lanes THEN {schema}.lane_front_v1(v_front, p_now) ELSE v_front.place END,
-            p_scope, p_kinds, p_now, 1
+            p_scope, p_kinds, p_now, false
         );
         p_oldest := least(p_oldest, o.ready_since);
         v_refusals := v_refusals + num_nonnulls(o.refused_level);
@@ -291,7 +294,7 @@ BEGIN
             ) first
         ) END;
         SELECT least(v_at, min(opens_at)), count(ready_since) > 0 INTO v_at, v_has_ready
-        FROM unnest(v_places) place, {schema}.job_outlook_v1(place, p_scope, p_kinds, p_now, v_max_rows);
+        FROM unnest(v_places) place, {schema}.job_outlook_v1(place, p_scope, p_kinds, p_now, true);
         -- A job outside the sample may fit whenever a cost leaves a window. So may one for which a fair lease, which
         -- keeps more room, has found none.
         IF cardinality(v_places) = v_sample OR (v_has_ready AND p_scope IS NULL AND EXISTS (SELECT FROM {schema}.turn))
