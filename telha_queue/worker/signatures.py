@@ -85,6 +85,8 @@ def single_job_function(
 
 def _item_type(label: str, name: str, hint: Any) -> Any:
     """Return T for list[T]. A return annotation may also allow None instead of the list, and exceptions within it."""
+    if name == "return" and hint is NoneType:
+        return hint
     sequence = _without(hint, NoneType) if name == "return" else hint
     if sequence in (Any, list, Sequence):
         return Any

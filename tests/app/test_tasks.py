@@ -150,6 +150,14 @@ def test_batch_task_receives_lists(app: App) -> None:
         assert [handle.result(0) for handle in (share.enqueue(1), share.enqueue(3))] == [0.25, 0.75]
 
 
+def test_batch_task_may_return_nothing(app: App) -> None:
+    @app.task(batch=10)
+    def index(text: list[str]) -> None: ...
+
+    with app.testing():
+        assert [handle.result(0) for handle in (index.enqueue("a"), index.enqueue("b"))] == [None, None]
+
+
 def test_periodic_ticks_go_to_the_apps_scope(app: App) -> None:
     @periodic(every_secs=60)
     @app.task()
