@@ -8,9 +8,10 @@ from telha_queue import Queue, QueueConfig
 from telha_queue.shared.launch import Launcher
 from telha_queue.shared.protocol import METHODS
 from tests.owners import kill_owner
-from tests.rocks.writing_calls import WRITES, Jobs, comparable, contents
+from tests.rocks.writing_calls import METERED_WRITES, WRITES, Jobs, comparable, contents
 
 WITHOUT_RECEIPT = {"set_scope_name", "flush", "reopen", "fsck", "reap_expired", "snapshot"}
+CALLS = WRITES | METERED_WRITES
 
 
 class LossyChannel:
@@ -27,16 +28,16 @@ class LossyChannel:
 
     def call(self, method, *args):
         reply = self.channel.call(method, *args)
-        if method.partition(".")[0] in WRITES and self.is_lost(reply):
+        if method.partition(".")[0] in CALLS and self.is_lost(reply):
             raise ConnectionResetError
         return reply
 
 
 def test_every_writing_method_is_covered():
-    assert {name for name, method in METHODS.items() if method.writes} <= WRITES.keys() | WITHOUT_RECEIPT
+    assert {name for name, method in METHODS.items() if method.writes} <= CALLS.keys() | WITHOUT_RECEIPT
 
 
-@pytest.mark.parametrize("name", WRITES)
+@pytest.mark.parametrize("name", CALLS)
 @pytest.mark.matrix(keep=["complete_and_lease", "constrained"])
 def test_call_takes_effect_once(shared_path, monkeypatch, name):
     jobs, connect = None, Launcher.connect
@@ -50,7 +51,7 @@ def test_call_takes_effect_once(shared_path, monkeypatch, name):
     monkeypatch.setattr(Launcher, "connect", lambda *args, **kwargs: LossyChannel(connect(*args, **kwargs), is_lost))
     monkeypatch.setattr("telha_queue._internal._pool.is_from_signal_handler", lambda _: False)
     with Queue.open(shared_path, QueueConfig(lease_ttl_secs=3600), shared=True) as queue:
-        jobs = Jobs(queue, limited=name == "remove_limit")
-        WRITES[name](queue, jobs)
+        jobs = Jobs(queue, limited=name == "remove_limit" or name in METERED_WRITES)
+        CALLS[name](queue, jobs)
     first, second = attempts
     assert first == second
