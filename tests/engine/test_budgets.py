@@ -328,3 +328,12 @@ def test_waiter_wakes_when_its_job_fits(engine):
     add_priced(queue, "a6 b6")
     first, second = (queue.lease_next(ACME, worker_id="w", wait_secs=LONG_SECS) for _ in range(2))
     assert second.events[-1].at - first.events[-1].at >= 50_000
+
+
+def test_oldest_ready_of_a_scope_agrees_with_the_wait_reasons(queue):
+    queue.set_limit("llm", cost_rate=(10, 60))
+    add_priced(queue, "a2", GLOBEX)
+    add_priced(queue, "b3", GLOBEX, "mail")
+    (job,) = add_priced(queue, "c8")
+    assert [each.reason for each in queue.why_waiting(job)] == ["cost"]
+    assert queue.oldest_ready(ACME) is None
