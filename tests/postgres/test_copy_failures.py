@@ -25,6 +25,7 @@ from telha_queue.errors import (
     StorageError,
     TooBusy,
 )
+from tests.compat.stored_budgets import add_budgets
 from tests.compat.stored_limits import add_limits
 from tests.compat.stored_queue import ACME, lease
 from tests.postgres.copies import ends as ends
@@ -96,6 +97,7 @@ def test_a_killed_copy_is_unusable_until_it_is_resumed(ends):
 def test_a_copy_resumes_from_every_section(stored, postgres_url, tmp_path):
     with open_queue(stored) as queue:
         add_limits(queue)
+        add_budgets(queue)
         queue.configure(max_attempts=9)
     for source, target in itertools.pairwise([stored, postgres_url, tmp_path / "back"]):
         for section in Section:
