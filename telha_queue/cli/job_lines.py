@@ -129,7 +129,7 @@ def _unique_of(document: dict[str, Any]) -> Unique:
     _check_names(document, Unique._fields, "field of unique")
     if document.get("key") is None:
         raise InvalidArgument("unique.key is missing")
-    return Unique(**{name: value for name, value in document.items() if value is not None})
+    return parse.unique_of(**{name: value for name, value in document.items() if value is not None})
 
 
 def format_line(job: JobRecord, now_us: int, waits_for: Iterable[UUID] = (), keeps_delay: bool = True) -> bytes:

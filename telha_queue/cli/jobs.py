@@ -23,9 +23,10 @@ from telha_queue.cli.tables import now_us
 from telha_queue.cli.workflows import WorkflowParts
 from telha_queue.config import HARD_PAYLOAD_BYTES, MAX_ATTEMPTS
 from telha_queue.errors import JobNotFound
-from telha_queue.job import CONFLICTS, POLICIES, Unique
+from telha_queue.job import CONFLICTS, POLICIES
 from telha_queue.limits import MAX_COST
 from telha_queue.render import celery_tasks, describe, scopes, waiting, workflows
+from telha_queue.render.parse import unique_of
 from telha_queue.scope import Scope
 
 _IMPORT_PARAMS = ("jsonl", "dry_run", "from_line", "id_map")
@@ -94,8 +95,7 @@ _not_before_option = click.option(
     "--unique-until",
     metavar="LIFETIME",
     type=arguments.unique_until,
-    default="done",
-    help="How long the unique key is held: done, leased, or a number of seconds.",
+    help="How long the unique key is held: done (default), leased (default for debounce), or a number of seconds.",
 )
 @click.option(
     "--on-conflict", type=click.Choice(list(CONFLICTS)), default="return", help="Action if the unique key is taken."
@@ -140,7 +140,7 @@ def enqueue(
     cost: int,
     idempotency_key: str | None,
     unique_key: str | None,
-    unique_until: str | float,
+    unique_until: str | float | None,
     on_conflict: str,
     max_wait_secs: float | None,
     max_attempts: int | None,
@@ -195,7 +195,7 @@ def enqueue(
             idempotency_key=idempotency_key,
             max_attempts=max_attempts,
             expires_secs=expires_secs,
-            unique=None if unique_key is None else Unique(unique_key, unique_until, on_conflict, max_wait_secs),
+            unique=None if unique_key is None else unique_of(unique_key, unique_until, on_conflict, max_wait_secs),
             depends_on=depends_on,
             dependency_policy=dependency_policy,
             group=group,

@@ -11,7 +11,7 @@ from uuid import UUID
 
 from telha_queue._internal.text import DURATION_EXAMPLES, parse_duration
 from telha_queue.errors import InvalidArgument, InvalidScope, short_repr
-from telha_queue.job import JobState
+from telha_queue.job import JobState, Unique
 from telha_queue.render.text import microseconds
 from telha_queue.scope import Scope
 from telha_queue.search import JobFilter
@@ -126,10 +126,21 @@ def secs_of(label: str, text: str) -> float:
 def rate_of(label: str, text: str) -> tuple[int, float]:
     """Parse an amount per duration, such as 600/1m or 10/s, into (amount, seconds). Raises InvalidArgument."""
     amount, _, window = (part.strip() for part in text.partition("/"))
+    if re.fullmatch(r"[1-9]\d{0,2}(,\d{3})+", amount):  # as budgets are printed
+        amount = amount.replace(",", "")
     try:
         return int(amount), parse_duration(f"1{window}" if window.isalpha() else window)
     except ValueError:
         raise InvalidArgument(f"{label} must be N/DURATION, such as 600/1m or 10/s, got {short_repr(text)}") from None
+
+
+def unique_of(
+    key: str, until: str | float | None = None, on_conflict: str = "return", max_wait_secs: float | None = None
+) -> Unique:
+    """Build a unique key. Without `until`, it is held until the job is done or, as in `Unique.debounce`, leased."""
+    if until is None:
+        until = "leased" if on_conflict == "debounce" else "done"
+    return Unique(key, until, on_conflict, max_wait_secs)
 
 
 def job_filter(now_us: int, state: str | None, **fields: Any) -> JobFilter:

@@ -107,14 +107,7 @@ def test_timed_pause(telha, queue, clock, monkeypatch):
 
 
 def test_debounce(telha, queue, clock):
-    options = [
-        "--json",
-        "--unique=k",
-        "--unique-until=leased",
-        "--on-conflict=debounce",
-        "--max-wait-secs=15",
-        "--delay=10",
-    ]
+    options = ["--json", "--unique=k", "--on-conflict=debounce", "--max-wait-secs=15", "--delay=10"]
     first = json.loads(telha("jobs", "enqueue", "index", *options).stdout)
     clock.advance(8)
     second = json.loads(telha("jobs", "enqueue", "index", "--cost", 0, *options).stdout)
@@ -126,6 +119,19 @@ def test_debounce(telha, queue, clock):
         "--max-wait-secs 5",
     ):
         assert "to debounce, pass" in telha("jobs", "enqueue", "index", *partial.split()).stderr
+
+
+def test_debounce_adds_a_job_while_one_runs(telha, queue):
+    line = b'{"kind": "x", "unique": {"key": "k", "on_conflict": "debounce", "max_wait_secs": 5}}'
+    options = ["x", "--unique=k", "--on-conflict=debounce", "--max-wait-secs=5"]
+    for arguments in (["--jsonl", "-"], options) * 2:
+        telha("jobs", "enqueue", *arguments, stdin=line)
+        assert len(queue.lease_many(None, 2, worker_id="w")) == 1
+
+
+def test_budget_can_be_typed_as_it_is_printed(telha, queue):
+    assert "cost 1,090,000 in" in telha("limits", "set", "llm", "--cost-rate", "1,090,000/1m").stdout
+    assert "must be N/DURATION" in telha("limits", "set", "llm", "--cost-rate", "1,5/1m").stderr
 
 
 def test_export_and_import_keep_costs(telha, queue):

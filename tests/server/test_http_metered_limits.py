@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from telha_queue.job import UNTIL_LEASED
 from telha_queue.server.access import Permission
 from tests.metered_workload import ACME, GLOBEX, metered_workload
 
@@ -34,12 +35,13 @@ def test_limits_overrides_and_cooldowns(jobs, clock, http_client, make_token):
 
 def test_cost_debounce_and_timed_pause(clock, http_client):
     http = http_client()
-    unique = {"key": "k", "until": "leased", "on_conflict": "debounce", "max_wait_secs": 15}
+    unique = {"key": "k", "on_conflict": "debounce", "max_wait_secs": 15}
     body = {"kind": "index", "delay_secs": 10, "unique": unique}
     first = http.post("/v1/work-items", json=body | {"cost": 1200}).json()
     clock.advance(8)
     second = http.post("/v1/bulk/enqueue", json=[body | {"cost": 0}]).json()["outcomes"][0]["job"]
     assert (first["cost"], second["cost"], second["not_before"]) == (1200, 0, first["created_at"] + 15_000_000)
+    assert first["unique_until"] == UNTIL_LEASED
     assert http.post("/v1/work-items", json=body | {"unique": unique | {"max_wait_secs": None}}).status_code == 422
 
     timed = {"kind": "index", "duration_secs": 600}

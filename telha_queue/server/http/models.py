@@ -21,6 +21,7 @@ from telha_queue.config import (
 )
 from telha_queue.job import MAX_DEPENDENCIES, Unique
 from telha_queue.limits import MAX_BUDGET, MAX_COST, MAX_LIMIT_JOBS, MAX_LIMIT_NAME_BYTES, MAX_RATE_COUNT, MAX_WEIGHT
+from telha_queue.render.parse import unique_of
 from telha_queue.server.http.errors import Refusal
 
 State = Literal["pending", "leased", "completed", "dead"]
@@ -158,7 +159,9 @@ class UniqueKey(RequestBody):
     """A key that at most one job in a scope can hold at a time."""
 
     key: str = Field(min_length=1, max_length=MAX_UNIQUE_KEY_BYTES)
-    until: Literal["done", "leased"] | float = Field("done", description="`done`, `leased` or a number of seconds.")
+    until: Literal["done", "leased"] | float = Field(
+        "done", description="`done`, `leased` (the default for `debounce`) or a number of seconds."
+    )
     on_conflict: Literal["return", "raise", "replace", "coalesce", "debounce"] = Field(
         "return", description="Action to take if another job holds the key."
     )
@@ -168,7 +171,8 @@ class UniqueKey(RequestBody):
 
     def constraint(self) -> Unique:
         """Convert to the argument of `Queue.enqueue`."""
-        return Unique(self.key, self.until, self.on_conflict, self.max_wait_secs)
+        until = self.until if "until" in self.model_fields_set else None
+        return unique_of(self.key, until, self.on_conflict, self.max_wait_secs)
 
 
 class Payload(RequestBody):
