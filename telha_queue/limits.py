@@ -91,4 +91,4 @@ class WaitReason(NamedTuple):
     until: int | None = None
     """When the reason ends by itself, if that is known, in microseconds since the Unix epoch."""
     jobs: tuple[UUID, ...] = ()
-    """The jobs that must end first, for "dependencies" and "ordered", or the job that "cost" keeps room for."""
+    """The jobs that must end first, for "dependencies" and "ordered", or the first that "cost" keeps room for."""

@@ -1,8 +1,7 @@
 // Decides whether a job fits its budgets: the rule `cost_rate`, as in telha_queue/engines/rules/budgets.py.
 //
-// A job must leave room for the first earlier job of its key that its call might never try: one of another kind, or of
-// another scope if the call names one. Workers of cheap jobs therefore cannot starve an expensive one. Requires the
-// store mutex.
+// A job must leave room for the first earlier job of each other kind in its key, and for that of its own kind in other
+// scopes if the call names one. Cheap jobs therefore cannot starve an expensive one. Requires the store mutex.
 #pragma once
 
 #include "cache/job_tree.hpp"
@@ -17,8 +16,8 @@ class Budgets {
  public:
   // What a job requires of one budget.
   struct Need {
-    int64_t room = 0;  // its cost, and that of `kept`
-    LaneJob kept;
+    int64_t room = 0;  // its cost, and those of the jobs that it leaves room for
+    LaneJob kept;      // the first of those
   };
 
   Budgets(Limits* limits, JobTree* tree) noexcept : limits_(limits), tree_(tree) {}
@@ -73,33 +72,53 @@ class Budgets {
     });
   }
 
-  Need need(const Limit& limit, const JobTraits& job, const JobOrder& order, int64_t cost, Call call) noexcept {
-    LaneJob elsewhere, first;
+  Need need(Limit& limit, const JobTraits& job, const JobOrder& order, int64_t cost, Call call) noexcept {
+    std::vector<LaneJob> heads;
+    LaneJob first;
     for_each_head(limit, job, call == Call::kScoped, [&](const LaneJob& head) {
       if (order <= head.order) return;
       const Flow& flow = *head.lane->flow;
-      if (flow.kind->name != job.kind || (call == Call::kScoped && flow.scope != job.scope)) lower(&elsewhere, head);
+      if (flow.kind->name != job.kind || (call == Call::kScoped && flow.scope != job.scope)) heads.push_back(head);
       lower(&first, head);
     });
+    if (first.lane == nullptr) return {cost, {}};
+    const auto is_leased = [](const JobOrder&) { return false; };
+    const Need need = need_behind(&heads, limit.bounds_of(limit.key_of(job)).cost_count, job, order, cost, is_leased);
     // A refused scope loses its turn whenever the call leases a job outside this key.
-    if (first.lane != nullptr && (!takes_turns(limit, call) || cost_of(first) <= cost)) first = {};
+    if (!takes_turns(limit, call) || cost_of(first) <= cost) return need;
+    const int64_t room = cost + kept_for(first, job, order, is_leased);
+    return room > need.room ? Need{room, first} : need;
+  }
+
+  // What a job requires behind the earlier `heads` of other kinds. A head that does not fit a budget of `size` together
+  // with those before it is omitted.
+  Need need_behind(std::vector<LaneJob>* heads, int64_t size, const JobTraits& job, const JobOrder& order, int64_t cost,
+                   auto is_leased) noexcept {
+    std::ranges::sort(*heads, {}, &LaneJob::order);
     Need need{cost, {}};
-    for (const LaneJob& earlier : {elsewhere, first}) {
-      const int64_t kept = kept_for(earlier, job, order, [](const JobOrder&) { return false; });
-      if (cost + kept > need.room) need = {cost + kept, earlier};
+    for (const LaneJob& head : *heads) {
+      const int64_t kept = kept_for(head, job, order, is_leased);
+      if (kept == 0 || need.room - cost + kept > size) continue;
+      need.room += kept;
+      lower(&need.kept, head);
     }
     return need;
   }
 
-  // The room that a job must leave for `earlier`, which may be no job. Nothing is kept by the holder of an ordered key,
+  // The room that a job must leave for `earlier`. Nothing is kept by the holder of an ordered key,
   // or for a job that waits for one: each could await the other. Holders for which `is_leased(order)` do not count.
   int64_t kept_for(const LaneJob& earlier, const JobTraits& job, const JobOrder& order, auto is_leased) noexcept {
-    if (earlier.lane == nullptr || limits_->is_holder(job, order)) return 0;
+    if (limits_->is_holder(job, order)) return 0;
     const bool awaits_holder = limits_->any_held_key(earlier.lane->traits(), [&](const auto& retried) {
       const auto holder = std::ranges::find_if_not(retried, is_leased);
       return holder != retried.end() && *holder != earlier.order;
     });
     return awaits_holder ? 0 : cost_of(earlier);
+  }
+
+  // Keeps the earlier job in `best`.
+  static void lower(LaneJob* best, const LaneJob& job) noexcept {
+    if (best->lane == nullptr || job.order < best->order) *best = job;
   }
 
   static int64_t cost_of(const LaneJob& job) noexcept { return job.lane->due.find(job.order)->cost; }
@@ -116,10 +135,6 @@ class Budgets {
  private:
   static bool takes_turns(const Limit& limit, Call call) noexcept {
     return call == Call::kFair && !limit.is_within_scope();
-  }
-
-  static void lower(LaneJob* best, const LaneJob& job) noexcept {
-    if (best->lane == nullptr || job.order < best->order) *best = job;
   }
 
   // Visits the first due, unpaused job of each kind in the key of `job`. With `is_scoped`, the job of its own kind is

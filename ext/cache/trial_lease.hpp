@@ -45,12 +45,18 @@ class TrialLease {
   }
 
  private:
+  // The first jobs of a kind that the lease does not take.
+  struct Left {
+    LaneJob first;
+    LaneJob outside;  // of the call's scope
+  };
+
   // One key of a budget.
   struct Budget {
     Level level;
+    int64_t size;
     int64_t room;
-    LaneJob first_left;   // the first job that the lease does not take
-    LaneJob second_left;  // the first such job that is of another kind, or on the other side of the call's scope
+    std::map<const Kind*, Left> left;
   };
 
   struct Head {
@@ -129,26 +135,20 @@ class TrialLease {
     std::vector<Budget*>& found = budget_lists_.emplace_back();
     for (Limit* limit : budgets_->all()) {
       if (!limit->governs(lane.traits())) continue;
-      const Budget fresh{limit->level(), limit->usage_of(lane.traits()).budget_room(), {}, {}};
+      const KeyUsage& usage = limit->usage_of(lane.traits());
+      const Budget fresh{limit->level(), usage.bounds.cost_count, usage.budget_room(), {}};
       found.push_back(
           &budget_by_key_[limit].try_emplace(std::string(limit->key_of(lane.traits())), fresh).first->second);
     }
     return found;
   }
 
-  // Room is kept for a job whose side differs. The jobs outside the call's scope share one side.
-  const Kind* side_of(const LaneJob& job) const noexcept {
-    return scope_.empty() || job.lane->flow->scope == scope_ ? job.lane->flow->kind : nullptr;
-  }
-
   // Notes that a job stays pending.
-  void leave(const LaneJob& left, std::span<Budget*> budgets) noexcept {
+  void leave(const LaneJob& job, std::span<Budget*> budgets) noexcept {
     for (Budget* budget : budgets) {
-      LaneJob job = left;
-      if (budget->first_left.lane == nullptr || job.order < budget->first_left.order)
-        std::swap(job, budget->first_left);
-      if (job.lane == nullptr || side_of(job) == side_of(budget->first_left)) continue;
-      if (budget->second_left.lane == nullptr || job.order < budget->second_left.order) budget->second_left = job;
+      Left& left = budget->left[job.lane->flow->kind];
+      Budgets::lower(&left.first, job);
+      if (!scope_.empty() && job.lane->flow->scope != scope_) Budgets::lower(&left.outside, job);
     }
   }
 
@@ -161,10 +161,13 @@ class TrialLease {
     const int64_t cost = Budgets::cost_of(job);
     const auto is_leased = [&](const JobOrder& holder) { return leased_holders_.contains(holder); };
     for (const Budget* budget : head.budgets) {
-      LaneJob earlier = budget->first_left;
-      if (earlier.lane != nullptr && side_of(earlier) == side_of(job)) earlier = budget->second_left;
-      if (job.order < earlier.order) earlier = {};
-      if (cost + budgets_->kept_for(earlier, traits, job.order, is_leased) <= budget->room) continue;
+      std::vector<LaneJob> earlier;
+      for (const auto& [kind, left] : budget->left) {
+        const LaneJob& other = kind == job.lane->flow->kind ? left.outside : left.first;
+        if (other.lane != nullptr && other.order < job.order) earlier.push_back(other);
+      }
+      if (budgets_->need_behind(&earlier, budget->size, traits, job.order, cost, is_leased).room <= budget->room)
+        continue;
       if (budget->level == Level::kFlow) closed_.insert(job.lane->flow);
       if (budget->level == Level::kKind) closed_.insert(job.lane->flow->kind);
       return false;

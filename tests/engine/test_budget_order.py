@@ -38,6 +38,19 @@ def test_expensive_job_is_not_overtaken_within_its_kind(queue, clock, lease):
     assert rounds_until_leased("x80", clock, lambda: lease(queue)) == 4
 
 
+@pytest.mark.parametrize("filters", [[["llm:cheap", "llm:large"]], ["llm:cheap", "llm:large"]], ids=["one", "two"])
+def test_older_job_without_a_worker_does_not_hide_an_expensive_one(queue, clock, filters):
+    fill_window(queue, clock)
+    add_priced(queue, "o15", kind="llm:unserved")
+    add_priced(queue, "x65", kind="llm:large")
+    add_priced(queue, "c10 " * 30, kind="llm:cheap")
+
+    def poll():
+        return [job for kinds in filters for job in lease_all(queue, kinds=kinds)]
+
+    assert rounds_until_leased("x65", clock, poll) == 4
+
+
 @pytest.mark.parametrize("cost", [80, 100])
 def test_worker_of_a_cheap_kind_leaves_room_for_an_earlier_job(queue, clock, cost):
     fill_window(queue, clock)

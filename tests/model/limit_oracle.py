@@ -67,12 +67,15 @@ class LimitOracle:
                 rivals = [
                     other for other in earlier if other.kind != job.kind or (is_scoped and other.scope != job.scope)
                 ]
-                is_kept = rivals and job not in self._holders(job, taken, jobs)
-                is_kept = is_kept and all(holder == rivals[0] for holder in self._holders(rivals[0], taken, jobs))
+                kept = 0
+                for index, rival in enumerate([] if job in self._holders(job, taken, jobs) else rivals):
+                    is_head = all(other.kind != rival.kind for other in rivals[:index])
+                    if is_head and all(holder == rival for holder in self._holders(rival, taken, jobs)):
+                        kept += rival.cost if kept + rival.cost <= limit.cost_rate[0] else 0
                 recent = self._recent(limit, "cost_rate", job, now_us)
                 used = sum(self.reported.get((other.job_id, other.lease_generation), other.cost) for other in recent)
                 used += sum(other.cost for other in _peers(limit, job, taken))
-                if lane in refused or used + job.cost + (rivals[0].cost if is_kept else 0) > limit.cost_rate[0]:
+                if lane in refused or used + job.cost + kept > limit.cost_rate[0]:
                     refused.add(lane)
                     break
             else:

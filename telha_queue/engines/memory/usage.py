@@ -59,7 +59,7 @@ class Usage:
                 if not budget.fits(contender, Call.PRIORITY, is_holder):
                     kept = budget.kept_for(contender, Call.PRIORITY, is_holder)
                     until_us = budget.fits_at(contender, is_holder)
-                    blocks.append((state.spec.name, "cost", until_us, kept and kept.place[-ID_BYTES:]))
+                    blocks.append((state.spec.name, "cost", until_us, kept[0].place[-ID_BYTES:] if kept else None))
         order = ("running", "rate", "ordered", "cost", "oversized", "cooldown")
         return sorted(blocks, key=lambda block: (block[0], order.index(block[1])))
 

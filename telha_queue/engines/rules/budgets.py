@@ -86,7 +86,7 @@ class Budget:
         return False
 
     def fits(self, job: Contender, call: Call, is_holder: bool) -> bool:
-        """Whether there is room for a job, and for the earlier job that it must leave room for."""
+        """Whether there is room for a job, and for the earlier jobs that it must leave room for."""
         return self._need(job, call, is_holder) <= self._room
 
     def fits_at(self, job: Contender, is_holder: bool) -> int | None:
@@ -98,22 +98,29 @@ class Budget:
                 return min(at_us + self._window_us, MAX_TIME_US)
         return None
 
-    def kept_for(self, job: Contender, call: Call, is_holder: bool) -> Contender | None:
-        """Return the earlier job, if any, whose cost this one must leave in the budget.
+    def kept_for(self, job: Contender, call: Call, is_holder: bool) -> list[Contender]:
+        """Return the earlier jobs whose costs this one must leave in the budget, in lease order.
 
-        Nothing is kept by the holder of an ordered key, or for a job that waits for one: each could await the other.
+        They are the first job of each other kind, and of its own kind in the scopes that a call cannot reach. One that
+        does not fit the budget together with those before it is omitted. Nothing is kept by the holder of an ordered
+        key, or for a job that waits for one: each could await the other.
         """
         if is_holder:
-            return None
+            return []
         earlier = sorted(flow[0] for flow in self._flows.values() if flow and flow[0] < job)
-        kept = [
-            other for other in earlier if other.kind != job.kind or (call == Call.SCOPED and other.scope != job.scope)
-        ][:1]
-        if self._has_turns(call):
-            # A refused scope loses its turn whenever the call leases a job outside this key.
-            kept += [first for first in earlier[:1] if first.cost > job.cost]
-        kept = [other for other in kept if other.cost > 0 and not self._awaits_holder(other)]
-        return max(kept, key=lambda other: other.cost, default=None)
+        heads: dict[str, Contender] = {}
+        for other in earlier:
+            if other.kind != job.kind or (call == Call.SCOPED and other.scope != job.scope):
+                heads.setdefault(other.kind, other)
+        kept, total = [], 0
+        for head in heads.values():
+            if 0 < head.cost <= self._size - total and not self._awaits_holder(head):
+                kept.append(head)
+                total += head.cost
+        # A refused scope loses its turn whenever the call leases a job outside this key.
+        if self._has_turns(call) and earlier and earlier[0].cost > max(job.cost, total):
+            return kept if self._awaits_holder(earlier[0]) else earlier[:1]
+        return kept
 
     def take(self, job: Contender) -> None:
         """Count a job as leased."""
@@ -121,8 +128,7 @@ class Budget:
         self._flows[job.scope, job.kind].remove(job)
 
     def _need(self, job: Contender, call: Call, is_holder: bool) -> int:
-        kept = self.kept_for(job, call, is_holder)
-        need = job.cost + (kept.cost if kept else 0)
+        need = job.cost + sum(other.cost for other in self.kept_for(job, call, is_holder))
         return min(need, self._size) if self._has_turns(call) else need
 
     def _has_turns(self, call: Call) -> bool:

@@ -64,9 +64,18 @@ class _Call:
         oracle, has_turns = self._oracle, self._is_fair and _width(limit) == 2
         earlier = limit.peers(job, self._due[: self._due.index(job)])
         rivals = [each for each in earlier if each.kind != job.kind or (self._is_scoped and each.scope != job.scope)]
-        rivals = rivals[:1] + [first for first in earlier[:1] if has_turns and first.cost > job.cost]
-        kept = [each.cost for each in rivals if all(holder == each for holder in oracle.holders(each).values())]
-        need = job.cost + (0 if job in oracle.holders(job).values() else max(kept, default=0))
+
+        def kept_for(other: JobRecord) -> int:
+            return other.cost if all(holder == other for holder in oracle.holders(other).values()) else 0
+
+        kept, kinds = 0, set()
+        for rival in rivals:
+            if rival.kind not in kinds and kept + kept_for(rival) <= limit.cost_rate[0]:
+                kept += kept_for(rival)
+            kinds.add(rival.kind)
+        if has_turns and earlier and earlier[0].cost > job.cost:
+            kept = max(kept, kept_for(earlier[0]))
+        need = job.cost + (0 if job in oracle.holders(job).values() else kept)
         if (min(need, limit.cost_rate[0]) if has_turns else need) > oracle.room(name, limit, "cost_rate", job):
             self._refused.add(self._lane(job, name, limit))
             return False

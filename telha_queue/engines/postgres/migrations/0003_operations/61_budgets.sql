@@ -124,17 +124,20 @@ BEGIN
     RETURN v_first;
 END $$;
 
--- Returns the place of the job that a budget keeps room for: the first of its key that precedes x, and is of another
--- kind or, if the call names a scope, in another scope. For p_oversized, see may_keep_v1.
-CREATE FUNCTION {schema}.kept_place_v1(
+-- Returns, in order, the places of the jobs that a budget may keep room for: the first of each kind in its key that
+-- precedes x. That of x's own kind counts only if the call names a scope, and is taken from the other scopes. For
+-- p_oversized, see may_keep_v1.
+CREATE FUNCTION {schema}.kept_places_v1(
     b {schema}.budget_v1, x {schema}.candidate_v1, p_names_scope boolean, p_now bigint, p_oversized bytea[]
-) RETURNS bytea LANGUAGE plpgsql STABLE AS $$
+) RETURNS bytea[] LANGUAGE plpgsql STABLE AS $$
 DECLARE
     v_kind bytea := b.kind_bounds[cardinality(b.kind_bounds)];
-    v_first bytea;
+    v_kinds bytea[] := '{}';
+    v_places bytea[] := '{}';
 BEGIN
     IF p_names_scope AND b.level = 0 THEN
-        v_first := {schema}.first_waiting_v1(NULL, x.kind, NULL, x.scope, x.place, p_now, p_oversized);
+        v_kinds := ARRAY[x.kind];
+        v_places := ARRAY[{schema}.first_waiting_v1(NULL, x.kind, NULL, x.scope, x.place, p_now, p_oversized)];
     END IF;
     WHILE b.per <> 'kind' LOOP  -- in descending order, as in ready_kinds_v1
         IF b.level = 2 THEN
@@ -151,21 +154,26 @@ BEGIN
         EXIT WHEN NOT FOUND;
         CONTINUE WHEN v_kind = x.kind;
         CONTINUE WHEN width_bucket(v_kind, b.kind_bounds) % 2 = 0 OR {schema}.is_control_v1(v_kind);
-        v_first := least(v_first, {schema}.first_waiting_v1(
+        v_kinds := v_kinds || v_kind;
+        v_places := v_places || {schema}.first_waiting_v1(
             CASE WHEN b.level > 0 THEN x.scope END, v_kind, CASE WHEN b.level = 2 THEN x.job_group END, NULL,
-            coalesce(v_first, x.place), p_now, p_oversized
-        ));
+            x.place, p_now, p_oversized
+        );
     END LOOP;
     IF p_oversized IS NULL THEN  -- a lease would first have marked these jobs as ready
-        v_first := least(v_first, (
-            SELECT (min(ARRAY[place]))[1]
-            FROM {schema}.unmarked_jobs_v1(CASE WHEN b.level > 0 THEN x.scope END, b.kind_bounds, p_now)
-            WHERE place < x.place AND {schema}.limit_key_v1(b.per, scope, kind, job_group) = b.key
-                AND (kind <> x.kind OR (p_names_scope AND scope <> x.scope)) AND NOT {schema}.is_control_v1(kind)
-                AND NOT {schema}.is_oversized_v1(place)
-        ));
+        SELECT v_kinds || array_agg(kind), v_places || array_agg(place) INTO v_kinds, v_places
+        FROM {schema}.unmarked_jobs_v1(CASE WHEN b.level > 0 THEN x.scope END, b.kind_bounds, p_now)
+        WHERE place < x.place AND {schema}.limit_key_v1(b.per, scope, kind, job_group) = b.key
+            AND (kind <> x.kind OR (p_names_scope AND scope <> x.scope)) AND NOT {schema}.is_control_v1(kind)
+            AND NOT {schema}.is_oversized_v1(place);
     END IF;
-    RETURN v_first;
+    IF cardinality(array_remove(v_places, NULL)) < 2 THEN
+        RETURN array_remove(v_places, NULL);
+    END IF;
+    RETURN ARRAY(
+        SELECT (min(ARRAY[place]))[1] FROM unnest(v_kinds, v_places) heads (kind, place)
+        WHERE place IS NOT NULL GROUP BY kind ORDER BY 1
+    );
 END $$;
 
 -- Returns the cost that is kept for a job. None is kept while it waits for the holder of an ordered key, which could

@@ -77,6 +77,9 @@ DECLARE
     v {schema}.verdict_v1;
     x {schema}.candidate_v1;
     v_places bytea[];
+    v_first bytea;
+    v_kept_cost bigint;
+    v_may_get_holder boolean;
     v_kept {schema}.candidate_v1;
     v_oversized {schema}.candidate_v1;
     b {schema}.budget_v1;
@@ -109,23 +112,34 @@ BEGIN
         v_need := x.cost;
         v_takes_turns := p_is_fair AND b.level = 0;
         v_places := '{}';
+        v_first := NULL;
+        v_may_get_holder := false;
         IF NOT v_is_holder THEN
-            v_places := ARRAY[{schema}.kept_place_v1(b, x, p_names_scope, s.now, p_oversized)];
+            v_places := {schema}.kept_places_v1(b, x, p_names_scope, s.now, p_oversized);
             IF v_takes_turns THEN  -- a scope can lose its turn, so room is also kept for the key's first job
-                v_places := v_places || {schema}.first_waiting_v1(
+                v_first := {schema}.first_waiting_v1(
                     NULL, x.kind, NULL, NULL, coalesce(v_places[1], x.place), s.now, p_oversized
                 );
+                v_places := array_remove(v_places || v_first, NULL);
             END IF;
         END IF;
         FOR i IN 1..cardinality(v_places) LOOP
-            CONTINUE WHEN v_places[i] IS NULL;
             SELECT * INTO v_kept FROM {schema}.candidate_at_v1(v_places[i]);
             IF v_kept.cost > {schema}.max_cost_v1(v_kept.scope, v_kept.kind, v_kept.job_group) THEN
                 v_oversized := v_kept;
-            ELSIF i = 1 OR v_kept.cost > x.cost THEN
-                v_need := greatest(v_need, x.cost + {schema}.kept_cost_v1(v_kept, s.limits, s.now));
-                v_until := least(v_until, v_kept.expires_at);
+                EXIT;
             END IF;
+            v_kept_cost := {schema}.kept_cost_v1(v_kept, s.limits, s.now);
+            IF v_places[i] = v_first THEN
+                v_need := greatest(v_need, CASE WHEN v_kept.cost > x.cost THEN x.cost + v_kept_cost END);
+            ELSIF v_need - x.cost + v_kept_cost <= b.cost_count THEN
+                v_need := v_need + v_kept_cost;
+            END IF;
+            v_until := least(v_until, v_kept.expires_at);
+            v_may_get_holder := v_may_get_holder OR EXISTS (
+                SELECT FROM unnest(s.limits) l WHERE l.ordered AND {schema}.level_of_v1(l.per, l.scope) < b.level
+                    AND {schema}.limit_matches_v1(l, v_kept.scope, v_kept.kind, v_kept.job_group <> '')
+            );
         END LOOP;
         EXIT WHEN v_oversized.place IS NOT NULL;
         v.budgets := v.budgets || b;
@@ -136,14 +150,11 @@ BEGIN
         UPDATE {schema}.limit_total SET counted_after = s.now - b.cost_us, total = b.used
         WHERE name = b.name AND key = b.key AND total <> b.used;
         -- An ordered key that is wider than the row can get a holder, which frees the kept room, without opening it.
-        IF v_need > x.cost AND EXISTS (
-            SELECT FROM unnest(s.limits) l WHERE l.ordered AND {schema}.level_of_v1(l.per, l.scope) < b.level
-                AND {schema}.limit_matches_v1(l, v_kept.scope, v_kept.kind, v_kept.job_group <> '')
-        ) THEN
+        IF v_may_get_holder THEN
             v_need := x.cost;
         END IF;
         IF b.level > 0 AND b.used + v_need > b.cost_count AND x.scope || x.kind <> ALL (p_skipped_flows) THEN
-            -- If the two exceed the budget, x waits for the other to be leased and to leave the window.
+            -- If they exceed the budget together, x waits for another to be leased and to leave the window.
             v_until := least(v_until, CASE WHEN v_need > b.cost_count THEN {schema}.add_time_v1(s.now, b.cost_us)
                 ELSE {schema}.fits_at_v1(b, v_need, s.now, v_max_rows) END);
             IF b.level = 2 THEN

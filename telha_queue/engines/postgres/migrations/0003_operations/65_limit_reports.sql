@@ -15,6 +15,8 @@ DECLARE
     v_key bytea;
     v_is_holder boolean := false;
     v_need bigint;
+    v_kept record;
+    v_expires_at bigint;
 BEGIN
     SELECT * INTO x FROM {schema}.candidate_at_v1(p_place);
     v_limits := ARRAY(SELECT spec FROM {schema}.lease_limits_v1() spec ORDER BY name);
@@ -45,18 +47,28 @@ BEGIN
             RETURN QUERY VALUES (l.name, limit_level, 'oversized', NULL::bigint, NULL::bytea);
         ELSIF FOUND THEN
             b.used := {schema}.spent_v1(b.name, b.key, p_now - b.cost_us);
-            other := CASE WHEN NOT v_is_holder THEN {schema}.kept_place_v1(b, x, p_names_scope, p_now, NULL) END;
-            v_need := x.cost + coalesce((
-                SELECT {schema}.kept_cost_v1(h, v_limits, p_now) FROM {schema}.candidate_at_v1(other) h
-            ), 0);
+            other := NULL;
+            v_need := x.cost;
+            v_expires_at := x.expires_at;
+            FOR v_kept IN
+                SELECT (h).place, (h).expires_at, {schema}.kept_cost_v1(h, v_limits, p_now) AS cost
+                FROM unnest(CASE WHEN v_is_holder IS NOT TRUE THEN
+                    {schema}.kept_places_v1(b, x, p_names_scope, p_now, NULL)
+                END) head, LATERAL (SELECT h FROM {schema}.candidate_at_v1(head) h OFFSET 0) job (h)
+            LOOP
+                IF v_kept.cost BETWEEN 1 AND b.cost_count - (v_need - x.cost) THEN
+                    other := coalesce(other, v_kept.place);
+                    v_need := v_need + v_kept.cost;
+                END IF;
+                v_expires_at := least(v_expires_at, v_kept.expires_at);
+            END LOOP;
             IF b.used + v_need > b.cost_count THEN
                 reason := 'cost';
-                other := CASE WHEN v_need > x.cost THEN other END;
                 -- A fair lease needs at most the whole budget.
                 until := CASE WHEN v_need <= b.cost_count OR (p_max_rows IS NOT NULL AND b.used > 0)
                     THEN {schema}.fits_at_v1(b, least(v_need, b.cost_count), p_now, p_max_rows) END;
-                IF p_max_rows IS NOT NULL THEN  -- once either job expires, another may fit
-                    until := least(until, x.expires_at, (SELECT expires_at FROM {schema}.candidate_at_v1(other)));
+                IF p_max_rows IS NOT NULL THEN  -- once one of these jobs expires, another may fit
+                    until := least(until, v_expires_at);
                 END IF;
                 RETURN NEXT;
             END IF;
