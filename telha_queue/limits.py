@@ -20,6 +20,8 @@ MAX_BUDGET = 10**15
 MAX_THROTTLE_SECS = 86_400
 THROTTLE_ACTOR = "throttled"
 """The actor of the pause by which `Queue.throttle` holds back a kind that has no limit."""
+THROTTLE_DETAIL = "throttled for "
+"""How the detail of its "stats" event begins."""
 MAX_WEIGHT = 1000
 LIMIT_KEYS = ("group", "scope", "kind", "all")
 """The values of `Limit.by`."""

@@ -849,7 +849,7 @@ class Queue(QueueBase):
         now_us = self._now_us()
         until_us = None if duration_secs is None else _end_us("duration_secs", duration_secs, now_us)
         if until_us == now_us:
-            raise InvalidArgument(f"duration_secs must be positive, not {duration_secs}; resume() ends a pause")
+            raise InvalidArgument(f"a pause's duration must be positive, not {duration_secs}; resume to end a pause")
         self._ensure_scope_name(scope)
         if not self._engine.pause(*key, actor, now_us, until_us):
             raise InvalidArgument(f"the limit of {MAX_PAUSES} paused scopes and kinds is reached; resume some first")
@@ -1271,7 +1271,7 @@ class Queue(QueueBase):
         for spec in self._engine.limits():
             if spec.name == name:
                 return spec
-        raise InvalidArgument(f"there is no limit named {name!r}; create it with set_limit")
+        raise InvalidArgument(f"there is no limit named {name!r}; create it first")
 
     def _scope_of(self, key: bytes | None) -> Scope | None:
         return None if key is None else self._engine.scope_of(key)

@@ -10,7 +10,7 @@ from telha_queue.engines.interface import Engine, LeaseToken, LimitKey, LimitSpe
 from telha_queue.engines.rules.limits import limit_key
 from telha_queue.errors import InvalidArgument
 from telha_queue.job import JobRecord
-from telha_queue.limits import THROTTLE_ACTOR
+from telha_queue.limits import THROTTLE_ACTOR, THROTTLE_DETAIL
 
 MayHold = Callable[[bytes | None], bool]
 """Whether the caller may hold back a key that lies within this scope, or that spans scopes if it is None."""
@@ -24,7 +24,7 @@ def throttle(
     limits = [limit for limit in engine.limits() if limit.restricts_leases and name in (None, limit.name)]
     if name is not None and not _keys(limits, engine.get(scope, token.job_id)):
         raise InvalidArgument(f"no limit {name!r} with running, rate or cost_rate applies to the job; omit the name")
-    job = engine.stats(token, f"throttled for {delay_us / 1_000_000:g} s", now_us)  # verifies the lease
+    job = engine.stats(token, f"{THROTTLE_DETAIL}{delay_us / 1_000_000:g} s", now_us)  # verifies the lease
     keys = [(limit, key) for limit, key in _keys(limits, job) if may_hold is None or may_hold(key[0] or limit.scope)]
     metered = [(limit, key) for limit, key in keys if limit.rate_count or limit.cost_count]
     if (until_us := min(now_us + delay_us, MAX_TIME_US)) > now_us:

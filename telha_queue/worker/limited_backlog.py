@@ -11,7 +11,7 @@ from uuid import UUID
 
 from telha_queue.errors import JobError, JobNotFound, PermissionDenied, UnsupportedByEngine
 from telha_queue.job import Exact, JobRecord, JobState
-from telha_queue.limits import Limit, WaitReason
+from telha_queue.limits import THROTTLE_DETAIL, Limit, WaitReason
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.worker.limit_matching import kinds_under
@@ -104,4 +104,4 @@ def _is_throttled(job: JobRecord) -> bool:
     """Whether `Queue.throttle` has ended the job's last lease."""
     events = [event for event in job.events if event.transition in ("leased", "stats", "released", "rescheduled")][-2:]
     is_release = [event.transition for event in events] == ["stats", "released"]
-    return is_release and (events[0].detail or "").startswith("throttled for ")
+    return is_release and (events[0].detail or "").startswith(THROTTLE_DETAIL)
