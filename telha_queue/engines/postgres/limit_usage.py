@@ -18,6 +18,18 @@ _USAGE = """
         WHERE name = $1
     ), own AS MATERIALIZED (
         SELECT * FROM {schema}.key_setting WHERE name = $1
+    ), costly AS (  -- job_cost also has the finished jobs, so the planner must be free to start from the due ones
+        SELECT scope, kind, job_group, cost, count(*) AS jobs FROM (
+            SELECT scope, kind, job_group, cost, not_before, expires_at, moved_at
+            FROM {schema}.job JOIN {schema}.job_cost USING (id) WHERE ready
+            UNION ALL SELECT scope, kind, job_group, cost, not_before, expires_at, moved_at
+            FROM {schema}.job JOIN {schema}.job_cost USING (id) WHERE NOT ready AND not_before <= $3
+            UNION ALL SELECT j.scope, j.kind, j.job_group, cost, j.not_before, expires_at, moved_at
+            FROM {schema}.job j JOIN {schema}.parked_job USING (id, version) WHERE NOT ready AND j.not_before IS NULL
+        ) due WHERE (SELECT cost_count FROM spec) IS NOT NULL
+            AND cost > least((SELECT cost_count FROM spec), (SELECT min(cost_count) FROM own))
+            AND {schema}.is_due_v1(not_before, expires_at, moved_at, $3)
+        GROUP BY scope, kind, job_group, cost
     ), uses (key, leased, started, spent, pending, oversized) AS (
         SELECT {schema}.limit_key_v1(per, j.scope, kind, job_group), 1, 0, 0, 0, 0
         FROM spec, {schema}.taken_slots_v1($3) j WHERE {schema}.limit_matches_v1(l, j.scope, kind, grouped)
@@ -35,18 +47,10 @@ _USAGE = """
             WHERE waiting IS NOT NULL AND per = 'group' AND grouped AND state = 0 OFFSET 0
         ) j (scope, kind, job_group, jobs) WHERE {schema}.backlog_matches_v1(l, j.scope, kind, job_group <> '')
         UNION ALL
-        SELECT costly.key, 0, 0, 0, 0, 1 FROM (
-            SELECT {schema}.limit_key_v1(per, j.scope, j.kind, j.job_group) AS key, cost, cost_count
-            FROM spec, LATERAL (
-                SELECT * FROM {schema}.job_cost WHERE spec.cost_count IS NOT NULL
-                    AND cost > least(spec.cost_count, (SELECT min(cost_count) FROM own)) OFFSET 0
-            ) c, LATERAL (SELECT * FROM {schema}.job WHERE id = c.id OFFSET 0) j
-            WHERE {schema}.limit_matches_v1(l, j.scope, j.kind, grouped)
-                AND {schema}.is_due_v1(j.not_before, expires_at, moved_at, $3) AND (
-                    ready OR j.not_before IS NOT NULL
-                    OR j.version = (SELECT version FROM {schema}.parked_job WHERE id = c.id)
-                )
-        ) costly LEFT JOIN own USING (key) WHERE cost > coalesce(own.cost_count, costly.cost_count)
+        SELECT matching.key, 0, 0, 0, 0, jobs FROM (
+            SELECT {schema}.limit_key_v1(per, j.scope, kind, job_group) AS key, cost, jobs, cost_count
+            FROM spec, costly j WHERE {schema}.limit_matches_v1(l, j.scope, kind, job_group <> '')
+        ) matching LEFT JOIN own USING (key) WHERE cost > coalesce(own.cost_count, matching.cost_count)
         UNION ALL
         SELECT key, 0, 0, 0, 0, 0 FROM own WHERE cooldown_until > $3
     )

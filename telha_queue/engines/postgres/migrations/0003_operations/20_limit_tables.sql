@@ -61,9 +61,10 @@ CREATE TABLE {schema}.parked_job (
     scope bytea NOT NULL,
     kind bytea NOT NULL,
     job_group bytea NOT NULL,
-    not_before bigint
+    not_before bigint,
+    cost bigint NOT NULL
 );
-CREATE INDEX parked_job_of_key ON {schema}.parked_job (scope, job_group);
+CREATE INDEX parked_job_of_lane ON {schema}.parked_job (scope, job_group, kind, cost);
 
 -- The end of the pause with the same scope, kind and `at`. It outlives the pause briefly, for waiters that missed it.
 CREATE TABLE {schema}.pause_end (

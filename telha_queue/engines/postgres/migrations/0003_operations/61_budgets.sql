@@ -45,6 +45,12 @@ BEGIN
     );
 END $$;
 
+-- Returns a row if a job costs more than p_max_cost. The planner inlines this function, which makes it much cheaper
+-- than is_oversized_v1 for the jobs of a backlog.
+CREATE FUNCTION {schema}.cost_above_v1(p_place bytea, p_max_cost bigint) RETURNS SETOF bigint LANGUAGE sql STABLE AS $$
+    SELECT cost FROM {schema}.job_cost WHERE id = substr(p_place, 10) AND cost > p_max_cost OFFSET 0
+$$;
+
 -- Returns the sum of a key's costs after a time. It reads only those between that time and the stored total's.
 CREATE FUNCTION {schema}.spent_v1(p_name bytea, p_key bytea, p_after bigint) RETURNS bigint
 LANGUAGE plpgsql STABLE AS $$
@@ -88,19 +94,29 @@ DECLARE
     v_head_size CONSTANT integer := 256;
     v_head record;
     v_first bytea;
+    v_max_cost bigint;
 BEGIN
     IF p_scope = p_excluded OR {schema}.is_paused_v1(coalesce(p_scope, ''), p_kind) THEN
         RETURN NULL;
-    ELSIF p_group IS NOT NULL THEN
+    ELSIF p_scope IS NOT NULL AND p_oversized IS NULL THEN  -- the budgets of the jobs without a group apply to all
+        v_max_cost := {schema}.max_cost_v1(p_scope, p_kind, coalesce(p_group, ''));
+    END IF;
+    IF p_group IS NOT NULL THEN
         RETURN (
             SELECT place FROM {schema}.lane_jobs_v1(p_scope, p_kind, p_group, '', p_now)
-            WHERE place < p_before AND is_due AND {schema}.may_keep_v1(place, p_oversized) LIMIT 1
+            WHERE place < p_before AND is_due AND CASE
+                WHEN v_max_cost IS NOT NULL AND EXISTS (SELECT FROM {schema}.cost_above_v1(place, v_max_cost))
+                THEN false ELSE {schema}.may_keep_v1(place, p_oversized)
+            END LIMIT 1
         );
     ELSIF p_scope IS NOT NULL THEN
         RETURN (
             SELECT (min(ARRAY[place]))[1] FROM (VALUES (false), (true)) g (grouped), LATERAL (
                 SELECT place FROM {schema}.marked_jobs_v1(p_scope, p_kind, grouped, p_now)
-                WHERE place < p_before AND {schema}.may_keep_v1(place, p_oversized) LIMIT 1
+                WHERE place < p_before AND CASE
+                    WHEN v_max_cost IS NOT NULL AND EXISTS (SELECT FROM {schema}.cost_above_v1(place, v_max_cost))
+                    THEN false ELSE {schema}.may_keep_v1(place, p_oversized)
+                END LIMIT 1
             ) head
         );
     END IF;
@@ -214,24 +230,37 @@ BEGIN
         ), parked AS (
             UPDATE {schema}.job SET ready = false, not_before = NULL WHERE ctid = (SELECT location FROM locked)
         )
-        INSERT INTO {schema}.parked_job SELECT id, version, scope, kind, job_group, not_before FROM locked
-        ON CONFLICT (id) DO UPDATE SET version = excluded.version, not_before = excluded.not_before;
+        INSERT INTO {schema}.parked_job SELECT id, version, scope, kind, job_group, not_before, v_job.cost FROM locked
+        ON CONFLICT (id) DO UPDATE
+        SET version = excluded.version, not_before = excluded.not_before, cost = excluded.cost;
         v_has_parked := v_has_parked OR (FOUND AND v_job.place = x.place);
     END LOOP;
     RETURN v_has_parked;
 END $$;
 
--- Makes the parked jobs that now fit their budgets ready again. A NULL scope, kind or group is any.
+-- Makes the parked jobs that now fit their budgets ready again. A NULL scope, kind or group is any. It reads
+-- one row of each lane, and the rows of those jobs.
 CREATE FUNCTION {schema}.unpark_v1(p_scope bytea, p_kind bytea, p_group bytea) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
     v_last CONSTANT bytea := decode(repeat('ff', 33), 'hex');
+    v_ids bytea[];
 BEGIN
+    v_ids := ARRAY(
+        WITH RECURSIVE lanes (scope, job_group, kind) AS (
+            SELECT coalesce(p_scope, ''), coalesce(p_group, ''), ''::bytea  -- sorts before every kind
+            UNION ALL SELECT later.* FROM lanes l, LATERAL (
+                SELECT scope, job_group, kind FROM {schema}.parked_job
+                WHERE (scope, job_group, kind) >= (l.scope, l.job_group, l.kind || decode('00', 'hex'))
+                ORDER BY scope, job_group, kind LIMIT 1
+            ) later WHERE (later.scope, later.job_group) <= (coalesce(p_scope, v_last), coalesce(p_group, v_last))
+        )
+        SELECT id FROM lanes l, {schema}.max_cost_v1(scope, kind, job_group) max_cost, LATERAL (
+            SELECT id FROM {schema}.parked_job WHERE scope = l.scope AND job_group = l.job_group AND kind = l.kind
+                AND cost <= coalesce(max_cost, 9223372036854775807) OFFSET 0
+        ) jobs WHERE kind = coalesce(p_kind, kind)
+    );
     WITH fitting AS (
-        DELETE FROM {schema}.parked_job p
-        WHERE scope BETWEEN coalesce(p_scope, '') AND coalesce(p_scope, v_last) AND kind = coalesce(p_kind, kind)
-            AND job_group BETWEEN coalesce(p_group, '') AND coalesce(p_group, v_last) AND (
-                (SELECT cost FROM {schema}.job_cost WHERE id = p.id) > {schema}.max_cost_v1(scope, kind, job_group)
-            ) IS NOT TRUE
+        DELETE FROM {schema}.parked_job WHERE id = ANY (v_ids)
         RETURNING id, version, not_before
     ), unparked AS (
         UPDATE {schema}.job j SET ready = true, not_before = f.not_before FROM fitting f

@@ -63,7 +63,10 @@ BEGIN
     THEN
         PERFORM {schema}.reconsider_v1(
             CASE WHEN o.per IN ('group', 'scope') THEN substr(o.key, 1, 32) ELSE v_limit_scope END,
-            CASE o.per WHEN 'kind' THEN o.key END, CASE o.per WHEN 'group' THEN substr(o.key, 33) END,
+            CASE o.per WHEN 'kind' THEN o.key END,
+            CASE WHEN o.per = 'group' THEN substr(o.key, 33)
+                WHEN v_new.cost_count IS NOT DISTINCT FROM v_old.cost_count THEN ''  -- a wider key closes no group
+            END,
             v_new.cost_count IS DISTINCT FROM v_old.cost_count
         );
     END IF;
@@ -140,6 +143,7 @@ BEGIN
     DELETE FROM {schema}.lane;
     DELETE FROM {schema}.scope_head;
     DELETE FROM {schema}.limit_total;
+    UPDATE {schema}.parked_job SET cost = 0;  -- unparks them all
     INSERT INTO {schema}.limit_total
     SELECT name, key, min(at) - 1, sum(cost) FROM {schema}.limit_spend GROUP BY name, key;
     PERFORM {schema}.apply_limits_v1();

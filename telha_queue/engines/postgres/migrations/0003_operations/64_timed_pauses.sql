@@ -28,13 +28,22 @@ BEGIN
 END $$;
 CREATE TRIGGER pause_again BEFORE INSERT ON {schema}.pause FOR EACH ROW EXECUTE FUNCTION {schema}.pause_again_v1();
 
--- A pause changes which job a budget keeps room for, and so when the lanes of other kinds open.
-CREATE FUNCTION {schema}.pause_changed_v1() RETURNS trigger LANGUAGE plpgsql AS $$
+-- A pause of a kind changes which job a budget keeps room for, and so when the other kinds in the same groups and
+-- scopes open. A pause of a whole scope does not, since no key that spans scopes closes a row.
+CREATE FUNCTION {schema}.pause_changed_v1() RETURNS trigger LANGUAGE plpgsql SET lock_timeout = '3s'
+SET enable_seqscan = off SET jit = off AS $$
 DECLARE
     p {schema}.pause := coalesce(NEW, OLD);
+    v_last bytea := coalesce(nullif(p.scope, ''), decode(repeat('ff', 33), 'hex'));
 BEGIN
-    IF EXISTS (SELECT FROM {schema}.limit_budget WHERE p.kind = '' OR width_bucket(p.kind, kind_bounds) % 2 = 1) THEN
-        PERFORM {schema}.reconsider_v1(nullif(p.scope, ''), NULL, NULL, false);
+    IF p.kind <> '' AND EXISTS (SELECT FROM {schema}.limit_budget WHERE width_bucket(p.kind, kind_bounds) % 2 = 1) THEN
+        PERFORM {schema}.lock_scheduler_v1();
+        INSERT INTO {schema}.lane_update SELECT scope, kind, job_group FROM {schema}.lane l
+        WHERE scope BETWEEN p.scope AND v_last AND kind <> p.kind AND closed_until IS NOT NULL
+            AND (SELECT true FROM {schema}.lane WHERE (scope, job_group, kind) = (l.scope, l.job_group, p.kind));
+        UPDATE {schema}.scope_head h SET closed_until = NULL
+        WHERE scope BETWEEN p.scope AND v_last AND kind <> p.kind AND closed_until IS NOT NULL
+            AND (SELECT true FROM {schema}.scope_head WHERE (scope, kind) = (h.scope, p.kind));
     END IF;
     RETURN NULL;
 END $$;

@@ -126,10 +126,12 @@ END $$;
 -- Returns the place of the first due job of a lane that is not oversized.
 CREATE FUNCTION {schema}.lane_front_v1(p_lane {schema}.lane_update, p_now bigint) RETURNS bytea
 LANGUAGE plpgsql STABLE AS $$
+DECLARE
+    v_max_cost bigint := {schema}.max_cost_v1(p_lane.scope, p_lane.kind, p_lane.job_group);
 BEGIN
     RETURN (
         SELECT place FROM {schema}.lane_jobs_v1(p_lane.scope, p_lane.kind, p_lane.job_group, p_lane.place, p_now)
-        WHERE is_due AND NOT {schema}.is_oversized_v1(place) LIMIT 1
+        WHERE CASE WHEN is_due THEN NOT EXISTS (SELECT FROM {schema}.cost_above_v1(place, v_max_cost)) END LIMIT 1
     );
 END $$;
 
