@@ -62,14 +62,15 @@ class Budgets {
     return nullptr;
   }
 
-  // Whether every budget has room for a due job, in priority order.
-  bool fits(const LaneJob& job) noexcept {
+  // As find_refusal() in priority order, but records nothing.
+  const Limit* first_short(const LaneJob& job) noexcept {
     const JobTraits traits = job.lane->traits();
-    return std::ranges::all_of(all_, [&](Limit* limit) {
-      if (!limit->governs(traits)) return true;
+    for (Limit* limit : all_) {
+      if (!limit->governs(traits)) continue;
       const int64_t room = need(*limit, traits, job.order, cost_of(job), Call::kPriority).room;
-      return room <= limit->usage_of(traits).budget_room();
-    });
+      if (room > limit->usage_of(traits).budget_room()) return limit;
+    }
+    return nullptr;
   }
 
   Need need(Limit& limit, const JobTraits& job, const JobOrder& order, int64_t cost, Call call) noexcept {

@@ -295,6 +295,13 @@ class Scheduler {
     return job.lane == &lane ? job : LaneJob();
   }
 
+  // Whether closed lanes, a pause or a rule other than a budget block every job of a flow.
+  bool is_blocked(const Flow& flow) noexcept {
+    if (flow.eligible.empty() || is_paused(flow)) return true;
+    const auto& [order, lane] = *flow.eligible.begin();
+    return admit(admit({lane, order}, Level::kFlow), Level::kKind).lane == nullptr;
+  }
+
   bool is_paused(const Flow& flow) const noexcept {
     return pauses_->is_paused(flow.scope.data(), {flow.kind->name.data(), flow.kind->name.size()});
   }

@@ -91,25 +91,74 @@ inline Status count_ready(Store* store, const char* scope, const KindFilter* kin
   return status;
 }
 
-// Lowers `since_us` to the earliest ready time among the jobs of a lane that no limit blocks. A job that does not fit
-// its budget ends the search, because those behind it cannot overtake it.
-inline void lower_to_oldest(Scheduler* scheduler, Lane& lane, int64_t* since_us) noexcept {
-  const LaneJob first = scheduler->first_eligible(lane);
-  if (first.lane == nullptr) return;
-  const bool is_holder = scheduler->limits.is_holder(lane.traits(), first.order);
-  auto position = lane.due.seek(first.order);
-  while (const DueEntry* const job = lane.due.next(&position)) {
-    if (!scheduler->budgets.fits({&lane, job->order})) return;
-    *since_us = std::min(*since_us, std::max(job->created_at_us(), job->not_before));
-    if (is_holder) return;
-    if (job->created_at_us() < *since_us) continue;
-    // The later jobs of this priority are younger.
-    JobOrder next_priority;
-    next_priority.bytes[0] = static_cast<char>(job->order.bytes[0] + 1);
-    if (next_priority < job->order) return;
-    position = lane.due.seek(next_priority);
+// Finds the earliest ready time among the jobs that no limit blocks. A server asks for it whenever a worker waits, so
+// it must not visit each saturated key. No job overtakes one that a budget refuses, so it may ignore those behind.
+class OldestSearch {
+ public:
+  OldestSearch(Scheduler* scheduler, int64_t* since_us) noexcept : scheduler_(scheduler), since_us_(since_us) {}
+
+  void run(const char* scope, const KindFilter& kinds) noexcept {
+    JobTree& tree = scheduler_->tree;
+    if (scope != nullptr || tree.scopes.size() <= kPatience) {
+      return tree.for_each_flow(scope, kinds, [&](Flow& flow) {
+        if (!scheduler_->is_blocked(flow)) search(flow);
+      });
+    }
+    for (const auto& [name, kind] : tree.kinds) {
+      if (!kinds.matches(name)) continue;
+      search_open(kind.by_order);
+      search_open(kind.by_scope);
+    }
   }
-}
+
+ private:
+  static constexpr size_t kPatience = 32;  // refusals by a shared budget, after which the later nodes are ignored
+
+  // Searches the flows that a kind lists. Only a limit that spans scopes can block one, and it then blocks them all.
+  void search_open(const auto& flows) noexcept {
+    size_t refusals = 0;
+    for (const auto& [key, flow] : flows) {
+      if (scheduler_->is_blocked(*flow)) return;
+      if (search(*flow) == Level::kKind && ++refusals > kPatience) return;
+    }
+  }
+
+  // Returns the level of the budget that refuses the first job, or kLane if none does.
+  Level search(const Flow& flow) noexcept {
+    size_t refusals = 0;
+    std::optional<Level> first;
+    for (const auto& [order, lane] : flow.eligible) {
+      const Level level = search(*lane);
+      if (!first) first = level;
+      if (level != Level::kLane && ++refusals > kPatience) break;
+    }
+    return first.value_or(Level::kLane);
+  }
+
+  Level search(Lane& lane) noexcept {
+    const LaneJob first = scheduler_->first_eligible(lane);
+    if (first.lane == nullptr) return Level::kLane;
+    const bool is_holder = scheduler_->limits.is_holder(lane.traits(), first.order);
+    auto position = lane.due.seek(first.order);
+    while (const DueEntry* const job = lane.due.next(&position)) {
+      if (const Limit* const limit = scheduler_->budgets.first_short({&lane, job->order})) {
+        return job->order == first.order ? limit->level() : Level::kLane;
+      }
+      *since_us_ = std::min(*since_us_, std::max(job->created_at_us(), job->not_before));
+      if (is_holder) break;
+      if (job->created_at_us() < *since_us_) continue;
+      // The later jobs of this priority are younger.
+      JobOrder next_priority;
+      next_priority.bytes[0] = static_cast<char>(job->order.bytes[0] + 1);
+      if (next_priority < job->order) break;
+      position = lane.due.seek(next_priority);
+    }
+    return Level::kLane;
+  }
+
+  Scheduler* scheduler_;
+  int64_t* since_us_;
+};
 
 // Answers `oldest_ready` from the scheduler, if any limit restricts leases. Requires the store mutex.
 inline Status find_oldest_unblocked(Store* store, const char* scope, const KindFilter* kinds, int64_t now_us,
@@ -120,11 +169,7 @@ inline Status find_oldest_unblocked(Store* store, const char* scope, const KindF
   status = load_scheduler_at(store, now_us);
   *is_answered = scheduler.is_active();  // loading releases the mutex
   if (!status.ok()) return status;
-  scheduler.tree.for_each_flow(scope, *kinds, [&](Flow& flow) {
-    for (const auto& [order, lane] : scheduler.budgets.any() ? flow.heads : flow.eligible) {
-      lower_to_oldest(&scheduler, *lane, since_us);
-    }
-  });
+  OldestSearch(&scheduler, since_us).run(scope, *kinds);
   return status;
 }
 
