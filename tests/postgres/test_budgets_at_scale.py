@@ -11,7 +11,10 @@ from tests.postgres.test_plans import rows_read
 
 pytestmark = pytest.mark.matrix
 
-BUDGET_READS = "SELECT pg_stat_get_xact_tuples_returned(($1::text || '.limit_budget_pkey')::regclass)"
+BUDGET_READS = """
+SELECT sum(pg_stat_get_xact_numscans(oid))::bigint FROM pg_class
+WHERE relnamespace = $1::text::regnamespace AND relname ~ '^limit_budget'
+"""
 
 
 @pytest.fixture
