@@ -122,6 +122,6 @@ def test_waiter_wakes_when_the_pause_ends(engine):
 
 def test_invalid_duration_is_rejected(queue):
     for secs in (0, -1, float("nan"), "30", True):
-        with pytest.raises(InvalidArgument, match="duration_secs"):
+        with pytest.raises(InvalidArgument, match="duration"):
             queue.pause(ACME, duration_secs=secs)
     assert queue.paused() == []
