@@ -183,7 +183,8 @@ def _limits() -> list[str]:
     return [
         _table(
             ["with a limit", "directory", "PostgreSQL"],
-            ["time of a lease, relative to an empty queue", *(each.span(".*: lease of .*") for each in engines)],
+            ["time of a lease, relative to an empty queue", *(each.span(r".*: lease of \d+") for each in engines)],
+            ["under a `cost_rate`, relative to a `rate`", *(each.span(".* vs a plain rate") for each in engines)],
             ["open to first lease, a million jobs", *(each.value(".* group: open to .*") for each in engines)],
             ["ready count, 100,000 groups", *(each.value("100,000 groups: ready count") for each in engines)],
         ),
