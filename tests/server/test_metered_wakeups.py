@@ -71,7 +71,7 @@ def test_fair_waiter_is_woken_for_a_job_that_only_a_fair_lease_admits(directory,
 
 def test_scoped_waiter_is_woken_for_a_job_that_only_a_scoped_lease_admits(jobs: Queue) -> None:
     jobs.set_limit("llm", cost_rate=BUDGET)
-    jobs.enqueue_many(GLOBEX, [JobSpec("embed", cost=1), JobSpec("unserved", cost=90)])
+    jobs.enqueue_many(GLOBEX, [JobSpec("embed", cost=20), JobSpec("unserved", cost=90)])  # room is kept for only one
     wakeups = WakeupQueue(jobs)
     ticket = wakeups.ticket(ACME)
     jobs.enqueue(ACME, "embed", cost=50)

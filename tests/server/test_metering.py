@@ -190,7 +190,7 @@ def test_malformed_requests_change_nothing(jobs, address, assert_rejected):
             ("EnqueueManyMetered", {**acme, "packed": b"\0\1\0\0\0\0\x80x"}, "truncated"),
             ("SetLimitMetered", {"name": "llm", "cost_rate": {}}, "cost_rate's cost"),
             ("SetLimitMetered", {"name": "llm", "cost_rate": {"cost": 1}}, "cost_rate's window"),
-            ("PauseMetered", {**acme, "duration_us": 0}, "duration_secs"),
+            ("PauseMetered", {**acme, "duration_us": 0}, "duration must be positive"),
             ("SetLimitOverride", key, "nothing to override"),
             ("SetLimitOverride", {**key, "running": 1}, "has no running"),
             ("SetLimitOverride", {"name": "llm", "cost_rate": {"cost": 1, "window_us": 1}}, "only the scope"),
