@@ -96,6 +96,13 @@ DECLARE
     v_first bytea;
     v_max_cost bigint;
 BEGIN
+    IF p_scope IS NULL THEN  -- usually no job precedes, which one probe shows
+        PERFORM FROM {schema}.job WHERE ready AND state = 0 AND kind = p_kind AND place < p_before
+        ORDER BY place LIMIT 1;
+        IF NOT FOUND THEN
+            RETURN NULL;
+        END IF;
+    END IF;
     IF p_scope = p_excluded OR {schema}.is_paused_v1(coalesce(p_scope, ''), p_kind) THEN
         RETURN NULL;
     ELSIF p_scope IS NOT NULL AND p_oversized IS NULL THEN  -- the budgets of the jobs without a group apply to all
