@@ -26,6 +26,8 @@ from telha_queue.wire.tickets import COUNTER_MASK, pack_ticket, unpack_time_us
 
 _ROUND_SECS = 0.02
 """How long woken waiters get to lease the ready jobs before more are woken."""
+_STALE_POLL_US = 1_000_000
+"""After this long, an unsuccessful poll no longer shows that a waiter has seen the ready jobs."""
 _MIN_POLL_SECS = 0.001
 _MAX_INITIAL_WAKEUPS = 16
 """Caps the first round, because some of the new jobs may be of other kinds."""
@@ -238,7 +240,8 @@ class WakeupQueue:
         if not is_current:
             return since_us
         if not is_limited and (since_us > poll_us or not any(pause.until for pause in engine.paused(poll_us))):
-            return since_us
+            # PostgreSQL deletes a pause that has ended, so an old poll may have failed for a reason that left no trace.
+            return max(since_us, poll_us + 1) if now_us - poll_us >= _STALE_POLL_US else since_us
         key = None if scope is None else scope.key
         due_us = engine.next_due_us(key, kind_filter(kinds), poll_us)
         return max(due_us, poll_us + 1) if due_us is not None and due_us <= now_us else None

@@ -57,6 +57,18 @@ def test_waiter_is_woken(engine, clock: ManualClock, case: str) -> None:
     assert wakeups.wait(ACME, None, ticket, TIMEOUT_SECS)
 
 
+def test_waiter_is_woken_after_a_pause_that_left_no_trace(directory, clock: ManualClock, monkeypatch) -> None:
+    with Queue.open(directory, FAST_CONFIG, lambda: clock()) as queue:
+        queue.pause(ACME, duration_secs=60)
+        queue.enqueue(ACME, "embed")
+        clock.advance(1)
+        wakeups = WakeupQueue(queue)
+        ticket = wakeups.ticket(ACME)
+        clock.advance(60)
+        monkeypatch.setattr(type(queue._engine), "paused", lambda *_: [])  # as on PostgreSQL
+        assert wakeups.wait(ACME, None, ticket, TIMEOUT_SECS)
+
+
 def test_fair_waiter_is_woken_for_a_job_that_only_a_fair_lease_admits(directory, clock: ManualClock) -> None:
     with Queue.open(directory, FAST_CONFIG.replace(fairness="fair"), clock) as queue:
         queue.set_limit("llm", cost_rate=BUDGET)
