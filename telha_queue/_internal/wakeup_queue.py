@@ -19,6 +19,7 @@ from contextlib import contextmanager
 
 from telha_queue._internal._facade import kind_filter
 from telha_queue._internal.waiting import ticket_time_us
+from telha_queue.engines.rules.budgets import Level, level_of
 from telha_queue.job import JobState, KindArgument
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
@@ -217,8 +218,7 @@ class WakeupQueue:
         queue = self._queue
         if scope is None and queue.config.fairness != "fair":
             return False
-        limits = queue._engine.limits()
-        is_shared = any(each.cost_count and each.scope is None and each.by in ("kind", "all") for each in limits)
+        is_shared = any(each.cost_count and level_of(each) == Level.QUEUE for each in queue._engine.limits())
         return is_shared and queue.counts(scope, kinds)[JobState.PENDING] > 0
 
     def _adjust_for_limits(
