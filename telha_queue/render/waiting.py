@@ -46,7 +46,10 @@ def waits_of(queue: WaitReasonSource, job: JobRecord, workflow_wait: str = "") -
     `workflow_wait` is what a suspended workflow waits for, which explains its delay. The list is also empty if the
     server is too old to report reasons.
     """
-    reasons = reasons_of(queue, job)
+    return _waits(queue, job, reasons_of(queue, job), workflow_wait)
+
+
+def _waits(queue: WaitReasonSource, job: JobRecord, reasons: list[WaitReason] | None, workflow_wait: str) -> list[Wait]:
     if reasons is None:
         return []
     now_us = queue.now_us()
@@ -168,9 +171,10 @@ def _note(reasons: list[WaitReason]) -> str:
 
 def as_json(queue: WaitReasonSource, job: JobRecord, workflow_wait: str = "") -> dict[str, list[dict[str, Any]]]:
     """Return the JSON fields `wait_reasons`, from `waits_of`, and `waiting`, from `Queue.why_waiting`."""
+    reasons = reasons_of(queue, job)
     return {
-        "waiting": [*map(_reason_json, reasons_of(queue, job) or ())],
-        "wait_reasons": [*map(_reason_json, waits_of(queue, job, workflow_wait))],
+        "waiting": [*map(_reason_json, reasons or ())],
+        "wait_reasons": [*map(_reason_json, _waits(queue, job, reasons, workflow_wait))],
     }
 
 
