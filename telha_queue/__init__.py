@@ -63,7 +63,7 @@ __all__ = [
     "current_jobs",
     "restore",
 ]
-__version__ = "0.1.0"
+__version__ = "0.2.0"
 
 
 def build_info() -> dict[str, str | bool]:
