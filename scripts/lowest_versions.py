@@ -5,7 +5,7 @@ import sys
 import tomllib
 from pathlib import Path
 
-DEVELOPMENT_EXTRAS = {"bench", "dev", "docs", "peers", "test", "wheels"}
+DEVELOPMENT_EXTRAS = {"bench", "dev", "docs", "peers", "test", "typecheck", "wheels"}
 
 project = tomllib.loads((Path(__file__).parents[1] / "pyproject.toml").read_text())
 extras = project["project"]["optional-dependencies"]
