@@ -1,4 +1,4 @@
-"""Fixtures for the tests of the deployment guide."""
+"""Fixtures for the tests of the deployment, backup and upgrade guides."""
 
 import tempfile
 from contextlib import closing

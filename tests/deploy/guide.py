@@ -1,4 +1,4 @@
-"""Runs the deployment guide's commands below a temporary root, with a stand-in for `systemctl`."""
+"""Runs the commands of the deployment, backup and upgrade guides below a temporary root, simulating `systemctl`."""
 
 import fnmatch
 import os
@@ -12,6 +12,7 @@ from textwrap import dedent
 from tests.checks.pages import ROOT, page
 from tests.owners import end_owners
 
+GUIDES = "".join(page(f"docs/guides/{name}.md") for name in ("deployment", "backup", "upgrading"))
 SYSTEMD = ROOT / "deploy" / "systemd"
 SYSTEM_PATH = re.compile(r"/(?:opt/telha|etc/telha|var/lib/telha|etc/systemd/system|usr/local/bin)")
 TASKS = """
@@ -26,8 +27,8 @@ def record(job):
 
 
 def blocks(heading):
-    """Return the commands of each indented block in a section of the guide."""
-    [section] = re.findall(rf"^#+ {heading}\n(.*?)^#", page("docs/guides/deployment.md"), re.MULTILINE | re.DOTALL)
+    """Return the commands of each indented block in a section of the guides."""
+    [section] = re.findall(rf"^#+ {heading}\n(.*?)(?:^#|\Z)", GUIDES, re.MULTILINE | re.DOTALL)
     found = re.findall(r"(?:^    .*\n)+", section, re.MULTILINE)
     return [dedent(block).replace("|\n", "|").splitlines() for block in found]
 
@@ -61,7 +62,7 @@ class Machine:
         path.chmod(0o755)
 
     def build_release(self, name, code):
-        """Stand in for a virtual environment in which the checkout `code` is installed."""
+        """Simulate a virtual environment in which the checkout `code` is installed."""
         release = f"opt/telha/releases/{name}"
         python = f'#!/bin/sh\nPYTHONPATH={code} exec {sys.executable} -P %s "$@"\n'
         self.write(f"{release}/bin/python", python % "")
@@ -104,20 +105,20 @@ class Machine:
         unit = settings(self.root / "etc/systemd/system" / (name if "." in name else f"{template}{at}.service"))
         return {key: [value.replace("%i", instance) for value in values] for key, values in unit.items()}
 
-    def _systemctl(self, verb, *names):
-        assert verb in ("daemon-reload", "enable", "start", "stop", "restart")
-        if verb == "enable":
+    def _systemctl(self, action, *names):
+        assert action in ("daemon-reload", "enable", "start", "stop", "restart")
+        if action == "enable":
             self._enabled = names = [name for name in names if "ExecStart" in self._unit(name)]
         elif names == ("telha.target",):
-            link, names = ("PartOf", self.services) if verb == "stop" else ("WantedBy", self._enabled)
+            link, names = ("PartOf", self.services) if action == "stop" else ("WantedBy", self._enabled)
             names = [name for name in names if self._unit(name)[link] == ["telha.target"]]
         elif names and "*" in names[0]:
             names = fnmatch.filter(self.services, *names)
             assert names
-        if verb in ("stop", "restart"):
+        if action in ("stop", "restart"):
             for name in reversed(names):
                 self._stop(name)
-        if verb != "stop":
+        if action != "stop":
             for name in names:
                 self._start(name)
 

@@ -1,4 +1,4 @@
-"""Follow the guide: deploy release 99142fb, back up, upgrade under load, roll back and restore, losing no job."""
+"""Follow the guides: deploy release 99142fb, back up, upgrade under load, roll back and restore, losing no job."""
 
 import json
 import os
