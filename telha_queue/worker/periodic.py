@@ -54,6 +54,8 @@ def periodic(
     if (cron is None) == (every_secs is None):
         raise ConfigError("@periodic requires exactly one of cron and every_secs, as in @periodic('*/5 * * * *')")
     schedule = Cron(cron, zone) if cron is not None else Interval(every_secs)  # type: ignore[arg-type]
+    if cron is None and zone != "UTC":  # not an error, because released programs may pass both
+        log.warning("@periodic ignores the zone %r, because an interval has none; remove it, or use cron", zone)
     recurrence = Recurrence(schedule, misfire, scope)
 
     def decorate(decorated: T) -> T:
