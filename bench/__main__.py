@@ -17,6 +17,7 @@ from functools import partial
 from pathlib import Path
 
 from bench import backlog, payloads, report, scale, served, sustained, wakeup
+from bench.conditions import describe_machine
 from bench.load import Measurement, Options
 from telha_queue.engines.rocks import build_info
 
@@ -74,7 +75,7 @@ def main() -> int:
         if publish and results:
             report.write(results, list(BENCHMARKS), str(info["rocksdb"]))
     met = [result.passes for measurements in results.values() for result in measurements if result.target is not None]
-    print(f"{sum(met)} of {len(met)} targets met; {report.describe_machine()}")
+    print(f"{sum(met)} of {len(met)} targets met; {describe_machine()}")
     return 0 if all(met) else 1
 
 

@@ -1,4 +1,4 @@
-"""Copy the headline figures from the tables in bench/results/ into the performance page and the README.
+"""Generate the figures on the performance page, its chart and the README's headline from bench/results/.
 
 Publishing a result does this automatically. After editing this file, run `python -m bench.headlines`.
 """
@@ -8,16 +8,25 @@ from __future__ import annotations
 import re
 import sys
 import textwrap
-from collections.abc import Callable
+from collections.abc import Callable, Iterable, Mapping
 from itertools import product
 from pathlib import Path
+
+from bench import chart
 
 ROOT = Path(__file__).resolve().parent.parent
 RESULTS = ROOT / "bench" / "results"
 README = ROOT / "README.md"
 PAGE = ROOT / "docs" / "reference" / "performance.md"
 NUMBER = r"\d[\d,.]*"
-LIFE_CYCLE = r"enqueue \+ lease \+ complete, "
+BUSY = "busy, so these results are provisional"
+SUBJECT = "telha-queue"
+SOURCES = ("tasks", "peers", "embedded", "postgres", "workflows", "celery", "limits", "dashboard")
+SIZES = {"single jobs": "one at a time", "batches of 50": "in batches of 50"}
+MODES = {"sync": "sync: every write is fsynced", "os": "os: no fsync"}
+
+Figures = dict[str, str]
+"""Each system's figure for one workload, as printed. telha-queue comes first."""
 
 
 class Results:
@@ -25,143 +34,153 @@ class Results:
 
     def __init__(self, name: str, heading: str = "") -> None:
         self._path = RESULTS / f"{name}.md"
-        self._text = self._path.read_text()
-        self._part = self._text.partition(f"# {heading}\n")[2].partition("\n#")[0] if heading else self._text
+        self.text = self._path.read_text()
+        part = self.text.partition(f"# {heading}\n")[2].partition("\n#")[0] if heading else self.text
+        self.table = [line[2:-2].split(" | ") for line in part.splitlines() if line.startswith("| ")]
 
     def rows(self, label: str) -> list[list[str]]:
         """Return the other cells of each row whose label matches the pattern, or exit if there is no such row."""
-        rows = [line[2:-2].split(" | ") for line in self._part.splitlines() if line.startswith("| ")]
-        return [cells for first, *cells in rows if re.fullmatch(label, first)] or sys.exit(
+        return [cells for first, *cells in self.table if re.fullmatch(label, first)] or sys.exit(
             f"bench: {self._path} has no row that matches {label!r}, so the performance page was not updated; "
             "run the whole benchmark, or change the label in bench/headlines.py"
         )
-
-    def is_published(self) -> bool:
-        """Return whether a run has written its table to the file."""
-        return "| Benchmark |" in self._text
 
     def value(self, label: str) -> str:
         """Return a row's result, with its unit."""
         return self.rows(label)[0][0]
 
-    def rate(self, label: str) -> str:
-        """Return the queue's own rate, with which a row's details start."""
-        return self.rows(label)[0][-1].partition(" vs ")[0]
+    def pair(self, label: str) -> list[str]:
+        """Return the queue's own figure and that of its reference, with which a row's details start."""
+        return _pair(self.rows(label)[0][-1])
 
     def span(self, label: str) -> str:
         """Return the lowest and highest result of the matching rows."""
-        return _span([cells[0].split()[0] for cells in self.rows(label)])
+        return _span(cells[0].split()[0] for cells in self.rows(label))
 
-    def medians(self, label: str) -> str:
-        """Return the lowest and highest of the medians in the matching rows, which the peer tables print in bold."""
-        return _span(re.findall(rf"\*\*({NUMBER})\*\*", str(self.rows(label))))
-
-    def machine(self) -> str:
-        """Name the CPUs on which the results were measured, or exit if the file does not say."""
-        names = re.findall(r"\d+ x [^,|\n]+(?=, Linux)|(?<=Measured on )\d+ cores", self._text)
-        return " and ".join(dict.fromkeys(names)) or sys.exit(f"bench: {self._path} names no machine; rerun it")
-
-    def source(self) -> str:
-        """Return a sentence for the performance page that names the machine and links to the file."""
-        caveat = ", while the machine was busy, so these figures are provisional" if "provisional" in self._text else ""
-        return f"Measured on {self.machine()}{caveat} ([details](../../bench/results/{self._path.name}))."
+    def runs(self) -> list[tuple[str, ...]]:
+        """Return the commit, CPUs and Python version of each run, or exit if the file records none."""
+        return re.findall(r"commit (\S+), .*?(\d+ x [^,]+), Linux \S+, (Python [\d.]+)", self.text) or sys.exit(
+            f"bench: {self._path} names no commit and machine; rerun its benchmark"
+        )
 
 
-def _task_overview() -> list[str]:
-    tasks = Results("tasks")
-    if not tasks.is_published():
-        return ["`make bench-tasks` compares tasks with taskiq, Dramatiq, Celery, SAQ, BullMQ and Huey."]
-    sync, os = (f"no-op, {durability}, working, vs the best peer" for durability in ("sync", "os"))
+def _task_figures(label: str) -> Figures:
+    """Return a workload's figure for every task queue that ran it, including those that do not acknowledge."""
+    details = [cells[-1].partition(";")[0] for cells in Results("tasks").rows(f"{label}, vs (?!the best peer).*")]
+    return {SUBJECT: _pair(details[0])[0]} | {each.rpartition(" for ")[2]: _pair(each)[1] for each in details}
+
+
+def _no_op_rates() -> dict[str, Figures]:
+    return {mode: _task_figures(f"no-op, {mode}, working") for mode in MODES}
+
+
+def _headline() -> list[str]:
+    sync, os = _no_op_rates().values()
+    sync_peer, os_peer = (_ranked(rates, without=SUBJECT)[0] for rates in (sync, os))
     return [
-        f"Two worker processes run no-op tasks at {tasks.rate(sync)} with fsync, and {tasks.rate(os)} without. "
-        f"That is {tasks.span(sync)} and {tasks.span(os)} times the rate of the fastest of taskiq, Dramatiq, Celery, "
-        f"SAQ and BullMQ on Redis at equal durability ({tasks.machine()}, `make bench-tasks`)."
+        f"Two worker processes run no-op tasks at {sync[SUBJECT]} with fsync, and {os[SUBJECT]} without. The fastest "
+        f"other queue measured, on Redis at equal durability, reaches {sync[sync_peer]} ({sync_peer}) and "
+        f"{os[os_peer]} ({os_peer}). Measured on {_join(cpus for _, cpus, _ in Results('tasks').runs())}.",
+        _chart_link(README),
     ]
+
+
+def _chart_link(page: Path) -> str:
+    target = f"{'' if page == README else '../../'}bench/results/tasks.svg"
+    order = _join(_ranked(_no_op_rates()["sync"]))
+    return f"![Bar chart of no-op tasks per second. With fsync, from fastest to slowest: {order}]({target})"
+
+
+def _chart() -> str:
+    panels = {
+        MODES[mode]: [
+            chart.Bar(name, _number(rates[name]), rates[name], chart.BLUE if name == SUBJECT else chart.GREY)
+            for name in _ranked(rates)
+        ]
+        for mode, rates in _no_op_rates().items()
+    }
+    return chart.draw("No-op tasks per second, with two worker processes", panels)
+
+
+def _conditions() -> list[str]:
+    sources = {name: Results(name) for name in SOURCES}
+    commits, cpus, pythons = zip(*(run for each in sources.values() for run in each.runs()), strict=True)
+    builds = [build for each in sources.values() for build in re.findall(r"(RocksDB [\d.]+) (\w+),", each.text)]
+    software = _join([*pythons, *(f"the {mode} {version}" for version, mode in builds)])
+    text = f"Measured at commit {_join(commits)} on {_join(cpus)}, with Linux, {software}."
+    if len({*zip(commits, cpus, strict=True)}) > 1:
+        text += " The runs differ in commit or machine, so compare figures only within a row."
+    if busy := [f"`{name}`" for name, each in sources.items() if BUSY in each.text]:
+        text += f" The machine was busy during {_join(busy)}, so those results are provisional."
+    return [text]
 
 
 def _tasks() -> list[str]:
-    tasks = Results("tasks")
-    if not tasks.is_published():
-        return ["No results are published. `make bench-tasks` [measures them](../../bench/results/tasks.md)."]
     workloads = {
-        "no-op tasks, `sync`": "no-op, sync, working",
-        "no-op tasks, `os`": "no-op, os, working",
-        "enqueueing, `sync`": "no-op, sync, enqueueing",
-        "enqueueing, `os`": "no-op, os, enqueueing",
-        "tasks that compute for 1 ms": "1 ms handler, working",
-        "`async` tasks that wait 50 ms, concurrency 500": "50 ms async handler, working",
+        "run no-op tasks, `sync`": "no-op, sync, working",
+        "run no-op tasks, `os`": "no-op, os, working",
+        "enqueue, `sync`": "no-op, sync, enqueueing",
+        "enqueue, `os`": "no-op, os, enqueueing",
+        "run tasks that compute for 1 ms": "1 ms handler, working",
+        "run `async` tasks that wait 50 ms, concurrency 500": "50 ms async handler, working",
         "delay from enqueue to start, p50": "delay to start, p50",
         "delay from enqueue to start, p99": "delay to start, p99",
     }
-    comparisons = []
-    for name, label in workloads.items():
-        [[ratio, *_, details]] = tasks.rows(f"{label}, vs the best peer")
-        comparisons.append([name, *details.partition(";")[0].split(" vs "), ratio])
-    overheads = [
-        [
-            name,
-            *(f"{tasks.rate(label)} ({tasks.span(label)})" for label in (f"task.enqueue, {name}", f"Worker, {name}")),
-        ]
-        for name in ("JSON", "JSON async", "TYPED with results")
-    ]
-    return [
-        _table(["workload", "telha-queue", "best other queue", "advantage"], *comparisons),
-        "The next table is for one process with an exclusive queue. In parentheses is the rate relative to a minimal "
-        "loop that only encodes or decodes JSON and calls the queue.",
-        _table(["tasks per second", "`task.enqueue`", "`Worker`"], *overheads),
-        f"After five million jobs, a worker uses {tasks.span('worker memory .*')} times as much memory as after one "
-        f"million. {tasks.source()}",
-    ]
-
-
-def _workflows() -> list[str]:
-    workflows = Results("workflows")
-    if not workflows.is_published():
-        return ["No results are published. `make bench-workflows` [measures them](../../bench/results/workflows.md)."]
     rows = []
-    for engine, load in product(("directory", "PostgreSQL"), ("one at a time", "many at once")):
-        label = f"{engine}, ten steps, {load}, vs DBOS"
-        ratios = (workflows.value(f"{label} {system}") for system in ("queued", "direct"))
-        rows.append([f"{engine}, {load}", workflows.rate(f"{label} queued"), *ratios])
-    growth = "directory, .* sleeping, growth of the"
-    return [
-        _table(["ten steps", "telha-queue", "advantage over a DBOS queue", "over `DBOS.start_workflow`"], *rows),
-        "Sleeping workflows hold no worker slot. On a directory, going from 1,000 to 100,000 of them changes the "
-        f"worker's idle CPU use by {workflows.value(f'{growth} worker.s idle CPU')} and its memory by "
-        f"{workflows.value(f'{growth} worker.s memory')}. The owner's memory changes by "
-        f"{workflows.value(f'{growth} owner.s memory')}, or {workflows.value(f'{growth} .* restart')} once it has "
-        f"restarted. A gather of 100,000 children takes {workflows.value('directory, gather .*')}. "
-        f"{workflows.source()}",
-    ]
+    for name, label in workloads.items():
+        figures = _task_figures(label)
+        best = _ranked(figures, without=SUBJECT)[0]
+        rows.append([name, _verdict(figures), f"{figures[best]} ({best})"])
+    return [_chart_link(PAGE), _table(["workload", SUBJECT, "fastest other queue"], *rows)]
 
 
-def _overview() -> list[str]:
-    embedded = Results("embedded")
-    return [
-        f"One Python thread enqueues, leases and completes {embedded.rate(LIFE_CYCLE + 'one at a time, sync')} jobs a "
-        f"second with an fsync for every call, and {embedded.rate(LIFE_CYCLE + 'in batches of 50, interleaved')} in "
-        f"batches without fsync ({embedded.machine()}, `make bench`)."
-    ]
-
-
-def _throughput() -> list[str]:
-    embedded = Results("embedded")
-    workloads = {
-        "1 thread, single jobs": (LIFE_CYCLE + "one at a time, sync", LIFE_CYCLE + "one at a time, interleaved"),
-        "1 thread, batches of 50": (LIFE_CYCLE + ".*50, sync", LIFE_CYCLE + ".*50, interleaved"),
-        "8 threads, single jobs": ("8 threads .*, sync", "8 threads .*, os"),
-        "8 local server clients, batches of 50": (None, "8 server clients, .* by call"),
+def _shared() -> list[str]:
+    peers = Results("peers", "Many processes")
+    systems = {
+        SUBJECT: "telha-queue, `shared=True`",
+        "Redis (redis-py)": "Redis streams",
+        "Redis (hiredis)": "Redis streams, bare hiredis",
+        "beanstalkd": "beanstalkd",
     }
-    rows = [[name, *(embedded.rate(label) if label else "" for label in labels)] for name, labels in workloads.items()]
+    columns = peers.rows("Jobs/s")[0]
+    workloads = {}
+    for mode, (size, heading) in product(MODES, SIZES.items()):
+        column = columns.index(f"`{mode}`, {heading}")
+        workloads[f"{size}, `{mode}`"] = {name: peers.rows(label)[0][column] for name, label in systems.items()}
+    return [_comparison("jobs per second", workloads)]
+
+
+def _embedded() -> list[str]:
+    embedded = Results("embedded")
+    labels = {
+        f"1 thread, {size}": [rf"enqueue \+ lease \+ complete, {heading}, {order}" for order in ("sync", "interleaved")]
+        for size, heading in SIZES.items()
+    }
+    labels["8 threads, single jobs"] = [f"8 threads .*, {mode}" for mode in MODES]
+    rows = [[name, *(embedded.pair(label)[0] for label in each)] for name, each in labels.items()]
+    peers = Results("peers", "Other queues")
+    medians = {
+        name: {load: cell.split("**")[1] for load, cell in zip(peers.rows("Peer")[0], cells, strict=True) if cell}
+        for name, *cells in peers.table[2:]
+    }
+    spans = [
+        f"{_span(ratios.values())} times as fast as {name}"
+        for name, ratios in medians.items()
+        if name.startswith(("beanstalkd", "Redis", "Huey"))
+    ]
+    losses = [f"{name} ({load})" for name, each in medians.items() for load in each if _number(each[load]) < 1]
     return [
         _table(["jobs per second", "`sync`", "`os`"], *rows),
-        f"With `os`, one thread reaches {embedded.span(LIFE_CYCLE + '(?!.*sync).*')} of the rate of a C++ program that "
-        f"makes the same RocksDB writes. {embedded.source()}",
+        f"In a [separate comparison](../../bench/results/peers.md), depending on the workload, it is {_join(spans)}."
+        + _slower_sentence(losses),
     ]
 
 
 def _large_queues() -> list[str]:
     embedded = Results("embedded")
+    limits = [Results("limits", engine) for engine in ("RocksDB", "PostgreSQL")]
+    leases = [each.span(r".*: lease of \d+") for each in limits]
+    first_leases = [each.span(".*: open to first lease") for each in limits]
     return [
         _table(
             ["situation", "result"],
@@ -169,85 +188,73 @@ def _large_queues() -> list[str]:
                 "a lease behind a million delayed, finished or other-kind jobs",
                 f"{embedded.span('lease behind .*')} times as long as in an empty queue",
             ],
-            ["opening a queue of 10 million pending jobs and leasing one", embedded.value(".*: open to first lease")],
-            ["extra memory for those jobs", embedded.value(".*: memory above a fresh store")],
-            ["peak memory at sustained full load, with retention", embedded.value(".* full load: peak memory")],
-            ["longest call at that load", embedded.value(".* full load: longest call")],
-        ),
-        embedded.source(),
-    ]
-
-
-def _limits() -> list[str]:
-    engines = [Results("limits", heading) for heading in ("RocksDB", "PostgreSQL")]
-    return [
-        _table(
-            ["with a limit", "directory", "PostgreSQL"],
-            ["time of a lease, relative to an empty queue", *(each.span(r".*: lease of \d+") for each in engines)],
-            ["under a `cost_rate`, relative to a `rate`", *(each.span(".* vs a plain rate") for each in engines)],
-            ["open to first lease, a million jobs", *(each.value(".* group: open to .*") for each in engines)],
-            ["ready count, 100,000 groups", *(each.value("100,000 groups: ready count") for each in engines)],
-        ),
-        engines[0].source(),
-    ]
-
-
-def _dashboard() -> list[str]:
-    dashboard = Results("dashboard")
-    return [
-        f"With a million jobs, a dashboard page, listing or search takes {dashboard.span('(?!Benchmark).*')} times as "
-        f"long as with 10,000, on either engine. {dashboard.source()}"
-    ]
-
-
-def _peers() -> list[str]:
-    peers = Results("peers")
-    names = ("beanstalkd", "Redis streams", "PostgreSQL, SKIP LOCKED", "Huey on SQLite (no acknowledgement)")
-    shared = peers.medians("telha-queue, `shared=True`")
-    return [
-        _table(["queue", "an embedded queue's speedup"], *([name, peers.medians(re.escape(name))] for name in names)),
-        f"Shared mode with 8 client processes reaches {shared} of the rate of the fastest other queue "
-        f"({' or '.join(dict.fromkeys(peers.rows('Fastest peer')[0]))}). {peers.source()}",
+            [
+                "a lease under a [limit](../guides/limits.md), with a million jobs, 100,000 groups or 10,000 tenants",
+                "{} times as long ({} on PostgreSQL)".format(*leases),
+            ],
+            ["opening such a queue and leasing one job", "{} ms ({} ms on PostgreSQL)".format(*first_leases)],
+            [
+                "a dashboard page or search with a million jobs, on either engine",
+                f"{Results('dashboard').span('(?!Benchmark).*')} times as long as with 10,000",
+            ],
+            [
+                "opening 10 million pending jobs and leasing one, without limits",
+                f"{embedded.value('.*: open to first lease')}, and "
+                f"{embedded.value('.*: memory above a fresh store')} of extra memory",
+            ],
+            [
+                "sustained full load, with retention",
+                f"peak memory {embedded.value('.* full load: peak memory')}, "
+                f"longest call {embedded.value('.* full load: longest call')}",
+            ],
+        )
     ]
 
 
 def _postgres() -> list[str]:
     postgres = Results("postgres")
-    rows = [
-        [
-            name,
-            postgres.rate(f"{name}, .*"),
-            *(postgres.value(f"{name}, vs {peer}") for peer in ("bare .*", "pgqueuer")),
-        ]
-        for name in (
-            f"{size}, {who}" for size in ("single jobs", "batches of 50") for who in ("1 process", "4 processes")
-        )
-    ]
+    workloads = {
+        name: _against(postgres, f"{name}, vs", {peer: peer for peer in ("pgqueuer", "bare SKIP LOCKED")})
+        for name in map(", ".join, product(SIZES, ("1 process", "4 processes")))
+    }
     return [
-        _table(["workload", "jobs per second", "relative to bare SKIP LOCKED", "relative to pgqueuer"], *rows),
-        f"With a 300-byte payload, a pending job takes {postgres.value('disk per pending job')} of disk, and a "
-        f"completed one {postgres.value('disk per completed job.*')} until it is vacuumed, after writing "
-        f"{postgres.value('WAL per completed job')} of WAL. While a transaction stays open for 60,000 jobs, an empty "
-        f"poll takes {postgres.span('empty poll under .*')} times as long. {postgres.source()}",
+        _comparison("jobs per second", workloads),
+        f"A pending job takes {postgres.value('disk per pending job')} of disk. A completed one takes "
+        f"{postgres.value('disk per completed job.*')} until it is vacuumed, and has written "
+        f"{postgres.value('WAL per completed job')} of WAL.",
     ]
+
+
+def _workflows() -> list[str]:
+    peers = {"DBOS queue": "DBOS queued", "`DBOS.start_workflow`": "DBOS direct"}
+    workloads = {
+        f"{engine}, {load}": _against(Results("workflows"), f"{engine}, ten steps, {load}, vs", peers)
+        for engine, load in product(("directory", "PostgreSQL"), ("one at a time", "many at once"))
+    }
+    return [_comparison("ten steps", workloads)]
 
 
 def _celery() -> list[str]:
     celery = Results("celery")
     publishing, consuming = (celery.span(f".*, {phase}, .*") for phase in ("publishing", "consuming"))
+    losses = [
+        f"Redis ({phase}, `{mode}`, {results})"
+        for phase, mode, results in product(("publishing", "consuming"), MODES, ("no results", "with results"))
+        if _number(celery.value(f".*, {phase}, {mode}, {results}")) < 1
+    ]
     return [
-        f"Celery on telha-queue publishes {publishing} times as fast as on Redis, and consumes {consuming} times as "
-        f"fast. {celery.source()}"
+        f"[Celery on telha-queue](../guides/celery.md) publishes no-op tasks {publishing} times as fast as on Redis, "
+        f"and consumes them {consuming} times as fast.{_slower_sentence(losses)}"
     ]
 
 
 def render() -> dict[Path, str]:
-    """Return the up-to-date text of each page. Exits if a page lacks the markers of one of its sections."""
+    """Return the up-to-date text of each page and of the chart. Exits if a page lacks the markers of a section."""
     sections: dict[Path, list[Callable[[], list[str]]]] = {
-        README: [_task_overview, _overview],
-        PAGE: [_tasks, _workflows, _throughput, _large_queues, _limits, _dashboard, _peers, _postgres, _celery],
+        README: [_headline],
+        PAGE: [_conditions, _tasks, _shared, _embedded, _large_queues, _postgres, _workflows, _celery],
     }
-    pages = {}
+    pages = {RESULTS / "tasks.svg": _chart()}
     for page, functions in sections.items():
         text = page.read_text()
         for function in functions:
@@ -255,14 +262,14 @@ def render() -> dict[Path, str]:
             before, _, rest = text.partition(begin)
             if end not in rest:
                 sys.exit(f"bench: {page} lacks the line {begin} or {end}; restore it")
-            blocks = [block if block.startswith("|") else _wrap(block) for block in function()]
+            blocks = [block if block.startswith(("|", "!")) else _wrap(block) for block in function()]
             text = "\n\n".join([before + begin, *blocks, end + rest.partition(end)[2]])
         pages[page] = text
     return pages
 
 
 def update() -> None:
-    """Rewrite the generated sections of both pages."""
+    """Rewrite the generated sections of both pages, and the chart."""
     for page, text in render().items():
         page.write_text(text)
 
@@ -274,9 +281,56 @@ def save(file: Path, text: str) -> None:
         update()
 
 
-def _span(numbers: list[str]) -> str:
-    ordered = sorted(numbers, key=lambda number: float(number.replace(",", "")))
+def _against(results: Results, prefix: str, peers: Mapping[str, str]) -> Figures:
+    """Collect a workload's figures from its rows. `peers` maps each name on the page to the end of its row's label."""
+    pairs = {name: results.pair(f"{prefix} {label}") for name, label in peers.items()}
+    return {SUBJECT: next(iter(pairs.values()))[0]} | {name: theirs for name, (_, theirs) in pairs.items()}
+
+
+def _pair(details: str) -> list[str]:
+    return re.findall(rf"{NUMBER}(?:/s| [mu]?s\b)?", details)[:2]
+
+
+def _number(figure: str) -> float:
+    return float(re.findall(NUMBER, figure)[0].replace(",", ""))
+
+
+def _speed(figure: str) -> float:
+    """Return the rate that a figure states, or the inverse of its duration."""
+    unit_secs = {"s": 1, "ms": 1e-3, "us": 1e-6}.get(figure.partition(" ")[2])
+    return 1 / (_number(figure) * unit_secs) if unit_secs else _number(figure)
+
+
+def _ranked(figures: Figures, without: str = "") -> list[str]:
+    """Return the systems, fastest first. telha-queue precedes those that it ties with."""
+    return sorted((name for name in figures if name != without), key=lambda name: -_speed(figures[name]))
+
+
+def _verdict(figures: Figures) -> str:
+    """Return telha-queue's figure, followed by the name of every system that beats it."""
+    ranked = _ranked(figures)
+    faster = ranked[: ranked.index(SUBJECT)]
+    return figures[SUBJECT] + (f", **slower** than {_join(faster)}" if faster else "")
+
+
+def _slower_sentence(losses: list[str]) -> str:
+    return f" It is **slower** than {_join(losses)}." if losses else ""
+
+
+def _comparison(title: str, workloads: Mapping[str, Figures]) -> str:
+    rows = [[name, _verdict(figures), *list(figures.values())[1:]] for name, figures in workloads.items()]
+    return _table([title, *next(iter(workloads.values()))], *rows)
+
+
+def _span(numbers: Iterable[str]) -> str:
+    ordered = sorted(numbers, key=_number)
     return " to ".join(dict.fromkeys([ordered[0], ordered[-1]]))
+
+
+def _join(names: Iterable[str]) -> str:
+    """List the distinct names in a sentence."""
+    *others, last = dict.fromkeys(names)
+    return f"{', '.join(others)} and {last}" if others else last
 
 
 def _table(head: list[str], *rows: list[str]) -> str:

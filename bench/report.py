@@ -3,15 +3,12 @@
 from __future__ import annotations
 
 import json
-import os
-import platform
-import subprocess
 import sys
 from pathlib import Path
 from typing import Any
-from xml.sax.saxutils import escape
 
-from bench import headlines
+from bench import chart, headlines
+from bench.conditions import describe_run
 from bench.load import Measurement
 
 ROOT = Path(__file__).resolve().parent.parent
@@ -23,25 +20,10 @@ RESULTS = PAGE.with_suffix(".json")
 BEGIN, END = "<!-- written by make bench: begin -->", "<!-- written by make bench: end -->"
 
 
-def describe_machine() -> str:
-    """Describe the hardware, software versions and load average."""
-    cpuinfo = Path("/proc/cpuinfo").read_text()
-    model = next((line.split(":")[1].strip() for line in cpuinfo.splitlines() if line.startswith("model name")), "?")
-    return (
-        f"{os.cpu_count()} x {model}, Linux {platform.release()}, Python {platform.python_version()}, "
-        f"load {os.getloadavg()[1]:.1f}"
-    )
-
-
 def conclude(results: list[Measurement], versions: str) -> tuple[str, int]:
     """Return a run's summary line, and its exit code: 1 if a target is missed, otherwise 0."""
     met = [result.passes for result in results if result.target is not None]
     return f"{sum(met)} of {len(met)} targets met; {describe_run(versions)}.", 0 if all(met) else 1
-
-
-def describe_run(versions: str) -> str:
-    """Describe the commit, the measured software and the machine."""
-    return f"commit {_commit()}, {versions}, {describe_machine()}"
 
 
 def format_line(result: Measurement) -> str:
@@ -110,42 +92,11 @@ def _target(result: Measurement) -> str:
     return f"{'at least' if result.at_least else 'at most'} {result.target:g}"
 
 
-def _commit() -> str:
-    """Return the current commit, followed by "+" if there are uncommitted changes."""
-    process = subprocess.run(
-        ["git", "--no-optional-locks", "describe", "--always", "--dirty=+"],
-        cwd=ROOT,
-        text=True,
-        capture_output=True,
-        check=False,
-    )
-    return process.stdout.strip() or "unknown"
-
-
 def _plot(results: list[Measurement]) -> str:
-    """Return an SVG bar chart, scaled so that a bar that ends left of the dashed line meets its target."""
-    width, left, row, top, scale = 900, 430, 22, 40, 200
-    height = top + row * len(results) + 10
-    target_x = left + scale
-    out = [
-        f'<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" font-family="sans-serif" '
-        'font-size="12">',
-        f'<rect width="{width}" height="{height}" fill="white"/>',
-        f'<text x="{target_x}" y="16" text-anchor="middle">target</text>',
-        f'<text x="{left}" y="30" fill="#555">better</text>',
-        f'<text x="{width - 10}" y="30" fill="#555" text-anchor="end">worse</text>',
-    ]
-    for i, result in enumerate(results):
+    """Return a chart in which a bar that ends left of the dashed line meets its target."""
+    bars = []
+    for result in results:
         share = result.target / result.value if result.at_least else result.value / result.target
-        length = min(share * scale, width - left - 80)
-        y = top + i * row
-        colour = "#2a7f4f" if result.passes else "#b3372f"
-        out += [
-            f'<text x="{left - 8}" y="{y + 13}" text-anchor="end">{escape(result.label)}</text>',
-            f'<rect x="{left}" y="{y + 3}" width="{length:.1f}" height="{row - 8}" fill="{colour}"/>',
-            f'<text x="{left + max(length, scale) + 6:.1f}" y="{y + 13}">{_value(result)}</text>',
-        ]
-    out.append(
-        f'<line x1="{target_x}" x2="{target_x}" y1="20" y2="{height - 6}" stroke="black" stroke-dasharray="3 3"/></svg>'
-    )
-    return "\n".join(out) + "\n"
+        colour = chart.BLUE if result.passes else chart.RED
+        bars.append(chart.Bar(result.label, min(max(share, 0), 2), _value(result), colour))
+    return chart.draw("Each result relative to its target", {"Shorter is better; the target is dashed": bars}, mark=1)

@@ -13,7 +13,7 @@ from bench.peers.adapters import PEERS, SUBJECT
 from bench.peers.measure import WARM_UP_CALLS
 from bench.peers.processes import section
 from bench.peers.protocol import Durability, Peer
-from bench.peers.report import PAGE, Run, machine, replace_part, wrap, write
+from bench.peers.report import PAGE, Run, conditions, replace_part, wrap, write
 from bench.peers.rounds import Failures, run_rounds, scratch_directory
 from bench.peers.server import stop_on_sigterm
 from bench.peers.smoke import smoke
@@ -30,12 +30,12 @@ def main() -> int:
     if file_system in IN_MEMORY:
         print(f"--directory is on {file_system}, where fsync is a no-op; choose a directory on disk", file=sys.stderr)
         return 2
-    load, status = os.getloadavg()[0], 0
+    status = 0
     # The multi-process comparison forks, so it runs before any embedded queue has started threads.
     if options.only != "embedded" and (selection := select(section.QUEUES, options.peers)):
-        status |= compare_processes(selection, options, machine(load, file_system))
+        status |= compare_processes(selection, options, file_system)
     if options.only != "processes" and (selection := select(PEERS, options.peers)):
-        status |= compare_embedded(selection, options, load, file_system)
+        status |= compare_embedded(selection, options, file_system)
     return status
 
 
@@ -43,7 +43,7 @@ def select(peers: Sequence[Peer], words: Sequence[str]) -> list[Peer]:
     return [peer for peer in peers if not words or any(word in peer.name.lower() for word in words)]
 
 
-def compare_processes(selection: Sequence[Peer], options: argparse.Namespace, conditions: str) -> int:
+def compare_processes(selection: Sequence[Peer], options: argparse.Namespace, file_system: str) -> int:
     """Measure queues with several client processes. The page is rewritten only if all queues were selected."""
     missing, failures, versions = Failures(), Failures(), {}
     queues = [queue for queue in selection if is_available(queue, missing, versions)]
@@ -53,14 +53,14 @@ def compare_processes(selection: Sequence[Peer], options: argparse.Namespace, co
         is_complete = not options.peers and all(subject.name in rates for subject in section.SUBJECTS)
         extras = [section.measure_owner(options.directory)] if is_complete else []
         extras += [wrap(f"{name} was not measured: {reason}", "") for name, reason in (missing | failures).items()]
-        text = section.format_section(rates, versions, repeats, secs, [*extras, conditions])
+        text = section.format_section(rates, versions, repeats, secs, [*extras, conditions(file_system)])
         print(text)
         if is_complete:
             replace_part(options.output, processes=text)
     return report_failures(missing, failures)
 
 
-def compare_embedded(selection: Sequence[Peer], options: argparse.Namespace, load: float, file_system: str) -> int:
+def compare_embedded(selection: Sequence[Peer], options: argparse.Namespace, file_system: str) -> int:
     """Compare the peers with an embedded queue."""
     missing, versions = Failures(), {SUBJECT.name: SUBJECT.version()}
     peers = [peer for peer in selection if is_available(peer, missing, versions)]
@@ -72,8 +72,7 @@ def compare_embedded(selection: Sequence[Peer], options: argparse.Namespace, loa
     timings = run_rounds(SUBJECT, peers, options.repeats, secs, options.directory, failures, log)
     omissions = {name: f"skipped: {reason}" for name, reason in missing.items()}
     omissions |= {name: f"failed: {reason}" for name, reason in failures.items()}
-    conditions = (options.repeats, secs, WARM_UP_CALLS, load, file_system)
-    run = Run(SUBJECT, peers, versions, omissions, timings, *conditions)
+    run = Run(SUBJECT, peers, versions, omissions, timings, options.repeats, secs, WARM_UP_CALLS, file_system)
     print(write(run, options.output))
     return report_failures(missing, failures)
 

@@ -2,9 +2,6 @@
 
 from __future__ import annotations
 
-import math
-import os
-import platform
 import textwrap
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -12,10 +9,11 @@ from pathlib import Path
 from statistics import median
 
 from bench import headlines
-from bench.peers.measure import PAYLOAD_BYTES, Workload
-from bench.peers.plot import draw
-from bench.peers.protocol import Durability, Peer
-from bench.peers.rounds import BATCH, CLIENTS, SINGLE, WORKLOADS, Rounds, ratio, ratios
+from bench.conditions import describe_run
+from bench.peers.measure import PAYLOAD_BYTES
+from bench.peers.protocol import Peer
+from bench.peers.rounds import BATCH, CLIENTS, WORKLOADS, Rounds, ratio, ratios
+from telha_queue import build_info
 
 PAGE = headlines.RESULTS / "peers.md"
 TARGET_SPEEDUP = 5
@@ -48,7 +46,7 @@ acknowledged, but no longer.
   loss. With one sequential client, strace shows one fsync per enqueue, lease and completion in `sync` mode, except for
   beanstalkd's lease and Huey's completion, which write nothing. In `os` mode, no peer waits for an fsync.
 
-{machine}
+{conditions}
 """
 
 
@@ -64,7 +62,6 @@ class Run:
     repeats: int
     limit_s: float
     warm_up: int
-    load: float
     file_system: str
 
     def measured_peers(self) -> list[Peer]:
@@ -72,19 +69,15 @@ class Run:
 
 
 def write(run: Run, page: Path) -> str:
-    """Write the page and, next to it, its plot. Returns the page text."""
-    parts = [HEADER.format(repeats=run.repeats), totals_table(run)]
-    image = page.with_suffix(".svg")
-    if draw(plot_data(run), image):
-        parts.append(f"![Time per job relative to telha-queue, log scale]({image.name})\n")
-    parts += [target_summary(run), phases_section(run)]
+    """Write the embedded part of the page, and return its text."""
+    parts = [HEADER.format(repeats=run.repeats), totals_table(run), target_summary(run), phases_section(run)]
     parts.append(
         METHOD.format(
             payload=PAYLOAD_BYTES,
             limit=run.limit_s,
             clients=CLIENTS,
             warm_up=run.warm_up,
-            machine=machine(run.load, run.file_system),
+            conditions=conditions(run.file_system),
         )
     )
     parts += [settings_section(run), caveats_section(run), omissions_section(run)]
@@ -111,7 +104,8 @@ def totals_table(run: Run) -> str:
                 else ""
             )
         rows.append(row)
-    return table(["Peer", *headings()], rows) + throughput_note(run)
+    note = f"Batches of {BATCH} are measured only for peers with a batch API, and concurrent clients only for servers."
+    return table(["Peer", *headings()], rows) + f"\n{note}\n"
 
 
 def phases_section(run: Run) -> str:
@@ -173,44 +167,13 @@ def omissions_section(run: Run) -> str:
     return "## Not measured\n\n" + "\n".join(lines) + "\n"
 
 
-def machine(load: float, file_system: str) -> str:
-    busy = " **The machine was busy with other work, so these results are provisional.**" if load > 1 else ""
-    return wrap(
-        f"Measured on {os.cpu_count()} cores ({platform.machine()}), {platform.system()} {platform.release()}, "
-        f"{file_system}, Python {platform.python_version()}; load average at the start {load:.1f}.{busy}",
-        indent="",
-    )
-
-
-def throughput_note(run: Run) -> str:
-    """Report telha-queue's absolute throughput as an order of magnitude."""
-    workload = WORKLOADS[Durability.OS, SINGLE]
-    rate = 1 / median(timing.total_s for timing in run.timings[workload, run.subject.name])
-    text = (
-        f"For scale, telha-queue processed about 10^{round(math.log10(rate))} jobs/s (`os`, {SINGLE}). "
-        f"Batches of {BATCH} are measured only for peers with a batch API, and concurrent clients only for servers."
-    )
-    return f"\n{wrap(text, indent='')}\n"
+def conditions(file_system: str) -> str:
+    versions = "RocksDB {rocksdb} {rocksdb_mode}".format_map(build_info())
+    return f"Measured at {describe_run(f'{versions}, {file_system}')}."
 
 
 def headings() -> list[str]:
     return [f"`{durability}`, {label}" for durability, label in WORKLOADS]
-
-
-def plot_data(run: Run) -> dict[Durability, dict[str, list[tuple[str, float]]]]:
-    """Return (peer, ratio) pairs, grouped by durability mode and workload."""
-    values: dict[Durability, dict[str, list[tuple[str, float]]]] = {}
-    for (durability, label), workload in WORKLOADS.items():
-        values.setdefault(durability, {})[label] = [
-            (peer.name, value)
-            for peer in run.measured_peers()
-            if (value := total_ratio(run, workload, peer)) is not None
-        ]
-    return values
-
-
-def total_ratio(run: Run, workload: Workload, peer: Peer) -> float | None:
-    return ratio(run.timings, workload, peer.name, run.subject.name)
 
 
 def format_ratio(value: float) -> str:

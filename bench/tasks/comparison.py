@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from statistics import median
 from typing import NamedTuple
 
-from bench.load import Measurement, Options, format_secs
+from bench.load import Measurement, Options
 from bench.peers.protocol import Durability
 from bench.peers.rounds import rotated, scratch_directory
 from bench.tasks.systems import PEERS, SUBJECT, Scenario, System, measure
@@ -48,7 +48,7 @@ def run(options: Options) -> Iterator[Measurement]:
 def summarize(name: str, rounds: Rounds) -> Iterator[Measurement]:
     """Yield the advantage over each peer, and over the best one. A ratio above 1 always favors telha-queue."""
     is_delay = bool(COMPARISONS[name].scenario.gap_secs)
-    show = format_secs if is_delay else "{:,.0f}/s".format
+    show = (lambda secs: f"{secs * 1000:,.2f} ms") if is_delay else "{:,.0f}/s".format
     for figure, target in COMPARISONS[name].targets.items():
         values = {system: [each[figure] for each in results] for system, results in rounds.items()}
         ours, rows = values.pop(SUBJECT), {}

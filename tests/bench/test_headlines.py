@@ -2,18 +2,26 @@
 
 from __future__ import annotations
 
+import re
 import shutil
 from pathlib import Path
+from xml.etree import ElementTree
 
 import pytest
 
-from bench import headlines, report
-from bench.load import Measurement, Options, PairedTimings
-from bench.peers.report import replace_part
-from bench.tasks import comparison, memory, overhead
+from bench import conditions, headlines, report
+from bench.celery import __main__ as celery
+from bench.celery.systems import Rates
+from bench.load import Options
+from bench.peers import adapters, rounds
+from bench.peers import report as peers_report
+from bench.peers.measure import Timing
+from bench.peers.processes import section
+from bench.tasks import comparison
 from bench.tasks.systems import PEERS, SUBJECT
 from bench.workflows import comparison as dbos
-from bench.workflows import sleeping
+
+RUN = "commit abc1234, RocksDB 9 bundled, 4 x Some CPU, Linux 6, Python 3.12.1, other load 0.00 cores"
 
 
 @pytest.fixture
@@ -25,13 +33,33 @@ def results(tmp_path, monkeypatch):
     return headlines.RESULTS
 
 
-def publish_celery(file, ratios):
-    rows = [
-        Measurement(f"Celery on telha-queue, {phase}, os, no results", ratio, None)
-        for phase in ("publishing", "consuming")
-        for ratio in ratios
-    ]
-    report.replace_section(file, "\n".join([*report.table(rows), "", "commit abc1234, 4 x Some CPU, Linux 6", ""]))
+def words(page):
+    return " ".join(page.read_text().split())
+
+
+def publish(file, rows):
+    report.replace_section(file, "\n".join([*report.table(rows), "", RUN, ""]))
+
+
+def publish_celery(file, workloads=celery.WORKLOADS):
+    rows = []
+    for workload in workloads:
+        ours = Rates(1500, 0.5) if workload == ("os", True) else Rates(3, 2)
+        rows += celery.summarize(workload, {celery.TRANSPORT: [ours], celery.REDIS: [Rates(1, 1)]})
+    publish(file, rows)
+
+
+@pytest.fixture
+def huey_wins(results, tmp_path, monkeypatch):
+    """Publish task results in which only Huey, and only with `os`, beats telha-queue."""
+
+    def measure(system, scenario, *_):
+        rates = {SUBJECT: 9000, PEERS[1]: 3000, PEERS[-1]: 18_000 if scenario.durability == "os" else 2000}
+        rate = rates.get(system, 1000)
+        return {"enqueueing": rate / 2, "working": rate, "p50": 9 / rate, "p99": 90 / rate}
+
+    monkeypatch.setattr(comparison, "measure", measure)
+    publish(results / "tasks.md", list(comparison.run(Options(False, tmp_path))))
 
 
 def test_pages_are_up_to_date():
@@ -39,65 +67,91 @@ def test_pages_are_up_to_date():
         assert page.read_text() == text, "run python -m bench.headlines"
 
 
-def test_publishing_updates_the_page(results):
-    publish_celery(results / "celery.md", [12, 1500, 3])
-    text = " ".join(headlines.PAGE.read_text().split())
-    assert "publishes 3.00 to 1,500 times as fast" in text
-    assert "Measured on 4 x Some CPU (" in text
+@pytest.mark.usefixtures("huey_wins")
+def test_tasks_name_a_faster_peer_even_if_it_does_not_acknowledge():
+    page = words(headlines.PAGE)
+    assert "| enqueue, `sync` | 4,500/s | 1,500/s (Dramatiq) |" in page
+    assert "| enqueue, `os` | 4,500/s, **slower** than Huey | 9,000/s (Huey) |" in page
+    assert "p99 | 10.00 ms, **slower** than Huey | 5.00 ms (Huey) |" in page
+    assert "reaches 3,000/s (Dramatiq) and 18,000/s (Huey). Measured on 4 x Some CPU." in words(headlines.README)
 
 
-def test_publishing_the_peers_updates_the_page(results):
-    names = ("beanstalkd", "Redis streams", "PostgreSQL, SKIP LOCKED", "Huey on SQLite (no acknowledgement)")
-    rows = "".join(f"| {name} | **77** (1 to 99) |  | **8.8** (1 to 99) |\n" for name in names)
-    replace_part(results / "peers.md", embedded=rows)
-    assert "| beanstalkd | 8.8 to 77 |" in headlines.PAGE.read_text()
+@pytest.mark.usefixtures("huey_wins")
+def test_chart_draws_every_queue_to_one_scale(results):
+    shapes = list(ElementTree.fromstring((results / "tasks.svg").read_text()))[2:]  # after the title and background
+    bars = [
+        (shapes[index - 1].text, shapes[index + 1].text, float(shape.get("width")))
+        for index, shape in enumerate(shapes)
+        if shape.tag.endswith("rect")
+    ]
+    assert sorted(name for name, _, _ in bars) == sorted(2 * [system.name for system in (SUBJECT, *PEERS)])
+    assert [bars[0][:2], bars[7][:2]] == [("telha-queue", "9,000/s"), ("Huey", "18,000/s")]
+    for _, text, width in bars:
+        assert width / bars[7][2] == pytest.approx(int(re.sub(r"\D", "", text)) / 18_000, abs=0.001)
 
 
-def test_publishing_the_tasks_updates_both_pages(results, tmp_path, monkeypatch):
-    def measure(system, *_):
-        rate = {SUBJECT: 9000, PEERS[1]: 3000}.get(system, 1000)
-        return {"enqueueing": rate / 2, "working": rate, "p50": 0.9 / rate, "p99": 9 / rate}
-
-    monkeypatch.setattr(comparison, "measure", measure)
-    rows = [*comparison.run(Options(False, tmp_path)), memory.summarize(5_000_000, list(range(100, 200)))]
-    for phase, secs in (("task.enqueue", 2), ("Worker", 4)):
-        timings = PairedTimings([secs], [1])
-        rows += [timings.throughput(f"{phase}, {name}", 8000, None, "of minimal loop") for name in overhead.CASES]
-    report.replace_section(results / "tasks.md", "\n".join([*report.table(rows), "", "4 x Some CPU, Linux 6", ""]))
-    page = " ".join(headlines.PAGE.read_text().split())
-    assert "| enqueueing, `os` | 4,500/s | 1,500/s for Dramatiq | 3.00 x |" in page
-    assert "start, p99 | 1.0 ms | 3.0 ms for Dramatiq | 3.00 x |" in page
-    assert "| TYPED with results | 4,000 (0.50) | 2,000 (0.25) |" in page
-    assert "uses 1.67 times as much memory" in page
-    assert "9,000/s without. That is 3.00 and 3.00 times" in " ".join(headlines.README.read_text().split())
+def test_shared_mode_names_faster_peers(results):
+    rates = {queue.name: {workload: [100] for workload in section.TARGETS} for queue in section.QUEUES}
+    rates["beanstalkd"][next(iter(section.TARGETS))] = [2000]
+    text = section.format_section(rates, dict.fromkeys(rates, "1"), 1, 1, [RUN])
+    peers_report.replace_part(results / "peers.md", processes=text)
+    page = words(headlines.PAGE)
+    assert "| single jobs, `os` | 100, **slower** than beanstalkd | 100 | 100 | 2,000 |" in page
+    assert "| single jobs, `sync` | 100 | 100 | 100 | 100 |" in page
 
 
-def test_publishing_the_workflows_updates_the_page(results):
-    secs = {dbos.SUBJECT: 0.002, "queued": 0.016, "direct": 0.006}
-    rounds = [{system: dict.fromkeys(("one at a time", "many at once"), each) for system, each in secs.items()}]
-    rows = [row for engine in dbos.TARGETS for row in dbos.summarize(engine, rounds)]
-    growth = {("worker", sleeping.CPU): -0.02, ("owner", sleeping.CPU): 0.01, ("worker", sleeping.MEMORY): 1}
-    growth |= {("owner", sleeping.MEMORY): 70, ("owner", sleeping.RESTARTED): 3}
-    rows += sleeping.summarize("directory", (1000, 100_000), dict.fromkeys(growth, 0), growth)
-    rows.append(Measurement("directory, gather of 100,000 children", 25, None, unit="s"))
-    report.replace_section(results / "workflows.md", "\n".join([*report.table(rows), "", "4 x Some CPU, Linux 6", ""]))
-    page = " ".join(headlines.PAGE.read_text().split())
-    assert "| directory, one at a time | 2.0 ms | 8.00 x | 3.00 x |" in page
-    assert "| PostgreSQL, many at once | 500/s | 8.00 x | 3.00 x |" in page
-    assert "idle CPU use by -0.02 % of a core and its memory by 1.00 MB" in page
-    assert "by 70.00 MB, or 3.00 MB once it has restarted. A gather of 100,000 children takes 25.00 s" in page
+def test_embedded_comparison_names_any_faster_peer(results, monkeypatch):
+    monkeypatch.setattr(conditions, "other_load", lambda: 0)
+    queues = (adapters.SUBJECT, *adapters.PEERS)
+    timings = {
+        (workload, queue.name): [Timing(1, 1 if queue is adapters.SUBJECT else 5)]
+        for workload in rounds.WORKLOADS.values()
+        for queue in queues
+        if workload.applies_to(queue, is_subject=queue is adapters.SUBJECT)
+    }
+    timings[rounds.WORKLOADS["os", rounds.SINGLE], "litequeue"] = [Timing(0.5, 0.5)]
+    versions = {queue.name: "1" for queue in queues}
+    run = peers_report.Run(adapters.SUBJECT, adapters.PEERS, versions, {}, timings, 1, 1, 1, "ext4")
+    peers_report.write(run, results / "peers.md")
+    page = words(headlines.PAGE)
+    assert "it is 3.0 times as fast as beanstalkd," in page
+    assert "It is **slower** than litequeue (`os`, one at a time)." in page
+    assert conditions.commit(headlines.ROOT) in page
 
 
-def test_readme_follows_the_results(results):
-    file = results / "embedded.md"
-    rate = headlines.Results("embedded").rate(headlines.LIFE_CYCLE + "one at a time, sync")
-    headlines.save(file, file.read_text().replace(f"| {rate} vs", "| 123,456,789 vs"))
-    assert "123,456,789" in headlines.README.read_text()
+def test_workflows_compare_durations_in_different_units(results):
+    secs = {dbos.SUBJECT: 0.002, "queued": 1.25, "direct": 0.0005}
+    timings = [{system: dict.fromkeys(("one at a time", "many at once"), each) for system, each in secs.items()}]
+    publish(results / "workflows.md", [row for engine in dbos.TARGETS for row in dbos.summarize(engine, timings)])
+    page = words(headlines.PAGE)
+    assert "| directory, one at a time | 2.0 ms, **slower** than `DBOS.start_workflow` | 1.25 s | 500.0 us |" in page
+    assert "| PostgreSQL, many at once | 500/s, **slower** than `DBOS.start_workflow` | 1/s | 2,000/s |" in page
+
+
+def test_celery_names_the_workloads_that_redis_wins(results):
+    publish_celery(results / "celery.md")
+    page = words(headlines.PAGE)
+    assert "publishes no-op tasks 3.00 to 1,500 times as fast" in page
+    assert "It is **slower** than Redis (consuming, `os`, with results)." in page
+
+
+def test_page_states_the_conditions_once_and_warns_of_mixed_or_busy_runs(results):
+    for file in results.glob("*.md"):
+        file.write_text(re.sub(r"commit \S+, .*Linux.*", RUN, file.read_text()))
+    headlines.update()
+    sentence = "Measured at commit abc1234 on 4 x Some CPU, with Linux, Python 3.12.1 and the bundled RocksDB 9. <!--"
+    assert sentence in words(headlines.PAGE)
+    file = results / "limits.md"
+    headlines.save(file, file.read_text().replace(RUN, f"{RUN.replace('abc', 'def')} ({headlines.BUSY})"))
+    page = words(headlines.PAGE)
+    assert "abc1234 and def1234 on 4 x Some CPU," in page
+    assert "The runs differ" in page
+    assert "busy during `limits`, so" in page
 
 
 def test_unpublished_results_change_no_page(results, tmp_path):
     headlines.PAGE.write_text("untouched")
-    publish_celery(tmp_path / "celery.md", [3])
+    publish_celery(tmp_path / "celery.md")
     assert headlines.PAGE.read_text() == "untouched"
 
 
@@ -111,7 +165,7 @@ def test_missing_row_is_an_error_that_keeps_the_results(results):
 
 def test_results_without_a_machine_are_an_error(results):
     file = results / "limits.md"
-    with pytest.raises(SystemExit, match="names no machine"):
+    with pytest.raises(SystemExit, match="names no commit and machine"):
         headlines.save(file, file.read_text().replace(", Linux", ""))
 
 

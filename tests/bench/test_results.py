@@ -16,7 +16,7 @@ from bench.load import Measurement, PairedTimings, latency
 def page(tmp_path, monkeypatch):
     for name in ("PAGE", "PLOT", "RESULTS"):
         monkeypatch.setattr(report, name, Path(shutil.copy(getattr(report, name), tmp_path)))
-    monkeypatch.setattr(report, "_commit", lambda: "abc1234")
+    monkeypatch.setattr(report, "describe_run", lambda _: "commit abc1234")
     return report.PAGE
 
 

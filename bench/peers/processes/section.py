@@ -41,8 +41,8 @@ Servers listen on Unix sockets, with the [settings](#settings) above. Redis is m
 hiredis row uses only that library's encoder and parser on a socket; it is an upper reference and is left out of the \
 ratios. beanstalkd's client also writes straight to a socket. localqueue is a \
 multi-process queue on SQLite, set to {settings.sync} for `sync` and {settings.os} for `os`, which still fsyncs at \
-checkpoints. It can batch only enqueues. The [protocol page](../../docs/internals/shared-protocol.md#costs) shows \
-where telha-queue spends its time."""
+checkpoints. It can batch only enqueues. [Profiles](profiles.md#shared-mode) shows where \
+telha-queue spends its time."""
 
 Rates = dict[str, dict[Workload, list[float]]]  # queue name -> workload -> jobs/s in each round
 
