@@ -27,6 +27,7 @@ if TYPE_CHECKING:
 
 _FILTER_PARAMS = ("every", *filters.FILTER_PARAMS, "older_secs")
 _EXECUTION_PARAMS = ("dry_run", "limit", "per_second", "after")
+_OTHER_SKIP_REASONS = {"retry": " or other jobs hold their unique keys", "purge": " or other jobs wait for them"}
 
 _bulk_options = filters.combine(
     click.option("--all", "every", is_flag=True, help="Select every eligible job."),
@@ -78,7 +79,8 @@ class BulkRequest:
             if report.matched:
                 tables.show(_groups_table(report, names), _first_matches_table(report))
             return
-        skipped = f", {report.refused} skipped because they changed concurrently" if report.refused else ""
+        reason = "they changed concurrently" + _OTHER_SKIP_REASONS.get(self.action, "")
+        skipped = f", {report.refused} skipped because {reason}" if report.refused else ""
         click.echo(f"{report.done} {describe.PAST_TENSES[self.action]}{skipped}")
 
     def _as_json(self, report: BulkReport, names: scopes.ScopeNames) -> dict[str, Any]:
