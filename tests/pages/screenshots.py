@@ -16,18 +16,19 @@ from telha_queue.server.serve import Server
 from telha_queue.server.settings import ServerSettings
 from telha_queue.testing import ManualClock, memory_queue
 from tests.pages.browsers import chromium
-from tests.pages.workload import Workload
+from tests.pages.workload import WORKERS, Workload
 from tests.sample_workflow import Ingest
 
 DOCS = Path(__file__).resolve().parents[2] / "docs" / "images"
 WIDTH = 1180
+MARGIN = 15
 SCREENSHOTS = {
-    "overview": ("/", "light", 1036),
-    "job": ("/jobs/{}", "light", 900),
-    "dead": ("/dead", "light", 620),
-    "dark": ("/", "dark", 1036),
+    "overview": ("/", "light", ".history"),
+    "job": ("/jobs/{}", "light", ".job"),
+    "dead": ("/dead", "light", ".cause >> nth=1"),
+    "dark": ("/", "dark", ".history"),
 }
-"""URL path, colour scheme and viewport height of each image."""
+"""URL path, colour scheme and last element of each image."""
 
 
 def main() -> None:
@@ -39,17 +40,20 @@ def main() -> None:
         job = Workload(state.auth.sessions.open(None, Exposure.OWNER), clock, state.site.histories).run()
         with server, sync_playwright() as playwright:
             browser = playwright.chromium.launch(executable_path=chromium())
-            for name, (path, scheme, height) in SCREENSHOTS.items():
-                save(browser, name, listener.address + path.format(job.job_id), scheme, height)
+            for name, (path, scheme, last) in SCREENSHOTS.items():
+                save(browser, name, listener.address + path.format(job.job_id), scheme, last)
             workflow = Ingest(queue, clock, pages=12, scope=Scope.named("library")).run()  # last: it changes the counts
             clock.advance(1500)
-            save(browser, "workflow", f"{listener.address}/jobs/{workflow.job_id}", "light", 660)
+            queue.announce_worker(None, None, worker_id=WORKERS[0], started_at=clock())
+            save(browser, "workflow", f"{listener.address}/jobs/{workflow.job_id}", "light", "section:has(#signals)")
 
 
-def save(browser: Browser, name: str, url: str, scheme: str, height: int) -> None:
-    page = browser.new_page(viewport={"width": WIDTH, "height": height}, color_scheme=scheme)
+def save(browser: Browser, name: str, url: str, scheme: str, last: str) -> None:
+    page = browser.new_page(viewport={"width": WIDTH, "height": 720}, color_scheme=scheme)
     page.goto(url)
-    page.screenshot(path=DOCS / f"dashboard-{name}.png")
+    box = page.locator(last).bounding_box()
+    clip = {"x": 0, "y": 0, "width": WIDTH, "height": box["y"] + box["height"] + MARGIN}
+    page.screenshot(path=DOCS / f"dashboard-{name}.png", full_page=True, clip=clip)
 
 
 if __name__ == "__main__":

@@ -22,16 +22,16 @@ KINDS = {"ingest:pdf": 6, "ingest:md": 3, "embed:chunk": 14, "mail:send": 4, "re
 """Mean number of jobs enqueued per step."""
 _TRACEBACK = """Traceback (most recent call last):
   File "ingest/parser.py", line 84, in parse
-    answer = client.post(url, body, timeout=300)
-  File "ingest/client.py", line 31, in post
-    raise TimeoutError(f"no answer from the parser within {timeout} s")
-TimeoutError: no answer from the parser within 300 s"""
+    text = client.read_page(document, page)
+  File "ingest/client.py", line 31, in read_page
+    raise ParserError(f"connection lost at page {page}")
+ParserError: connection lost at page """
 
 
 def error_of(kind: str, rng: random.Random) -> str:
     """Return a typical error for a job kind."""
     return {
-        "ingest:pdf": _TRACEBACK,
+        "ingest:pdf": f"{_TRACEBACK}{rng.randrange(1, 20)}",
         "ingest:md": f"FileNotFoundError: [Errno 2] No such file or directory: '/data/in/{rng.randrange(9999)}.md'",
         "embed:chunk": "RateLimited: HTTP 429 Too Many Requests",
         "mail:send": f"SMTPRecipientsRefused: mailbox 'u{rng.randrange(999)}@example.com' is full",
@@ -80,22 +80,27 @@ class Workload:
             is_slow = 400 < self._steps < 450
             self._enqueue(1 + 0.3 * math.sin(self._steps / 45))
             self._work(12 if is_slow else 40)
-            self._clock.advance(secs=STEP_SECS)
             self._histories.record()
 
     def _enqueue(self, load_factor: float) -> None:
         for kind, rate in KINDS.items():
             for _ in range(round(rate * load_factor * self._rng.uniform(0.6, 1.4))):
                 scope = self._rng.choices((ACME, GLOBEX, INITECH), (5, 3, 1))[0]
-                payload = {"path": f"inbox/{self._rng.randrange(9999)}.{kind[-3:]}", "pages": self._rng.randrange(90)}
+                path = f"inbox/{self._rng.randrange(9999)}.{'md' if kind == 'ingest:md' else 'pdf'}"
+                payload = {"path": path, "pages": self._rng.randint(20, 90)}
                 self.session.enqueue(scope, kind, json.dumps(payload).encode(), max_attempts=2)
 
     def _work(self, jobs: int) -> None:
-        for lease in self.session.lease_many(None, jobs, worker_id=self._rng.choice(WORKERS)):
+        """Run up to `jobs` jobs, which finish at different times within one step."""
+        leases = self.session.lease_many(None, jobs, worker_id=self._rng.choice(WORKERS))
+        step_ms, run_ms = STEP_SECS * 1000, STEP_SECS * 1000 // jobs
+        for lease in leases:
+            self._clock.advance(secs=run_ms / 1000)
             if self._rng.random() < 0.03:
                 self.session.fail(lease, error_of(lease.kind, self._rng), delay_secs=self._rng.randrange(60))
             else:
                 self.session.complete(lease)
+        self._clock.advance(secs=(step_ms - run_ms * len(leases)) / 1000)
 
     def lease_some(self) -> None:
         """Leave some jobs leased and some pending."""
@@ -122,6 +127,6 @@ class Workload:
             for _ in range(4):
                 self.simulate(50)
                 self.session.extend(lease)
-            job = self.session.fail(lease, _TRACEBACK, delay_secs=30)
+            job = self.session.fail(lease, f"{_TRACEBACK}41", delay_secs=30)
             self.simulate(30)
         return job
