@@ -59,9 +59,10 @@ class Results:
 
     def runs(self) -> list[tuple[str, ...]]:
         """Return the commit, CPUs and Python version of each run, or exit if the file records none."""
-        return re.findall(r"commit (\S+), .*?(\d+ x [^,]+), Linux \S+, (Python [\d.]+)", self.text) or sys.exit(
-            f"bench: {self._path} names no commit and machine; rerun its benchmark"
-        )
+        runs = re.findall(r"commit (\S+), .*?(\d+) x ([^,]+), Linux \S+, (Python [\d.]+)", self.text)
+        if not runs:
+            sys.exit(f"bench: {self._path} names no commit and machine; rerun its benchmark")
+        return [(commit, f"{cores} cores of {model}", python) for commit, cores, model, python in runs]
 
 
 def _task_figures(label: str) -> Figures:
@@ -77,9 +78,10 @@ def _no_op_rates() -> dict[str, Figures]:
 def _headline() -> list[str]:
     sync, os = _no_op_rates().values()
     sync_peer, os_peer = (_ranked(rates, without=SUBJECT)[0] for rates in (sync, os))
+    sync_note = "" if sync_peer == os_peer else f" ({sync_peer})"
     return [
         f"Two worker processes run no-op tasks at {sync[SUBJECT]} with fsync, and {os[SUBJECT]} without. The fastest "
-        f"other queue measured, on Redis at equal durability, reaches {sync[sync_peer]} ({sync_peer}) and "
+        f"other task queue measured, on Redis at equal durability, reaches {sync[sync_peer]}{sync_note} and "
         f"{os[os_peer]} ({os_peer}). Measured on {_join(cpus for _, cpus, _ in Results('tasks').runs())}.",
         _chart_link(README),
     ]
@@ -110,8 +112,8 @@ def _conditions() -> list[str]:
     text = f"Measured at commit {_join(commits)} on {_join(cpus)}, with Linux, {software}."
     if len({*zip(commits, cpus, strict=True)}) > 1:
         text += " The runs differ in commit or machine, so compare figures only within a row."
-    if busy := [f"`{name}`" for name, each in sources.items() if BUSY in each.text]:
-        text += f" The machine was busy during {_join(busy)}, so those results are provisional."
+    if busy := [f"`bench/results/{name}.md`" for name, each in sources.items() if BUSY in each.text]:
+        text += f" The machine was busy while measuring {_join(busy)}, so those results are provisional."
     return [text]
 
 

@@ -73,7 +73,7 @@ def test_tasks_name_a_faster_peer_even_if_it_does_not_acknowledge():
     assert "| enqueue, `sync` | 4,500/s | 1,500/s (Dramatiq) |" in page
     assert "| enqueue, `os` | 4,500/s, **slower** than Huey | 9,000/s (Huey) |" in page
     assert "p99 | 10.00 ms, **slower** than Huey | 5.00 ms (Huey) |" in page
-    assert "reaches 3,000/s (Dramatiq) and 18,000/s (Huey). Measured on 4 x Some CPU." in words(headlines.README)
+    assert "reaches 3,000/s (Dramatiq) and 18,000/s (Huey). Measured on 4 cores of Some CPU." in words(headlines.README)
 
 
 @pytest.mark.usefixtures("huey_wins")
@@ -139,14 +139,14 @@ def test_page_states_the_conditions_once_and_warns_of_mixed_or_busy_runs(results
     for file in results.glob("*.md"):
         file.write_text(re.sub(r"commit \S+, .*Linux.*", RUN, file.read_text()))
     headlines.update()
-    sentence = "Measured at commit abc1234 on 4 x Some CPU, with Linux, Python 3.12.1 and the bundled RocksDB 9. <!--"
+    sentence = "at commit abc1234 on 4 cores of Some CPU, with Linux, Python 3.12.1 and the bundled RocksDB 9. <!--"
     assert sentence in words(headlines.PAGE)
     file = results / "limits.md"
     headlines.save(file, file.read_text().replace(RUN, f"{RUN.replace('abc', 'def')} ({headlines.BUSY})"))
     page = words(headlines.PAGE)
-    assert "abc1234 and def1234 on 4 x Some CPU," in page
+    assert "abc1234 and def1234 on 4 cores of Some CPU," in page
     assert "The runs differ" in page
-    assert "busy during `limits`, so" in page
+    assert "busy while measuring `bench/results/limits.md`, so" in page
 
 
 def test_unpublished_results_change_no_page(results, tmp_path):
