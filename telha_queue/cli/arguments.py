@@ -10,7 +10,7 @@ from typing import TypeVar
 import click
 
 from telha_queue._internal.postgres_url import is_postgres_url
-from telha_queue._internal.text import DURATION_EXAMPLES, parse_duration, unquote
+from telha_queue._internal.text import DURATION_EXAMPLES, parse_duration, parse_size, unquote
 from telha_queue.cli.exits import CommandError, print_error
 from telha_queue.errors import InvalidArgument
 from telha_queue.job import UNTIL
@@ -78,6 +78,14 @@ def secs(text: str | float) -> float:
         return parse_duration(str(text))
     except ValueError:
         raise click.BadParameter(f"{text!r} is not a number of seconds or {DURATION_EXAMPLES}") from None
+
+
+def size(text: str) -> int:
+    """Parse a size in bytes. Raises click's usage error, because older versions of click hide a ValueError's text."""
+    try:
+        return parse_size(text)
+    except ValueError as error:
+        raise click.BadParameter(str(error)) from None
 
 
 def rate(option: str) -> Callable[[str], tuple[int, float]]:

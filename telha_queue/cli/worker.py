@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING, Any
 
 import click
 
-from telha_queue._internal.text import parse_size
 from telha_queue.cli import arguments
 from telha_queue.cli.connection import worker_queue
 from telha_queue.cli.exits import LOCKED, CommandError
@@ -47,7 +46,7 @@ MAX_PROCESSES = 512
 @click.option(
     "--max-memory",
     "max_memory_bytes",
-    type=parse_size,
+    type=arguments.size,
     metavar="SIZE",
     help="Finish the jobs and exit, to be replaced, above this much resident memory per process, such as 2GiB.",
 )
