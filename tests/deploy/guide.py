@@ -48,7 +48,12 @@ class Machine:
         self.root, self.services, self._enabled = root, {}, []
         self.ledger = root / "ledger"
         self.ledger.touch()
-        self.variables = {"PATH": f"{root}/usr/local/bin:{os.environ['PATH']}", "LEDGER": str(self.ledger)}
+        self.base_variables = {
+            "PATH": f"{root}/usr/local/bin:{os.environ['PATH']}",
+            "LD_LIBRARY_PATH": os.environ.get("LD_LIBRARY_PATH", ""),  # for a RocksDB from conda-forge
+            "LEDGER": str(self.ledger),
+        }
+        self.variables = dict(self.base_variables)
         for source in SYSTEMD.iterdir():
             self.write(f"deploy/systemd/{source.name}", self._relocate(source.read_text().replace(":8640", ":0")))
         self.write("usr/local/bin/useradd", "#!/bin/sh\n")
@@ -123,7 +128,7 @@ class Machine:
                 self._start(name)
 
     def _start(self, name):
-        unit, environment = self._unit(name), {key: self.variables[key] for key in ("PATH", "LEDGER")}
+        unit, environment = self._unit(name), {key: self.variables[key] for key in self.base_variables}
         for file in unit["EnvironmentFile"]:
             if not file.startswith("-"):
                 environment.update(word.split("=", 1) for word in shlex.split(Path(file).read_text(), comments=True))
