@@ -1,4 +1,4 @@
-"""Keeps Celery's prefork pool from forgetting tasks that start as the worker shuts down."""
+"""Keeps Celery's prefork pool from forgetting running tasks when the worker reconnects or shuts down."""
 
 from __future__ import annotations
 
@@ -33,3 +33,26 @@ def await_starts_before_flush(pool: Any, hub: Any) -> None:
         flush()
 
     pool.flush = await_starts_and_flush
+
+
+def keep_running_tasks_on_flush(pool: Any) -> None:
+    """Make `pool.flush` remember the running tasks, and that their processes are busy.
+
+    Celery 5.5 forgets both when it reconnects, and so ignores the outcomes. A task that succeeds would be dead, or with
+    `acks_late` run twice. This needs the pool's private attributes, and does nothing if they change.
+    """
+    flush = pool.flush
+
+    def flush_and_restore() -> None:
+        running = {}
+        with suppress(AttributeError):
+            running = {key: job for key, job in pool._pool._cache.items() if job.accepted()}
+        flush()
+        with suppress(AttributeError):
+            for key, job in running.items():
+                if not job.ready():
+                    pool._pool._cache[key] = job
+                    if job._write_to._is_alive():
+                        pool._pool._busy_workers.add(job._write_to.inqW_fd)
+
+    pool.flush = flush_and_restore

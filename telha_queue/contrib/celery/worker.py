@@ -18,7 +18,7 @@ from telha_queue.contrib.celery.leases import Leases, log
 from telha_queue.contrib.celery.limits import Limits
 from telha_queue.contrib.celery.overflow import Overflow, in_worker
 from telha_queue.contrib.celery.periodic import Periodic
-from telha_queue.contrib.celery.prefork import await_starts_before_flush
+from telha_queue.contrib.celery.prefork import await_starts_before_flush, keep_running_tasks_on_flush
 from telha_queue.contrib.celery.revocations import Revocations, retried_at_us
 from telha_queue.contrib.celery.runs import Run, report_internal_errors
 from telha_queue.errors import JobError, JobNotFound, LeaseConflict
@@ -78,6 +78,8 @@ class Worker:
             Periodic("extend the leases of started tasks", self._extend_started, options.lease_ttl_secs),
             Periodic("apply limits", self._follow_limits, _LIMITS_SECS),
         ]
+        if self.has_event_loop and self.pool.uses_semaphore:
+            keep_running_tasks_on_flush(self.pool)
         if self.starts_on_dispatch:
             await_starts_before_flush(self.pool, consumer.hub)
         report_internal_errors(self.pool)
@@ -86,7 +88,9 @@ class Worker:
 
     @property
     def concurrency(self) -> int:
-        return max(self.pool.num_processes or 1, 1)
+        # In Celery 5.5, a gevent pool's `num_processes` counts only the greenlets that are busy.
+        greenlets = getattr(self.pool, "_pool", None) if self.pool.is_green else None
+        return max(getattr(greenlets, "size", self.pool.num_processes) or 1, 1)
 
     def attach(self, channel: Channel) -> None:
         """Take over the task channel of a new connection."""
