@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 import schemathesis
 from hypothesis import HealthCheck, Phase, given, seed, settings
-from schemathesis.specs.openapi.checks import positive_data_acceptance
+from schemathesis.specs.openapi.checks import negative_data_rejection, positive_data_acceptance
 
 from telha_queue import Queue
 from tests.server.conftest import ACME, HttpClientFactory, Serve
@@ -47,6 +47,8 @@ def fuzz_operation(operation: Any) -> None:
     )
     @given(case=operation.as_strategy() | operation.as_strategy(schemathesis.GenerationMode.NEGATIVE))
     def check(case: Any) -> None:
-        case.call_and_validate(excluded_checks=EXCLUDED_CHECKS)
+        # The schema cannot express that the last of several values of a query parameter applies.
+        repeats = any(isinstance(value, list) for value in (case.query or {}).values())
+        case.call_and_validate(excluded_checks=[*EXCLUDED_CHECKS, *([negative_data_rejection] if repeats else [])])
 
     check()

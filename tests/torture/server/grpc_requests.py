@@ -172,7 +172,8 @@ def build_requests(job: JobRecord, scope: Scope) -> list[RawRequest]:
     }
     requests = []
     for name, call in CALLS.items():
-        request = ParseDict(fields, _request_class(name)(), ignore_unknown_fields=True)
+        overrides = {"limit": "s"} if name == "Throttle" else {}  # a limit's name, not a page size
+        request = ParseDict(fields | overrides, _request_class(name)(), ignore_unknown_fields=True)
         if name == "OperateMany":
             request.packed = pack_jobs([job])
         requests.append((call.path, request.SerializeToString()))
