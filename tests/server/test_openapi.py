@@ -47,8 +47,8 @@ def fuzz_operation(operation: Any) -> None:
     )
     @given(case=operation.as_strategy() | operation.as_strategy(schemathesis.GenerationMode.NEGATIVE))
     def check(case: Any) -> None:
-        # The schema cannot express that the last of several values of a query parameter applies.
-        repeats = any(isinstance(value, list) for value in (case.query or {}).values())
+        # A list or an object is sent as a repeated parameter, of which the server takes the last value or all.
+        repeats = any(isinstance(value, list | dict) for value in (case.query or {}).values())
         case.call_and_validate(excluded_checks=[*EXCLUDED_CHECKS, *([negative_data_rejection] if repeats else [])])
 
     check()
