@@ -246,7 +246,8 @@ def test_hung_handler_is_stopped(queue, clock, start_worker, wait_until, mode, e
             clock.advance(secs=101)
             wait_until(lambda: worker._slots.running()[0].jobs[0].lost)
         clock.advance(secs=200 if ending == "timeout" else 99)
-        wait_until(lambda: worker.load()["general"].used == 0 and worker.counters.total("timeout"))
+        timeouts = 2 if ending == "timeout" else 1  # the slot can be free before both outcomes are written
+        wait_until(lambda: worker.load()["general"].used == 0 and worker.counters.total("timeout") >= timeouts)
         assert queue.find(jobs[1].job_id).events[-1].detail == "timeout: the handler ran longer than 200 s"
         assert worker.abandoned == (mode == "thread")
     assert worker._executor._processes.pids == []
