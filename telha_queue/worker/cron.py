@@ -43,7 +43,9 @@ class Schedule(Protocol):
 
 
 class Cron:
-    """A five-field cron expression (minute, hour, day, month, weekday), or a nickname such as @daily, in a time zone.
+    """A cron expression, or a nickname such as @daily, in a time zone.
+
+    The five fields are minute, hour, day, month and weekday. An optional sixth field comes first, and means seconds.
 
     Daylight saving time is handled as in Debian's cron: a tick in the skipped hour runs right after it, a tick in the
     repeated hour runs once, and schedules that fire at least hourly continue at their normal rate.
@@ -69,7 +71,8 @@ class Cron:
             next(self._cronsim.CronSim(self._expression, datetime.now(UTC)))
         except self._cronsim.CronSimError as error:
             raise ConfigError(
-                f"invalid cron expression {expression!r}: {error}; use five fields or one of {', '.join(_NICKNAMES)}"
+                f"invalid cron expression {expression!r}: {error}; "
+                f"use five fields (six with leading seconds) or one of {', '.join(_NICKNAMES)}"
             ) from None
         except StopIteration:
             raise ConfigError(f"cron expression {expression!r} matches no date; check its day and weekday") from None
