@@ -23,7 +23,9 @@ def build_release(commit):
     target = ROOT / "build" / "released" / f"{commit}-full-{sys.implementation.cache_tag}{sys.abiflags}"
     if target.exists():
         return target
-    archive = subprocess.run(["git", "archive", commit], cwd=ROOT, capture_output=True, check=False)
+    # `make test-matrix` runs a copy of the tests in a subdirectory, where `git archive` would read only that directory.
+    checkout = next((folder for folder in (ROOT, *ROOT.parents) if (folder / ".git").exists()), ROOT)
+    archive = subprocess.run(["git", "archive", commit], cwd=checkout, capture_output=True, check=False)
     if archive.returncode:
         pytest.skip(f"commit {commit} is not in this checkout; fetch the full git history")
     target.parent.mkdir(parents=True, exist_ok=True)
