@@ -4,8 +4,6 @@
 //
 //   clang++-14 -std=c++20 -g -O1 -fsanitize=fuzzer,address,undefined -I ext tests/native/fuzz_record.cc -o /tmp/fuzz
 //   /tmp/fuzz -max_len=4096 -runs=2000000
-#include <sanitizer/allocator_interface.h>
-
 #include <algorithm>
 #include <cstdint>
 #include <cstdlib>
@@ -13,8 +11,13 @@
 
 #include "record/record.hpp"
 
+// Declared here so that GCC, which lacks <sanitizer/allocator_interface.h>, can check this file.
+extern "C" int __sanitizer_install_malloc_and_free_hooks(void (*)(const volatile void*, size_t),
+                                                         void (*)(const volatile void*));
+
 using telha::Bytes;
 using telha::is_nil;
+using telha::kKeyBytes;
 using telha::Row;
 using telha::record::NewEvent;
 using telha::record::RecordView;

@@ -6,7 +6,18 @@ import subprocess
 
 import pytest
 
-from tests.torture.native.sanitizers import CHECKS, COMPILE_SECS, COUNTS, KEEPER, NATIVE, RACES, TIMEOUT_SECS, build
+from tests.torture.native.sanitizers import (
+    CHECKS,
+    COMPILE_SECS,
+    COUNTS,
+    FLAGS,
+    FUZZER,
+    KEEPER,
+    NATIVE,
+    RACES,
+    TIMEOUT_SECS,
+    build,
+)
 
 # Whichever test runs first also compiles the program. The compiler and the program have separate timeouts.
 pytestmark = pytest.mark.timeout(COMPILE_SECS + TIMEOUT_SECS)
@@ -27,6 +38,11 @@ def execute(*command):
 def run(*command):
     result = execute(*command)
     assert result.returncode == 0, result.stderr
+
+
+def test_fuzz_target_compiles():
+    """The `fuzz` harness is skipped without clang, and so would not notice."""
+    run("c++", *FLAGS, "-fsyntax-only", FUZZER)
 
 
 @pytest.mark.parametrize("seed", range(3))
