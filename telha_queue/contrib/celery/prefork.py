@@ -10,49 +10,45 @@ from typing import Any
 _WAIT_SECS = 2
 
 
-def await_starts_before_flush(pool: Any, hub: Any) -> None:
-    """Make `pool.flush` first read the starts that the pool's processes are about to report.
+def keep_sent_tasks_on_flush(pool: Any, hub: Any) -> None:
+    """Make `pool.flush` remember the tasks that were sent to its processes, and that those are busy.
 
-    Celery discards a task whose start it has not read, although its process runs it. The task would be released, and so
-    run twice. This needs the pool's private attributes, and does nothing if they change.
-    """
-    flush = pool.flush
-
-    def await_starts_and_flush() -> None:
-        deadline = time.monotonic() + _WAIT_SECS
-        with suppress(AttributeError, OSError):
-            for job in list(pool._pool._cache.values()):
-                while job._write_to and not job.accepted() and time.monotonic() < deadline:
-                    descriptor, read = job._write_to.outqR_fd, pool._pool.handle_result_event
-                    if hub.readers.get(descriptor) != (read, (descriptor,)):  # a message is partly read
-                        break
-                    with selectors.DefaultSelector() as selector:
-                        selector.register(descriptor, selectors.EVENT_READ)
-                        if selector.select(deadline - time.monotonic()):
-                            read(descriptor)
-        flush()
-
-    pool.flush = await_starts_and_flush
-
-
-def keep_running_tasks_on_flush(pool: Any) -> None:
-    """Make `pool.flush` remember the running tasks, and that their processes are busy.
-
-    Celery 5.5 forgets both when it reconnects, and so ignores the outcomes. A task that succeeds would be dead, or with
-    `acks_late` run twice. This needs the pool's private attributes, and does nothing if they change.
+    Celery discards a task whose start it has not read, although its process runs it. Celery 5.5 discards started tasks
+    too. Their outcomes would be ignored, so a task that succeeds would run twice or be dead. This needs the pool's
+    private attributes, and does nothing if they change.
     """
     flush = pool.flush
 
     def flush_and_restore() -> None:
-        running = {}
+        sent = []
+        with suppress(AttributeError, OSError):
+            _await_starts(pool._pool, hub)
         with suppress(AttributeError):
-            running = {key: job for key, job in pool._pool._cache.items() if job.accepted()}
-        flush()
+            unsent = set(pool._pool.outbound_buffer)  # includes the tasks taken back from a lost process
+            sent = [(key, job, job._write_to) for key, job in pool._pool._cache.items() if job not in unsent]
+        flush()  # finishes sending a task that is partly sent
         with suppress(AttributeError):
-            for key, job in running.items():
-                if not job.ready():
+            for key, job, process in sent:
+                if job.ready():
+                    continue
+                if process and process._is_alive():
                     pool._pool._cache[key] = job
-                    if job._write_to._is_alive():
-                        pool._pool._busy_workers.add(job._write_to.inqW_fd)
+                    pool._pool._busy_workers.add(process.inqW_fd)
+                elif job.accepted():  # the pool has yet to report the loss of its process
+                    pool._pool._cache[key] = job
 
     pool.flush = flush_and_restore
+
+
+def _await_starts(pool: Any, hub: Any) -> None:
+    """Read the starts that the processes are about to report, because after a cold shutdown nothing else would."""
+    deadline = time.monotonic() + _WAIT_SECS
+    for job in list(pool._cache.values()):
+        while job._write_to and not job.accepted() and time.monotonic() < deadline:
+            descriptor, read = job._write_to.outqR_fd, pool.handle_result_event
+            if hub.readers.get(descriptor) != (read, (descriptor,)):  # a message is partly read, or the hub was reset
+                break
+            with selectors.DefaultSelector() as selector:
+                selector.register(descriptor, selectors.EVENT_READ)
+                if selector.select(deadline - time.monotonic()):
+                    read(descriptor)

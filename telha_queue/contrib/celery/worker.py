@@ -18,7 +18,7 @@ from telha_queue.contrib.celery.leases import Leases, log
 from telha_queue.contrib.celery.limits import Limits
 from telha_queue.contrib.celery.overflow import Overflow, in_worker
 from telha_queue.contrib.celery.periodic import Periodic
-from telha_queue.contrib.celery.prefork import await_starts_before_flush, keep_running_tasks_on_flush
+from telha_queue.contrib.celery.prefork import keep_sent_tasks_on_flush
 from telha_queue.contrib.celery.revocations import Revocations, retried_at_us
 from telha_queue.contrib.celery.runs import Run, report_internal_errors
 from telha_queue.errors import JobError, JobNotFound, LeaseConflict
@@ -79,9 +79,7 @@ class Worker:
             Periodic("apply limits", self._follow_limits, _LIMITS_SECS),
         ]
         if self.has_event_loop and self.pool.uses_semaphore:
-            keep_running_tasks_on_flush(self.pool)
-        if self.starts_on_dispatch:
-            await_starts_before_flush(self.pool, consumer.hub)
+            keep_sent_tasks_on_flush(self.pool, consumer.hub)
         report_internal_errors(self.pool)
         signals.task_received.connect(self._on_received)
         signals.task_revoked.connect(self._on_revoked)

@@ -84,6 +84,20 @@ def lose_connection(state):
 
 
 @control_command()
+def lose_connection_on_dispatch(state):
+    """Fail after the next task is sent to a process, before the event loop can read its start."""
+    ticks, jobs = state.consumer.hub.on_tick, state.consumer.pool._pool._cache
+
+    def fail():
+        if any(job._write_to and not job.accepted() for job in jobs.values()):
+            ticks.remove(fail)
+            raise StorageError("the queue is unreachable")
+
+    state.consumer.call_soon(lambda: ticks.add(fail))
+    return True
+
+
+@control_command()
 def break_next(_):
     """Make the next check for a task's revocation fail."""
 

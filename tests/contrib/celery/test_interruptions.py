@@ -136,3 +136,17 @@ def test_running_task_outlives_a_reconnection(app, broker, gate, acks_late):
             wait_until(lambda: jobs_of(broker, prefetched)[0].lease_generation == 2)
         jobs = [ended(broker, result) for result in (started, prefetched)]
     assert [(summary(job)["state"], job.lease_generation) for job in jobs] == [("SUCCESS", 1), ("SUCCESS", 2)]
+
+
+@on_directory
+@pytest.mark.parametrize(("acks_late", "size"), [(False, 1), (True, 1), pytest.param(False, 500_000, id="partly-sent")])
+def test_task_whose_start_is_unread_outlives_a_reconnection(app, broker, capfd, acks_late, size):
+    path = broker.folder / "lines"
+    with run_worker(broker, *FLAGS, "--concurrency=1", task_acks_late=acks_late):
+        ended(broker, add.delay(1, 1))
+        assert app.control.broadcast("lose_connection_on_dispatch", reply=True, limit=1, timeout=TIMEOUT_SECS)
+        job = ended(broker, append.delay(str(path), "x" * size))
+        assert add.delay(1, 1).get(timeout=TIMEOUT_SECS) == 2
+    assert "the queue is unreachable" in capfd.readouterr().err
+    assert (job.state, job.lease_generation, len(path.read_text().split())) == (JobState.COMPLETED, 1, 1)
+    assert summary(job)["state"] == "SUCCESS"
