@@ -7,7 +7,7 @@ from pathlib import Path
 
 from celery import Task, current_app, shared_task
 from celery.backends.base import DisabledBackend
-from celery.exceptions import Ignore, Reject
+from celery.exceptions import Ignore, Reject, WorkerTerminate
 from celery.worker.control import control_command
 from celery.worker.request import Request
 
@@ -84,14 +84,14 @@ def lose_connection(state):
 
 
 @control_command()
-def lose_connection_on_dispatch(state):
-    """Fail after the next task is sent to a process, before the event loop can read its start."""
+def fail_on_dispatch(state, shut_down=False):
+    """Reconnect or shut down after the next task is sent to a process, before the event loop can read its start."""
     ticks, jobs = state.consumer.hub.on_tick, state.consumer.pool._pool._cache
 
     def fail():
         if any(job._write_to and not job.accepted() for job in jobs.values()):
             ticks.remove(fail)
-            raise StorageError("the queue is unreachable")
+            raise WorkerTerminate if shut_down else StorageError("the queue is unreachable")
 
     state.consumer.call_soon(lambda: ticks.add(fail))
     return True

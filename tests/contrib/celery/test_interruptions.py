@@ -144,9 +144,19 @@ def test_task_whose_start_is_unread_outlives_a_reconnection(app, broker, capfd, 
     path = broker.folder / "lines"
     with run_worker(broker, *FLAGS, "--concurrency=1", task_acks_late=acks_late):
         ended(broker, add.delay(1, 1))
-        assert app.control.broadcast("lose_connection_on_dispatch", reply=True, limit=1, timeout=TIMEOUT_SECS)
+        assert app.control.broadcast("fail_on_dispatch", reply=True, limit=1, timeout=TIMEOUT_SECS)
         job = ended(broker, append.delay(str(path), "x" * size))
         assert add.delay(1, 1).get(timeout=TIMEOUT_SECS) == 2
     assert "the queue is unreachable" in capfd.readouterr().err
     assert (job.state, job.lease_generation, len(path.read_text().split())) == (JobState.COMPLETED, 1, 1)
     assert summary(job)["state"] == "SUCCESS"
+
+
+@on_directory
+def test_task_whose_start_is_unread_is_dead_after_a_cold_shutdown(app, broker, gate):
+    with run_worker(broker, *FLAGS, "--concurrency=1") as worker:
+        ended(broker, add.delay(1, 1))
+        assert app.control.broadcast("fail_on_dispatch", {"shut_down": True}, reply=True, limit=1, timeout=TIMEOUT_SECS)
+        started = wait.delay(gate.getsockname())
+        worker.wait(TIMEOUT_SECS)
+    assert [job.state for job in jobs_of(broker, started)] == [JobState.DEAD]
