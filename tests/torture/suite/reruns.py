@@ -22,8 +22,13 @@ ROCKS = "tests/rocks"
 SHUTDOWN_TESTS = tuple(f"{ROCKS}/test_{name}.py" for name in ("fork", "exit", "close"))
 BACKUP_TESTS = tuple(f"{ROCKS}/test_{name}.py" for name in ("snapshot", "restore"))
 SANITIZED_TESTS = ("tests/unit", "tests/engine", "tests/model", ROCKS)
-MEMORY_USAGE_TEST = f"{ROCKS}/test_fairness.py::test_ready_window_memory_is_bounded_without_leasing"
-"""Deselected because AddressSanitizer quarantines freed memory."""
+NOT_SANITIZED = (
+    # AddressSanitizer quarantines freed memory.
+    f"{ROCKS}/test_fairness.py::test_ready_window_memory_is_bounded_without_leasing",
+    # greenlet copies whole stacks, which AddressSanitizer reports as an overflow.
+    f"{ROCKS}/test_gevent_keeper.py",
+    f"{ROCKS}/test_green_threads.py",
+)
 SANITIZERS = (
     "address,alignment,bool,bounds,builtin,enum,integer-divide-by-zero,nonnull-attribute,null,object-size,"
     "pointer-overflow,return,returns-nonnull-attribute,shift,signed-integer-overflow,unreachable,vla-bound"
@@ -61,7 +66,7 @@ def run_sanitized(request: Request) -> Result:
     suppressions.write_text(SUPPRESSIONS)
     options = f"log_path={reports}/report:detect_leaks=0:halt_on_error=1"
     extra_env = {
-        "LD_PRELOAD": runtime.strip(),
+        "LD_PRELOAD": f"{runtime.strip()} libstdc++.so.6",  # at startup, it must find the function that throws
         "ASAN_OPTIONS": f"{options}:suppressions={suppressions}",
         "UBSAN_OPTIONS": f"{options}:print_stacktrace=1",
         "TELHA_PATIENCE_SECS": "300",
@@ -70,7 +75,7 @@ def run_sanitized(request: Request) -> Result:
     result = _run_pytest(
         request,
         "sanitized",
-        (*SANITIZED_TESTS, f"--deselect={MEMORY_USAGE_TEST}"),
+        (*SANITIZED_TESTS, *(f"--deselect={test}" for test in NOT_SANITIZED)),
         SANITIZED_TREE,
         extra_env,
         SANITIZED_SECS,
