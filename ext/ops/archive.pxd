@@ -257,9 +257,14 @@ cdef inline Status _read_due(
     return cursor.status()
 
 
+cdef inline bint _archives(Store* store, RetentionPass* run) noexcept nogil:
+    """Whether the pass archives the due jobs that it does not purge."""
+    return run.family == JOBS and store.job_settings.get().archive_after_us > 0
+
+
 cdef inline int64_t _age_us(Store* store, RetentionPass* run) noexcept nogil:
     """The age at which a job in the scanned column family is archived or purged."""
-    if run.family == JOBS and store.job_settings.get().archive_after_us > 0:
+    if _archives(store, run):
         return store.job_settings.get().archive_after_us
     return store.job_settings.get().purge_after_us
 
@@ -298,7 +303,7 @@ cdef inline bint _is_due(Store* store, RetentionPass* run, const DueJob* due) no
     if due_us > run.now_us:
         run.scan.observe_due(due_us)
         return False
-    if (run.family == JOBS and store.job_settings.get().archive_after_us > 0) or _should_purge(store, due, run.now_us):
+    if _archives(store, run) or _should_purge(store, due, run.now_us):
         return True
     run.scan.observe_due(run.now_us)  # it blocks dependents; check again next round
     return False
@@ -346,8 +351,11 @@ cdef inline Status _process_one(
             return Status()  # not purgeable when scanned, so its idempotency key is not locked
         batch_counts.purged += 1
         return _delete_job(store, batch, owned, due.row, &due.job, &due.idempotency_row)
-    batch_counts.archived += 1
-    _put_archived(store, batch, due.row, &due.job)
+    if _archives(store, run):
+        batch_counts.archived += 1
+        _put_archived(store, batch, due.row, &due.job)
+    else:  # dependents are not locked, and one was retried after `_is_due`
+        run.scan.observe_due(run.now_us)
     return Status()
 
 

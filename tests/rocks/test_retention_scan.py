@@ -8,6 +8,8 @@ import pytest
 
 from telha_queue import JobSpec, JobState, Queue, QueueConfig, Scope
 from telha_queue.errors import JobNotFound
+from telha_queue.search import JobFilter
+from tests.stats_checks import expected_counts
 
 ACME = Scope.named("acme")
 CONFIG = QueueConfig(durability="os", purge_after_secs=60)
@@ -40,6 +42,28 @@ def test_job_retried_between_scan_and_lock_is_not_purged(path, clock):
             clock.advance(secs=60)
             assert queue.reap_expired().purged == len(late) + retried
         assert queue.fsck().is_clean
+
+
+@pytest.mark.parametrize("is_archived", [False, True], ids=["live", "archived"])
+def test_job_that_gains_a_blocked_dependent_during_a_pass_stays_in_place(path, clock, is_archived):
+    with Queue.open(path, CONFIG, clock) as queue, ThreadPoolExecutor(1) as pool:
+        for _ in range(20):
+            (lease,) = enqueue_and_lease(queue, 1)
+            dead = queue.fail(lease, "boom", retryable=False)
+            # The pass reads every dependent, which leaves time to retry the first.
+            first, *_ = queue.enqueue_many(ACME, [JobSpec("y", depends_on=[dead])] * 300)
+            queue.bulk("cancel", JobFilter(kinds="y"), actor="test")
+            if is_archived:
+                queue.archive(ACME, [dead.job_id])
+            clock.advance(secs=60)
+            queue.retry(ACME, first.job_id)
+            queue.cancel(ACME, first.job_id)  # it is now too recent to purge
+            reaping = pool.submit(queue.reap_expired)
+            while not reaping.done():
+                queue.retry(ACME, first.job_id)
+                queue.cancel(ACME, first.job_id)
+            assert reaping.result().archived == 0
+            assert queue.counts() == expected_counts(queue)
 
 
 def test_jobs_created_ahead_of_clock_are_purged_on_time(path, clock):
