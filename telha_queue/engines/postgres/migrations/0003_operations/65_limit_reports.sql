@@ -214,6 +214,7 @@ DECLARE
     v_place bytea;
     o {schema}.outlook_v1;
     v_most integer;
+    v_oldest_due bigint;
     v_lanes {schema}.lane_update[];
 BEGIN
     <<kinds>> FOR v_kind IN SELECT * FROM {schema}.lane_kinds_v1(p_scope, p_kinds) LOOP
@@ -227,6 +228,10 @@ BEGIN
             v_most := CASE o.refused_level WHEN 0 THEN v_sample ELSE v_most END;
         END LOOP;
         CONTINUE WHEN cardinality(v_places) < v_sample;
+        v_oldest_due := coalesce(v_oldest_due, {schema}.oldest_due_v1(p_scope, p_kinds, p_now));
+        IF p_oldest <= v_oldest_due THEN  -- no job has waited longer, whether or not a limit blocks it
+            RETURN p_oldest;
+        END IF;
         v_lanes := ARRAY(
             SELECT lane FROM {schema}.open_lanes_v1(p_scope, v_kind, p_now, v_most) lane ORDER BY substr(place, 2)
         );
