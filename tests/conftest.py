@@ -86,8 +86,10 @@ def _open_looped_postgres(url: str, config: QueueConfig) -> Engine:
     return open_looped_postgres(url, config)
 
 
-# A background shell job may ignore SIGINT, and every subprocess would inherit that.
+# A background shell job may ignore SIGINT and nohup ignores SIGHUP, and every subprocess would inherit that.
 signal.signal(signal.SIGINT, signal.default_int_handler)
+if signal.getsignal(signal.SIGHUP) is signal.SIG_IGN:
+    signal.signal(signal.SIGHUP, lambda *_: None)
 # The suite starts thousands of subprocesses; without cached bytecode each would recompile the package.
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 # Parallel workers collect tests independently and must agree on the order, including set iteration order.
