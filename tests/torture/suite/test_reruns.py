@@ -13,6 +13,7 @@ def test_selected_path_exists(path):
     assert (ROOT / path).exists()
 
 
-def test_deselected_test_exists():
-    path, name = reruns.MEMORY_USAGE_TEST.split("::")
-    assert f"def {name}(" in (ROOT / path).read_text()
+@pytest.mark.parametrize("test", reruns.NOT_SANITIZED)
+def test_deselected_test_exists(test):
+    path, _, name = test.partition("::")
+    assert f"def {name}" in (ROOT / path).read_text()
