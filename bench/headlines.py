@@ -80,9 +80,10 @@ def _headline() -> list[str]:
     sync_peer, os_peer = (_ranked(rates, without=SUBJECT)[0] for rates in (sync, os))
     sync_note = "" if sync_peer == os_peer else f" ({sync_peer})"
     return [
-        f"Two worker processes run no-op tasks at {sync[SUBJECT]} with fsync, and {os[SUBJECT]} without. The fastest "
-        f"other task queue measured, on Redis at equal durability, reaches {sync[sync_peer]}{sync_note} and "
-        f"{os[os_peer]} ({os_peer}). Measured on {_join(cpus for _, cpus, _ in Results('tasks').runs())}.",
+        f"Two worker processes drain a backlog of no-op tasks at {sync[SUBJECT]} with fsync, and {os[SUBJECT]} "
+        "without. The fastest other task queue measured, on Redis at equal durability, reaches "
+        f"{sync[sync_peer]}{sync_note} and {os[os_peer]} ({os_peer}). "
+        f"Measured on {_join(cpus for _, cpus, _ in Results('tasks').runs())}.",
         _chart_link(README),
     ]
 
@@ -170,7 +171,12 @@ def _embedded() -> list[str]:
         for name, ratios in medians.items()
         if name.startswith(("beanstalkd", "Redis", "Huey"))
     ]
-    losses = [f"{name} ({load})" for name, each in medians.items() for load in each if _number(each[load]) < 1]
+    losses = [
+        f"{name.partition(' (')[0]} ({load})"
+        for name, each in medians.items()
+        for load in each
+        if _number(each[load]) < 1
+    ]
     return [
         _table(["jobs per second", "`sync`", "`os`"], *rows),
         f"In a [separate comparison](../../bench/results/peers.md), depending on the workload, it is {_join(spans)}."
