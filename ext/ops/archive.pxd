@@ -347,15 +347,15 @@ cdef inline Status _process_one(
     if not _is_due(store, run, due):
         return Status()
     if _should_purge(store, due, run.now_us):
-        if due.idempotency_row.size() == 0 and not is_nil(due.job.idempotency_key):
-            return Status()  # not purgeable when scanned, so its idempotency key is not locked
-        batch_counts.purged += 1
-        return _delete_job(store, batch, owned, due.row, &due.job, &due.idempotency_row)
-    if _archives(store, run):
+        # The idempotency key is locked only if the job was already purgeable when scanned.
+        if due.idempotency_row.size() > 0 or is_nil(due.job.idempotency_key):
+            batch_counts.purged += 1
+            return _delete_job(store, batch, owned, due.row, &due.job, &due.idempotency_row)
+    elif _archives(store, run):
         batch_counts.archived += 1
         _put_archived(store, batch, due.row, &due.job)
-    else:  # dependents are not locked, and one was retried after `_is_due`
-        run.scan.observe_due(run.now_us)
+        return Status()
+    run.scan.observe_due(run.now_us)  # dependents are not locked, and one has changed; check again next round
     return Status()
 
 

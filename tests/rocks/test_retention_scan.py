@@ -66,6 +66,23 @@ def test_job_that_gains_a_blocked_dependent_during_a_pass_stays_in_place(path, c
             assert queue.counts() == expected_counts(queue)
 
 
+def test_job_that_loses_its_blocked_dependent_during_a_pass_is_due_in_the_next(path, clock):
+    config = CONFIG.replace(archive_after_secs=30)
+    with Queue.open(path, config, clock) as queue, ThreadPoolExecutor(1) as pool:
+        for number in range(20):
+            dead = queue.cancel(ACME, queue.enqueue(ACME, "x", idempotency_key=str(number)).job_id)
+            clock.advance(secs=60)
+            *_, last = queue.enqueue_many(ACME, [JobSpec("y", depends_on=[dead])] * 300)
+            queue.bulk("cancel", JobFilter(kinds="y"), actor="test")
+            reaping = pool.submit(queue.reap_expired)
+            while not reaping.done():
+                queue.retry(ACME, last.job_id)
+                queue.cancel(ACME, last.job_id)
+            clock.advance(secs=1)
+            queue.reap_expired()
+            assert queue.counts(ACME, "x")[JobState.DEAD] == 0
+
+
 def test_jobs_created_ahead_of_clock_are_purged_on_time(path, clock):
     with Queue.open(path, CONFIG, clock) as queue:
         leases = enqueue_and_lease(queue, 1000)  # each has a later created_at than the one before
