@@ -1,8 +1,8 @@
-"""`oldest_ready` and waiting leases among more saturated keys than an engine examines one by one."""
+"""`oldest_ready` and waiting leases among more saturated keys or jobs than an engine examines one by one."""
 
 import pytest
 
-from telha_queue import Scope
+from telha_queue import JobSpec, Scope
 
 pytestmark = pytest.mark.matrix
 
@@ -46,3 +46,15 @@ def test_a_shared_key_blocks_and_frees_all(queue, clock, by, rule):
     queue.complete(lease)
     clock.advance(secs=60)
     assert queue.oldest_ready() == jobs[1].created_at
+
+
+@pytest.mark.parametrize("delay_secs", [None, 1])
+@pytest.mark.parametrize("by", ["all", "scope", "group"])
+def test_a_job_starved_by_priority_is_found(queue, clock, by, delay_secs):
+    acme = Scope.named("acme")
+    queue.set_limit("roomy", by=by, running=1000)
+    starved = queue.enqueue(acme, "embed", group="a", priority=200, delay_secs=delay_secs)
+    clock.advance(secs=3600)
+    queue.enqueue_many(acme, [JobSpec("embed", group="a", priority=100)] * KEYS)
+    queue.lease_next(acme, worker_id="w")
+    assert queue.oldest_ready() == queue.oldest_ready(acme) == (starved.not_before or starved.created_at)

@@ -202,8 +202,38 @@ BEGIN
     ), p_now));
 END $$;
 
+-- Returns the jobs of a kind that may have been due the longest, and since when at the earliest: the first of each
+-- priority among those without a due time, and the first p_n by due time. Ignores limits.
+CREATE FUNCTION {schema}.longest_due_v1(p_scope bytea, p_kind bytea, p_now bigint, p_n integer)
+RETURNS TABLE (since bigint, place bytea) LANGUAGE plpgsql STABLE AS $$
+DECLARE
+    v_after bytea := '';
+BEGIN
+    LOOP
+        IF p_scope IS NULL THEN
+            SELECT j.place INTO place FROM {schema}.job j
+            WHERE ready AND state = 0 AND kind = p_kind AND j.place > v_after
+                AND not_before IS NULL AND (expires_at IS NULL OR expires_at > p_now)
+            ORDER BY j.place LIMIT 1;
+        ELSE
+            SELECT head.place INTO place FROM (VALUES (false), (true)) g (grouped), LATERAL (
+                SELECT j.place FROM {schema}.job j
+                WHERE ready AND scope = p_scope AND kind = p_kind AND j.grouped = g.grouped AND j.place > v_after
+                    AND not_before IS NULL AND (expires_at IS NULL OR expires_at > p_now)
+                ORDER BY j.place LIMIT 1
+            ) head ORDER BY head.place LIMIT 1;
+        END IF;
+        EXIT WHEN NOT FOUND;
+        since := {schema}.created_at_v1(place);
+        RETURN NEXT;
+        v_after := substr(place, 1, 1) || decode(repeat('ff', 25), 'hex');
+    END LOOP;
+    RETURN QUERY SELECT * FROM {schema}.scheduled_jobs_v1(p_scope, p_kind, p_now)
+    WHERE not_before <= p_now ORDER BY not_before LIMIT p_n;
+END $$;
+
 -- Lowers p_oldest by the jobs of the kinds that have lanes. It examines the first jobs of each kind and, if there are
--- more, the first of each open lane.
+-- more, those that have been due the longest and the first of each open lane.
 CREATE FUNCTION {schema}.oldest_allowed_v1(p_scope bytea, p_kinds bytea[], p_now bigint, p_oldest bigint)
 RETURNS bigint LANGUAGE plpgsql STABLE SET plan_cache_mode = force_generic_plan SET enable_seqscan = off
 SET enable_bitmapscan = off SET enable_sort = off SET enable_incremental_sort = off SET jit = off AS $$
@@ -214,7 +244,8 @@ DECLARE
     v_place bytea;
     o {schema}.outlook_v1;
     v_most integer;
-    v_oldest_due bigint;
+    v_since bigint;
+    v_earliest bigint;
     v_lanes {schema}.lane_update[];
 BEGIN
     <<kinds>> FOR v_kind IN SELECT * FROM {schema}.lane_kinds_v1(p_scope, p_kinds) LOOP
@@ -228,10 +259,15 @@ BEGIN
             v_most := CASE o.refused_level WHEN 0 THEN v_sample ELSE v_most END;
         END LOOP;
         CONTINUE WHEN cardinality(v_places) < v_sample;
-        v_oldest_due := coalesce(v_oldest_due, {schema}.oldest_due_v1(p_scope, p_kinds, p_now));
-        IF p_oldest <= v_oldest_due THEN  -- no job has waited longer, whether or not a limit blocks it
-            RETURN p_oldest;
-        END IF;
+        v_earliest := NULL;
+        FOR v_since, v_place IN
+            SELECT * FROM {schema}.longest_due_v1(p_scope, v_kind, p_now, v_sample) ORDER BY since LIMIT v_sample
+        LOOP
+            v_earliest := least(v_earliest, v_since);
+            EXIT WHEN v_since >= p_oldest;
+            p_oldest := least(p_oldest, ({schema}.job_outlook_v1(v_place, p_scope, p_kinds, p_now, false)).ready_since);
+        END LOOP;
+        CONTINUE WHEN p_oldest <= v_earliest;  -- no job of the kind has been due for longer
         v_lanes := ARRAY(
             SELECT lane FROM {schema}.open_lanes_v1(p_scope, v_kind, p_now, v_most) lane ORDER BY substr(place, 2)
         );
