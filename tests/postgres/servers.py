@@ -56,10 +56,10 @@ def kill_postgres(data: Path) -> None:
     for parent in tree:
         with suppress(ProcessLookupError):
             os.kill(parent, signal.SIGSTOP)  # so that it neither forks nor notices the death of the others
-        for stat in Path("/proc").glob("[0-9]*/stat"):
+        for pid in filter(str.isdigit, os.listdir("/proc")):
             with suppress(OSError):
-                if int(stat.read_bytes().rpartition(b")")[2].split()[1]) == parent:
-                    tree.append(int(stat.parent.name))
+                if int(Path("/proc", pid, "stat").read_bytes().rpartition(b")")[2].split()[1]) == parent:
+                    tree.append(int(pid))
     for member in reversed(tree):
         with suppress(ProcessLookupError):
             os.kill(member, signal.SIGKILL)
