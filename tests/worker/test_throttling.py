@@ -110,6 +110,7 @@ def test_worker_leases_nothing_until_the_cooldown_is_stored(queue, start_worker,
     TASKS["thread"].enqueue(queue, ACME, b"429")
     worker = start_worker(TASKS["thread"])
     assert is_writing.wait(TIMEOUT_SECS)
+    worker._poller.poll_now(TIMEOUT_SECS)  # a lease that began before the throttle may still be in flight
     held, other = (TASKS["thread"].enqueue(queue, scope) for scope in (ACME, GLOBEX))
     worker._poller.poll_now(TIMEOUT_SECS)
     may_write.set()
