@@ -56,7 +56,8 @@ def main() -> None:
     run(ROOT, sys.executable, "-m", "twine", "check", "--strict", arguments.wheel)
     if (size := Path(arguments.wheel).stat().st_size) >= MAX_BYTES:
         sys.exit(f"telha-queue: {arguments.wheel} has {size:,} bytes; it must be under {MAX_BYTES:,}")
-    with TemporaryDirectory(prefix="telha-wheel-") as name:
+    # The background owner of an example's shared queue may still write to it during the cleanup.
+    with TemporaryDirectory(prefix="telha-wheel-", ignore_cleanup_errors=True) as name:
         directory = Path(name)
         python = directory / "venv/bin/python"
         # Use the pip of the target interpreter: an older one may not know its ABI tag.
