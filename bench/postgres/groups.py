@@ -28,9 +28,11 @@ def run(options: Options) -> Iterator[Measurement]:
     ):
 
         def measure(label: str, work: Callable[[], int], expected: int) -> Measurement:
-            cpu_before, started = _backend_cpu_secs(server), time.perf_counter()
+            cpu_before, started, client_before = _backend_cpu_secs(server), time.perf_counter(), time.process_time()
             result = work()
-            detail = f"{n:,} jobs in {groups:,} groups; {format_secs(time.perf_counter() - started)} elapsed"
+            elapsed = format_secs(time.perf_counter() - started)
+            client = format_secs(time.process_time() - client_before)
+            detail = f"{n:,} jobs in {groups:,} groups; {elapsed} elapsed, {client} of client CPU"
             expect(result == expected, f"{label}: {result} jobs instead of {expected}")
             cpu_secs = _backend_cpu_secs(server) - cpu_before
             return Measurement(f"database CPU of {label}", cpu_secs, MAX_CPU_SECS, unit="s", detail=detail)

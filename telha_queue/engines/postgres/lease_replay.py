@@ -2,104 +2,97 @@
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Iterator
-from typing import NamedTuple
+from collections.abc import Iterable, Iterator
+from math import inf
 
 from telha_queue.engines.interface import Kinds, LimitKey, LimitSpec
 from telha_queue.engines.rules.budgets import Budget, Call, Contender, level_of
 from telha_queue.engines.rules.limits import limit_key, matches_kind
 
-
-class Candidate(NamedTuple):
-    """A due, unpaused job."""
-
-    place: bytes
-    scope: bytes
-    kind: str
-    group: str | None
-    cost: int = 1
-
-    @property
-    def contender(self) -> Contender:
-        return Contender(self.place, self.scope, self.kind, self.cost)
+Lane = tuple[bytes, str, str | None]
+"""A scope, kind and group. Plain tuples are cheap to build, and the garbage collector stops tracking them."""
+Candidates = dict[bytes, Lane]
+"""The places and lanes of due, unpaused jobs, in lease order."""
 
 
 class LimitState:
     """The settings and the usage of the keys of one limit. The caller fills them in."""
 
-    def __init__(self, spec: LimitSpec) -> None:
+    def __init__(self, spec: LimitSpec, lanes: Iterable[Lane], requeued: dict[LimitKey, list[bytes]]) -> None:
         self.spec = spec
-        self.overridden: dict[LimitKey, LimitSpec] = {}
-        self.cooling: set[LimitKey] = set()
-        self.running: Counter[LimitKey] = Counter()
-        self.starts: Counter[LimitKey] = Counter()
-        self.spent: dict[LimitKey, int] = {}
-        self.requeued: dict[LimitKey, list[bytes]] = {}
+        self.keys = {lane: key for lane in lanes if (key := limit_key(spec, *lane))}
+        self.requeued = requeued
         """The places of an ordered key's holder and of the job that would succeed it."""
-        self.budgets: dict[LimitKey, Budget] = {}
-
-    def key_of(self, job: Candidate) -> LimitKey | None:
-        return limit_key(self.spec, job.scope, job.kind, job.group)
+        self.room = dict.fromkeys(self.keys.values(), room_of(spec, 0, 0))
+        """How many more jobs each key may start."""
+        self.overridden: dict[LimitKey, LimitSpec] = {}
+        self.spent: dict[LimitKey, int] = {}
 
     def spec_of(self, key: LimitKey) -> LimitSpec:
         return self.overridden.get(key, self.spec)
 
-    def holder(self, key: LimitKey) -> bytes | None:
-        return places[0] if (places := self.requeued.get(key)) else None
+    def holder(self, lane: Lane) -> bytes | None:
+        return places[0] if (key := self.keys.get(lane)) and (places := self.requeued.get(key)) else None
 
-    def allows(self, key: LimitKey, place: bytes) -> bool:
+    def allows(self, place: bytes, lane: Lane) -> bool:
         """Whether a job passes every rule but the budget."""
-        spec = self.spec_of(key)
-        return (
-            (spec.running is None or self.running[key] < spec.running)
-            and (spec.rate_count is None or self.starts[key] < spec.rate_count)
-            and key not in self.cooling
-            and self.holder(key) in (None, place)
-        )
+        key = self.keys.get(lane)
+        return not key or (self.room[key] > 0 and (key not in self.requeued or self.holder(lane) in (None, place)))
 
-    def take(self, key: LimitKey, job: Candidate) -> None:
-        self.running[key] += 1
-        self.starts[key] += 1
-        if self.holder(key):
-            del self.requeued[key][0]
-        if self.spec.cost_count:
-            self.budgets[key].take(job.contender)
+    def take(self, lane: Lane) -> None:
+        if key := self.keys.get(lane):
+            self.room[key] -= 1
+            if self.requeued.get(key):
+                del self.requeued[key][0]
+
+
+def room_of(spec: LimitSpec, running: int, starts: int) -> float:
+    """Return how many more jobs `running` and `rate` allow a key with this usage."""
+    return min((spec.running or inf) - running, (spec.rate_count or inf) - starts)
 
 
 def replay_lease(
-    limits: list[LimitState], jobs: list[Candidate], scope: bytes | None, kinds: Kinds
-) -> Iterator[Candidate]:
-    """Yield the jobs that the lease would return. `limits` are sorted by name, and `jobs` in lease order."""
-    limits = sorted(limits, key=lambda limit: level_of(limit.spec))
-    keys = {job.place: [(limit, key) for limit in limits if (key := limit.key_of(job))] for job in jobs}
+    limits: list[LimitState], jobs: Candidates, costs: dict[bytes, int], scope: bytes | None, kinds: Kinds
+) -> Iterator[tuple[bytes, Lane]]:
+    """Yield the jobs that the lease would return. `limits` are sorted by name. A budget needs `costs`, by place."""
+    call = Call.PRIORITY if scope is None else Call.SCOPED
+    budgets: dict[Lane, list[Budget]] = {}
+
+    def contender(place: bytes, lane: Lane) -> Contender:
+        return Contender(place, lane[0], lane[1], costs[place])
 
     def awaits_holder(job: Contender) -> bool:
-        return any(limit.holder(key) not in (None, job.place) for limit, key in keys[job.place])
+        return any(limit.holder(jobs[job.place]) not in (None, job.place) for limit in limits)
 
-    budgeted = [limit for limit in limits if limit.spec.cost_count]
+    def spend(place: bytes, lane: Lane) -> bool:
+        job, is_holder = contender(place, lane), any(limit.holder(lane) for limit in limits)
+        if is_admitted := all(budget.admits(job, call, is_holder) for budget in budgets[lane]):
+            for budget in budgets[lane]:
+                budget.take(job)
+        return is_admitted
+
+    budgeted = sorted((limit for limit in limits if limit.spec.cost_count), key=lambda limit: level_of(limit.spec))
     for limit in budgeted:
-        jobs = [
-            job for job in jobs if not (key := limit.key_of(job)) or job.cost <= (limit.spec_of(key).cost_count or 0)
-        ]
+        sizes = {lane: limit.spec_of(key).cost_count or 0 for lane, key in limit.keys.items()}
+        jobs = {place: lane for place, lane in jobs.items() if costs[place] <= sizes.get(lane, inf)}
     for limit in budgeted:
-        waiting: dict[LimitKey, list[Contender]] = {}
-        for job in jobs:
-            if key := limit.key_of(job):
-                waiting.setdefault(key, []).append(job.contender)
-        for key, contenders in waiting.items():
-            limit.budgets[key] = Budget(limit.spec_of(key), [(0, limit.spent[key])], contenders, awaits_holder)
-    call = Call.PRIORITY if scope is None else Call.SCOPED
-    for job in jobs:
-        own = keys[job.place]
-        if scope not in (None, job.scope) or not matches_kind(job.kind, kinds):
-            continue
-        if not all(limit.allows(key, job.place) for limit, key in own):
-            continue
-        is_holder = any(limit.holder(key) for limit, key in own)
-        if all(
-            limit.budgets[key].admits(job.contender, call, is_holder) for limit, key in own if limit.spec.cost_count
-        ):
-            for limit, key in own:
-                limit.take(key, job)
-            yield job
+        waiting: dict[LimitKey, list[Contender]] = {key: [] for key in limit.room}
+        for place, lane in jobs.items():
+            if key := limit.keys.get(lane):
+                waiting[key].append(contender(place, lane))
+        own = {key: Budget(limit.spec_of(key), [(0, limit.spent[key])], waiting[key], awaits_holder) for key in waiting}
+        for lane, key in limit.keys.items():
+            budgets.setdefault(lane, []).append(own[key])
+    for place, lane in jobs.items():
+        for limit in limits:
+            if not limit.allows(place, lane):
+                break
+        else:
+            if (
+                scope in (None, lane[0])
+                and matches_kind(lane[1], kinds)
+                and (lane not in budgets or spend(place, lane))
+            ):
+                for limit in limits:
+                    limit.take(lane)
+                yield place, lane

@@ -7,13 +7,13 @@ lane, so it does not read the backlog of a saturated key.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterable
 from typing import Any
 
 from telha_queue.engines.interface import Kinds, LimitKey, LimitSpec
 from telha_queue.engines.postgres import schema_2
 from telha_queue.engines.postgres.filters import kind_bounds
-from telha_queue.engines.postgres.lease_replay import Candidate, LimitState, replay_lease
+from telha_queue.engines.postgres.lease_replay import Candidates, Lane, LimitState, replay_lease, room_of
 from telha_queue.engines.postgres.limit_rows import OVERRIDE_NUMBERS, key_bytes, read_key, read_override
 from telha_queue.engines.postgres.limit_usage import LimitUsage
 from telha_queue.engines.postgres.rows import ID_AT, PLACE_AT, ROW_COLUMNS
@@ -66,9 +66,10 @@ Seeking to a lane costs as much as reading about five jobs, so a kind whose lane
 redundant condition on `lane_update` selects its index, which skips the dead rows of a bulk action.
 """
 _OTHER_CANDIDATES = """
-    SELECT place, scope, kind, job_group FROM {schema}.unmarked_jobs_v1($1, $2, $3) WHERE is_limited
+    SELECT scope, kind, ARRAY[place || job_group] FROM {schema}.unmarked_jobs_v1($1, $2, $3) WHERE is_limited
     UNION ALL
-    SELECT place, scope, kind, job_group FROM {schema}.job WHERE id = ANY ($4::bytea[]) AND CASE WHEN ready THEN
+    SELECT scope, kind, ARRAY[place || job_group] FROM {schema}.job
+    WHERE id = ANY ($4::bytea[]) AND CASE WHEN ready THEN
         scope = coalesce($1, scope) AND width_bucket(kind, $2) % 2 = 1 AND NOT {schema}.is_paused_v1(scope, kind)
         AND {schema}.is_due_v1(not_before, expires_at, moved_at, $3)
     END"""
@@ -86,9 +87,9 @@ _HOLDERS = """
     SELECT {schema}.limit_key_v1(per, j.scope, kind, job_group), (array_agg(place ORDER BY place))[:2]
     FROM {schema}.job_limit l, {schema}.job j
     WHERE name = $1 AND requeued AND {schema}.limit_matches_v1(l, j.scope, kind, grouped) GROUP BY 1"""
-_SETTINGS = f"""
-    SELECT key, (cooldown_until > $3) IS TRUE, {OVERRIDE_NUMBERS} FROM {{schema}}.key_setting
-    WHERE name = $1 AND key = ANY ($2::bytea[])"""
+_SETTINGS = f"SELECT key, (cooldown_until > $2) IS TRUE, {OVERRIDE_NUMBERS} FROM {{schema}}.key_setting WHERE name = $1"
+_FIRST_SETTINGS = f"{_SETTINGS} LIMIT $3"
+_SETTINGS_OF_KEYS = f"{_SETTINGS} AND key = ANY ($3::bytea[])"
 _SPENT = """
     SELECT key, {schema}.spent_v1($1, key, after) FROM unnest($2::bytea[], $3::bigint[]) windows (key, after)"""
 _COSTS = "SELECT id, cost FROM {schema}.job_cost WHERE id = ANY ($1::bytea[])"
@@ -100,7 +101,7 @@ class ReadyJobs(LimitUsage):
 
     def ready_counts(self, scope: bytes | None, kinds: Kinds, now_us: int) -> dict[str, int]:
         def read() -> dict[str, int]:
-            counts = Counter(job.kind for job in self._allowed_jobs(scope, kinds, now_us))
+            counts = Counter(kind for _, (_, kind, _) in self._allowed_jobs(scope, kinds, now_us))
             for kind, count in self.database.read(_UNLIMITED_COUNTS, (scope, kind_bounds(kinds), now_us)):
                 counts[kind.decode(errors="replace")] += count
             return {kind: count for kind, count in sorted(counts.items()) if count}
@@ -115,66 +116,70 @@ class ReadyJobs(LimitUsage):
 
         def read() -> list[tuple[Any, ...]]:
             positions = self.database.read(_UNLIMITED_PAGE, parameters)
-            for job in self._allowed_jobs(scope, kinds, now_us):
-                if group in (None, job.group) and (job.scope, job.place) > after:
-                    positions.append((job.scope, job.place))
+            for place, (job_scope, _, job_group) in self._allowed_jobs(scope, kinds, now_us):
+                if group in (None, job_group) and (job_scope, place) > after:
+                    positions.append((job_scope, place))
             return self.database.read(_ROWS, ([_id_at(place) for _, place in sorted(positions)[:size]],))
 
         return self._read_usage(read, now_us)
 
-    def _allowed_jobs(self, scope: bytes | None, kinds: Kinds, now_us: int) -> Iterator[Candidate]:
-        """Yield the ready jobs that a limit applies to."""
-        limits = [LimitState(limit) for limit in self.limits() if limit.restricts_leases]
-        if not limits:
-            return
-        for each in limits:
-            if each.spec.ordered:
-                each.requeued = self._by_key(each.spec, _HOLDERS)
-        holders = [_id_at(places[0]) for each in limits for places in each.requeued.values()]
-        if levels := {level_of(each.spec) for each in limits if each.spec.cost_count}:
+    def _allowed_jobs(self, scope: bytes | None, kinds: Kinds, now_us: int) -> Iterable[tuple[bytes, Lane]]:
+        """Return the places and lanes of the ready jobs that a limit applies to."""
+        specs = [spec for spec in self.limits() if spec.restricts_leases]
+        if not specs:
+            return ()
+        requeued = {spec.name: self._by_key(spec, _HOLDERS) if spec.ordered else {} for spec in specs}
+        holders = [_id_at(places[0]) for by_key in requeued.values() for places in by_key.values()]
+        if levels := {level_of(spec) for spec in specs if spec.cost_count}:
             # A budget also keeps room for jobs that the filter does not match.
             jobs = self._candidates(None if Level.QUEUE in levels else scope, None, holders, now_us)
-            costs: dict[bytes, int] = dict(self.database.read(_COSTS, ([_id_at(job.place) for job in jobs],)))
-            jobs = [job._replace(cost=costs.get(_id_at(job.place), 1)) for job in jobs]
+            by_id: dict[bytes, int] = dict(self.database.read(_COSTS, ([*map(_id_at, jobs)],)))
+            costs = {place: by_id.get(_id_at(place), 1) for place in jobs}
         else:
-            jobs = self._candidates(scope, kinds, holders, now_us)
-        for each in limits:
-            self._load_usage(each, jobs, now_us)
-        yield from replay_lease(limits, jobs, scope, kinds)
+            jobs, costs = self._candidates(scope, kinds, holders, now_us), {}
+        lanes = dict.fromkeys(jobs.values())
+        limits = [LimitState(spec, lanes, requeued[spec.name]) for spec in specs]
+        for limit in limits:
+            self._load_usage(limit, now_us)
+        return replay_lease(limits, jobs, costs, scope, kinds)
 
-    def _candidates(self, scope: bytes | None, kinds: Kinds, holders: list[bytes], now_us: int) -> list[Candidate]:
-        """Return the due jobs that a lease could reach, in lease order and without their costs."""
+    def _candidates(self, scope: bytes | None, kinds: Kinds, holders: list[bytes], now_us: int) -> Candidates:
+        """Return the due jobs that a lease could reach."""
         parameters = scope, kind_bounds(kinds), now_us
-        query = _LANE_HEADS if self._is_migrated() else schema_2.LANE_HEADS
-        rows = {
-            (head[:_PLACE_BYTES], job_scope, kind, head[_PLACE_BYTES:])
-            for job_scope, kind, heads in self.database.read(query, parameters)
-            for head in heads
-        }
-        rows.update(self.database.read(_OTHER_CANDIDATES, (*parameters, holders)))
-        return [
-            Candidate(place, job_scope, kind.decode(errors="replace"), group.decode(errors="replace") or None)
-            for place, job_scope, kind, group in sorted(rows)
-        ]
+        rows = self.database.read(_LANE_HEADS if self._is_migrated() else schema_2.LANE_HEADS, parameters)
+        jobs: Candidates = {}
+        for job_scope, stored_kind, heads in rows + self.database.read(_OTHER_CANDIDATES, (*parameters, holders)):
+            kind = stored_kind.decode(errors="replace")
+            for head in heads:
+                jobs[head[:_PLACE_BYTES]] = job_scope, kind, head[_PLACE_BYTES:].decode(errors="replace") or None
+        return {place: jobs[place] for place in sorted(jobs)}
 
-    def _load_usage(self, limit: LimitState, jobs: list[Candidate], now_us: int) -> None:
-        """Read the settings and the usage of the keys of some jobs."""
-        spec = limit.spec
-        keys = [*{key for job in jobs if (key := limit.key_of(job))}]
-        is_migrated, parameters = self._is_migrated(), (spec.name.encode(), [*map(key_bytes, keys)], now_us)
-        for stored, is_cooling, *numbers in self.database.read(_SETTINGS, parameters) if is_migrated else ():
+    def _load_usage(self, limit: LimitState, now_us: int) -> None:
+        """Read the settings and the usage of a limit's keys."""
+        spec, keys, is_migrated = limit.spec, [*limit.room], self._is_migrated()
+        cooling = set()
+        for stored, is_cooling, *numbers in self._key_settings(spec, keys, now_us) if is_migrated else ():
             key = read_key(spec.by, stored)
             limit.overridden[key] = with_override(spec, read_override(spec.name, spec.by, stored, numbers))
             if is_cooling:
-                limit.cooling.add(key)
-        if spec.running:
-            limit.running.update(self._by_key(spec, _SLOTS if is_migrated else schema_2.SLOTS, now_us))
-        if spec.rate_us:
-            starts = self._by_key(spec, _STARTS, now_us - spec.rate_us)
-            windows = {key: own.rate_us for key, own in limit.overridden.items() if own.rate_us != spec.rate_us}
-            limit.starts.update(starts | self._in_windows(spec, _OWN_STARTS, windows, now_us))
+                cooling.add(key)
+        running = self._by_key(spec, _SLOTS if is_migrated else schema_2.SLOTS, now_us) if spec.running else {}
+        starts = self._by_key(spec, _STARTS, now_us - spec.rate_us) if spec.rate_us else {}
+        windows = {key: own.rate_us for key, own in limit.overridden.items() if own.rate_us != spec.rate_us}
+        starts |= self._in_windows(spec, _OWN_STARTS, windows, now_us)
+        for key in limit.room.keys() & {*limit.overridden, *running, *starts}:
+            room = room_of(limit.spec_of(key), running.get(key, 0), starts.get(key, 0))
+            limit.room[key] = 0 if key in cooling else room
         if spec.cost_count:
             limit.spent = self._in_windows(spec, _SPENT, {key: limit.spec_of(key).cost_us for key in keys}, now_us)
+
+    def _key_settings(self, limit: LimitSpec, keys: list[LimitKey], now_us: int) -> list[tuple[Any, ...]]:
+        """Return the settings of at least these keys. Sending the keys pays only if the limit has more settings."""
+        parameters = limit.name.encode(), now_us
+        rows = self.database.read(_FIRST_SETTINGS, (*parameters, len(keys) + 1))
+        if len(rows) <= len(keys):
+            return rows
+        return self.database.read(_SETTINGS_OF_KEYS, (*parameters, [*map(key_bytes, keys)]))
 
     def _in_windows(
         self, limit: LimitSpec, query: str, windows_us: dict[LimitKey, int | None], now_us: int
