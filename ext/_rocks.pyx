@@ -66,7 +66,7 @@ from storage.storage cimport (
 from store.change_feed cimport feed_bounds, read_changes, set_feed_capacity
 from store.lease_order cimport LeaseRequest, next_by_scan
 from store.lookup cimport read_external, read_job
-from store.meta cimport load_metadata
+from store.meta cimport load_metadata, save_clock
 from store.notify cimport finished_ticket, ready_ticket, wait_for_notification, wake_all
 from store.pauses cimport pause, resume
 from store.receipts cimport SLOT_BYTES, expire_receipts, load_receipt, thread_call
@@ -204,6 +204,13 @@ cdef class Store:
 
     def last_seen_us(self):
         return self._c.last_seen_us()
+
+    def save_clock(self, int64_t at_us):
+        """Store a time that `last_seen_us` does not fall below, even after a crash."""
+        cdef Status status
+        with nogil:
+            status = save_clock(self._c, at_us)
+        raise_for(&status)
 
     # Serving other processes.
 
@@ -1113,8 +1120,8 @@ cdef class Store:
             status = delete_meta_row(self._c, c_key, c_expected)
         raise_for(&status)
 
-    def put_rows(self, tuple rows not None, int64_t seen_us):
-        """Write (column family index, key, value) tuples atomically, and advance the clock to `seen_us`.
+    def put_rows(self, tuple rows not None):
+        """Write (column family index, key, value) tuples atomically.
 
         Only for loading a new store, which must be closed before it is used as a queue.
         """
@@ -1129,7 +1136,7 @@ cdef class Store:
             c_row.key = borrow_bytes(<bytes?>key)
             c_row.value = borrow_bytes(<bytes?>value)
         with nogil:
-            status = put_rows(self._c, &c_rows, seen_us)
+            status = put_rows(self._c, &c_rows)
         raise_for(&status)
 
     def copy_to(self, bytes path not None):

@@ -1121,12 +1121,22 @@ class Queue(QueueBase):
         timestamp afterwards. A `now_us` in the past is treated as the current time. On PostgreSQL the clock is the
         database's, and a future time raises InvalidArgument.
         """
-        at_us = self._now_us()
-        if now_us is not None:
-            at_us = self._now_us.advance_to(check.timestamp_us("now_us", now_us, at_us))
+        at_us = self._now_us() if now_us is None else self._advance_clock(now_us)
         if self._refresh_time and not self._engine.capabilities.remote:
             self._read_settings()  # never purge by an outdated value
         return self._engine.reap_expired(at_us)
+
+    def _advance_clock(self, at_us: int) -> int:
+        """Step queue time forward to `at_us` if that is in the future, and return the current time."""
+        now_us = self._now_us()
+        if (at_us := check.timestamp_us("now_us", at_us, now_us)) <= now_us:
+            return now_us
+        try:
+            if save_clock := getattr(self._engine, "save_clock", None):
+                save_clock(at_us)  # first, so that no thread uses a time that a crash could undo
+        finally:  # the engine may have taken the step although it failed to store it
+            now_us = self._now_us.advance_to(at_us)
+        return now_us
 
     def archive(self, scope: Scope, job_ids: Iterable[UUID], *, actor: str = "") -> Outcomes:
         """Archive up to 1,000 finished jobs in one write. Returns a JobRecord or an error for each.

@@ -54,6 +54,11 @@ class _ManualClockEngine(SharedEngine):
         self.launcher.queue._now_us.advance_to(now_us)
         return super().reap_expired(now_us)
 
+    def save_clock(self, at_us: int) -> None:
+        """See `reap_expired`."""
+        self.launcher.queue._now_us.advance_to(at_us)
+        super().save_clock(at_us)
+
     def next_due_us(self, scope: bytes | None, kinds: Any, now_us: int) -> Any:
         """Start the owner's clock before a wait on the system clock, so that it sees delayed jobs become due."""
         if abs(now_us / 1_000_000 - time.time()) < 3600:

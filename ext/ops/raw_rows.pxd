@@ -1,13 +1,11 @@
 """Reads and writes the rows of any column family without interpreting them."""
 
-from libc.stdint cimport int64_t
 from libcpp.string cimport string
 
 from cache.cache cimport List, assign_bytes
 from record.record cimport Bytes, equal
 from storage.rocksdb cimport WriteBatch
 from storage.storage cimport ColumnFamily, Status
-from store.meta cimport put_clock
 from store.store cimport CallGuard, Cursor, Store, bytes_of, slice_of_bytes
 
 
@@ -17,8 +15,8 @@ cdef struct RawRow:
     Bytes value
 
 
-cdef inline Status put_rows(Store* store, List[RawRow]* rows, int64_t seen_us) noexcept nogil:
-    """Write rows in one batch and advance the clock. Bypasses the caches, so the store must not be serving a queue."""
+cdef inline Status put_rows(Store* store, List[RawRow]* rows) noexcept nogil:
+    """Write rows in one batch. Bypasses the caches, so the store must not be serving a queue."""
     cdef CallGuard guard
     cdef WriteBatch batch
     cdef RawRow* row
@@ -29,9 +27,7 @@ cdef inline Status put_rows(Store* store, List[RawRow]* rows, int64_t seen_us) n
     for i in range(rows.size()):
         row = rows.at(i)
         batch.Put(store.database.family(row.family), slice_of_bytes(row.key), slice_of_bytes(row.value))
-    store.advance_time(seen_us)
     store.observers.invalidate()
-    put_clock(store, &batch)
     return store.commit(&batch)
 
 

@@ -116,6 +116,20 @@ cdef inline void put_clock(Store* store, WriteBatch* batch) noexcept nogil:
     batch.Put(store.database.family(META), Slice(b"clock", 5), Slice(value, CLOCK_BYTES))
 
 
+cdef inline Status save_clock(Store* store, int64_t at_us) noexcept nogil:
+    """Advance the store's time to `at_us` and write it, so that a crash cannot undo the step."""
+    cdef CallGuard guard
+    cdef WriteBatch batch
+    cdef Status status
+    store.reopen_if_failed()
+    status = guard.enter(store)
+    if not status.ok():
+        return status
+    store.advance_time(at_us)
+    put_clock(store, &batch)
+    return store.commit(&batch)
+
+
 cdef inline bint is_valid_clock(const Slice& stored) noexcept nogil:
     return stored.size() == CLOCK_BYTES and get_be64(stored.data()) <= <uint64_t>INT64_MAX
 

@@ -123,16 +123,16 @@ class DirectoryTarget(_Reader):
             self._write_tokens(rows[0][1])
             return
         if section is Section.LIMITS:
-            self._engine.put_rows(tuple(_limit_rows(rows)), 0)
+            self._engine.put_rows(tuple(_limit_rows(rows)))
             return
         family, prefix = _LOCATIONS[section]
         batch = [(family, prefix + key, value) for key, value in rows]
         if section in (Section.JOBS, Section.ARCHIVE):
             batch += _index_rows(rows)
-        self._engine.put_rows(tuple(batch), 0)
+        self._engine.put_rows(tuple(batch))
 
     def finish(self, seen_us: int) -> None:
-        self._engine.put_rows((), seen_us)
+        self._engine.save_clock(seen_us)
         self._engine.reopen()  # flushes the WAL to SST files
         report = self._engine.fsck(False)
         if not report.is_clean:

@@ -81,6 +81,10 @@ class SharedEngine:
     def settings(self, is_worker: bool) -> dict[str, Setting]:
         return from_resolved(self._pool.call("settings", (is_worker,)))
 
+    def save_clock(self, at_us: int) -> None:
+        with suppress(UnsupportedByEngine):  # an older owner takes the step in `reap_expired`
+            self._pool.call("advance_clock", (at_us,))
+
     def describe_owner(self) -> dict[str, Any]:
         """See `service.describe_process`. Raises UnsupportedByEngine if the owner is an older release."""
         return dict(self._pool.call("describe"))

@@ -147,10 +147,25 @@ class ConnectionPool(PoolBase):
         channel.wait = partial(self._on_stall, weakref.proxy(connection))
         channel.poll_ms = 0 if library else _SIGNAL_POLL_MS
         self._ticket_base = _ticket_base(channel)
+        if self.owner_instance not in (b"", channel.greeting.instance):
+            self._hand_over_clock(channel)
         self.owner_instance = channel.greeting.instance
         self.clock.advance_to(channel.greeting.now_us)
         self.on_connect()
         return channel
+
+    def _hand_over_clock(self, channel: Channel) -> None:
+        """Tell a new owner how far queue time is ahead of the system clock.
+
+        The owner resumes from the last time stored, so it would otherwise stay behind its clients. Unlike a time, a
+        lead does not age in transit.
+        """
+        if (lead_us := self.clock() - time.time_ns() // 1000) > 0:
+            try:
+                channel.call("keep_lead", (lead_us,))
+            except (ConnectionError, JobError) as error:  # an older or failing owner; the next call handles a lost one
+                if is_from_signal_handler(error):
+                    raise
 
     def _dial(self, may_have_written: bool) -> Channel:
         try:

@@ -97,9 +97,6 @@ def _checks(queue: Queue) -> dict[str, Check | None]:
     jobs = partial(check_jobs, job)
     key_prefix = partial(check.blob, "key", limit_bytes=1 + MAX_FAMILY_BYTES + MAX_KEY_BYTES)
 
-    def advance_clock(at_us: int) -> int:
-        return queue._now_us.advance_to(check.timestamp_us("now_us", at_us, queue.now_us()))
-
     def current_time(at_us: int) -> int:
         return queue.now_us() if queue._clock is None else queue._now_us.advance_to(_time(at_us))
 
@@ -107,7 +104,7 @@ def _checks(queue: Queue) -> dict[str, Check | None]:
         # An injected clock may stand still in the owner, so it follows the clients.
         "now_us": None if queue._clock is None else current_time,
         "ready_at_us": _optional(current_time),
-        "reap_expired.now_us": advance_clock,
+        "reap_expired.now_us": queue._advance_clock,
         "next_due_us.now_us": _time,
         "scope": _optional(_scope),
         **{

@@ -59,6 +59,21 @@ os.kill(os.getpid(), signal.SIGKILL)
     assert created == sorted(set(created))
 
 
+def test_clock_step_survives_a_kill(start_child, path):
+    program = """
+queue = Queue.open(PATH, OS_CONFIG)
+stepped_us = queue.now_us() + int(sys.argv[2])
+queue.reap_expired(stepped_us)
+emit(stepped_us)
+os.kill(os.getpid(), signal.SIGKILL)
+"""
+    child = start_child(program, HOUR_US)
+    stepped_us = int(child.stdout.readline())
+    child.wait()
+    with Queue.open(path, OS_CONFIG) as queue:
+        assert queue.enqueue(ACME, "x").created_at >= stepped_us
+
+
 @pytest.mark.matrix
 def test_restart_with_extreme_clock_values(path):
     for at_us in (0, 2**63 - 1, START_US, 0):

@@ -62,8 +62,7 @@ def _idle_slots(queue: Queue, oracle: Oracle) -> list[str]:
 
 def _misplaced_debounces(queue: Queue, oracle: Oracle) -> list[str]:
     jobs = [job for job in oracle.pending if job.unique_key and not job.lease_generation]
-    # A killed owner forgets a clock step, and then dates jobs by an earlier clock than the client that delays them.
-    late = [] if queue._is_shared else [job for job in jobs if job.not_before > job.created_at + MAX_WAIT_SECS * 1e6]
+    late = [job for job in jobs if job.not_before > job.created_at + MAX_WAIT_SECS * 1e6]
     twins = [job for job in jobs if sum(other.scope == job.scope for other in jobs) > 1]
     return [f"debounced job is duplicated or postponed too far: {describe(job)}" for job in late + twins]
 

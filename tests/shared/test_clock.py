@@ -1,0 +1,43 @@
+"""Queue time that is ahead of the system clock, when the owner changes."""
+
+from telha_queue import Queue, Scope
+from telha_queue.shared.service import Service
+from tests.conftest import FAST_CONFIG
+from tests.owners import kill_owner
+from tests.shared_engine import open_shared
+
+SCOPE = Scope.named("acme")
+HOUR_US = 3_600_000_000
+
+
+def test_step_survives_a_killed_owner_without_the_client_that_made_it(shared_path):
+    with Queue.open(shared_path, FAST_CONFIG, shared=True) as first:
+        stepped_us = first.now_us() + HOUR_US
+        first.reap_expired(stepped_us)
+        kill_owner(shared_path)
+        with Queue.open(shared_path, shared=True) as second:
+            assert second.enqueue(SCOPE, "mail").created_at >= stepped_us
+
+
+def test_new_owner_catches_up_with_its_client(shared_path):
+    with Queue.open(shared_path, FAST_CONFIG, shared=True) as queue:
+        kill_owner(shared_path)
+        client_us = queue._now_us.advance_to(queue.now_us() + HOUR_US)  # as if the system clock had been set back
+        job = queue.enqueue(SCOPE, "mail", delay_secs=1)
+        assert job.created_at > client_us - HOUR_US // 2  # the two clocks are not read at the same instant
+        assert job.not_before - job.created_at < HOUR_US // 2
+
+
+def test_client_that_is_ahead_can_use_an_older_owner(tmpfs_path, monkeypatch):
+    routes, added = Service._routes, ("advance_clock", "keep_lead")
+    monkeypatch.setattr(Service, "_routes", lambda self: {k: v for k, v in routes(self).items() if k not in added})
+    with Queue(open_shared(tmpfs_path / "queue", FAST_CONFIG)) as queue:
+        pool = queue._engine._pool
+        pool.owner_instance = b"a previous owner"
+        pool.clock.advance_to(pool.clock() + HOUR_US)
+        pool._discard_idle()
+        assert queue.enqueue(SCOPE, "mail").kind == "mail"
+        assert pool.owner_instance != b"a previous owner"
+        stepped_us = queue.now_us() + HOUR_US
+        queue.reap_expired(stepped_us)
+        assert queue.enqueue(SCOPE, "mail").created_at >= stepped_us
