@@ -36,36 +36,47 @@ def expected_counts_by_kind(queue: Queue, scope: Scope | None = None) -> dict[st
 def expected_oldest_ready(queue: Queue, scope: Scope | None = None, kinds: Any = None) -> int | None:
     """Compute the expected result of `Queue.oldest_ready`."""
     now_us, paused = queue._now_us(), {(pause.scope, pause.kind) for pause in queue.paused()}
-    return min(
-        (
-            max(job.created_at, job.not_before or 0)
-            for job in all_jobs(queue, scope, kinds)
-            if job.state == JobState.PENDING
-            and not job.is_held
-            and (job.not_before or 0) <= now_us < (job.expires_at or now_us + 1)
-            and not paused & {(job.scope, None), (None, job.kind), (job.scope, job.kind)}
-        ),
-        default=None,
-    )
+    jobs = [
+        job
+        for job in all_jobs(queue, scope, kinds)
+        if job.state == JobState.PENDING
+        and not job.is_held
+        and (job.not_before or 0) <= now_us < (job.expires_at or now_us + 1)
+        and not paused & {(job.scope, None), (None, job.kind), (job.scope, job.kind)}
+    ]
+    if queue.limits():
+        jobs = _unblocked(queue, jobs)
+    return min((max(job.created_at, job.not_before or 0) for job in jobs), default=None)
 
 
-def possible_oldest_ready(queue: Queue, scope: Scope | None) -> set[int | None]:
-    """Return the valid results of `Queue.oldest_ready`. Under limits, it may overlook jobs behind others."""
-    if not queue.limits():
-        return {expected_oldest_ready(queue, scope)}
-    jobs = [job for job in all_jobs(queue, scope) if job.state == JobState.PENDING and not queue.why_waiting(job)]
-    times = {job.job_id: max(job.created_at, job.not_before or 0) for job in jobs}
-    ready = sorted(queue.list(scope, ready=True, limit=1000), key=lambda job: (job.priority, job.created_at))
-    if ready and (latest := times.get(ready[0].job_id)):
-        return {at_us for at_us in times.values() if at_us <= latest}
-    return {None, *times.values()}
+def _unblocked(queue: Queue, jobs: list[JobRecord]) -> list[JobRecord]:
+    """Return the jobs that have no reason to wait, and are not behind a refusal; see `Engine.oldest_ready`."""
+    depths = {
+        limit.name: 3 if limit.by == "group" else 2 if limit.by == "scope" or limit.scope else 1
+        for limit in queue._engine.limits()
+    }
+    reasons = {job.job_id: queue.why_waiting(job) for job in jobs}
+    line = [job for job in jobs if all(each.reason == "cost" for each in reasons[job.job_id])]
+    line.sort(key=lambda job: (job.priority, job.created_at, job.job_id))
+    for depth in 3, 2, 1:
+        parts: dict[object, list[JobRecord]] = {}
+        for job in line:
+            parts.setdefault((job.kind, job.scope, job.group)[:depth], []).append(job)
+        stalled = {
+            job.job_id
+            for part in parts.values()
+            if any(depths[each.limit] == depth for each in reasons[part[0].job_id])
+            for job in part
+        }
+        line = [job for job in line if job.job_id not in stalled]
+    return [job for job in line if not reasons[job.job_id]]
 
 
 def assert_stats_match(queue: Queue) -> None:
     """Assert that all statistics match the listed jobs. Requires that no other thread is writing."""
     for scope in (None, *queue.scopes()):
-        before, actual = possible_oldest_ready(queue, scope), queue.oldest_ready(scope)
-        assert actual in before or actual in possible_oldest_ready(queue, scope)  # a delayed job may have become due
+        before, actual = expected_oldest_ready(queue, scope), queue.oldest_ready(scope)
+        assert actual == before or actual == expected_oldest_ready(queue, scope)  # a delayed job may have become due
         assert queue.counts_by_kind(scope) == expected_counts_by_kind(queue, scope)
         assert queue.counts(scope) == expected_counts(queue, scope)
 

@@ -91,60 +91,86 @@ inline Status count_ready(Store* store, const char* scope, const KindFilter* kin
   return status;
 }
 
-// Finds the earliest ready time among the jobs that no limit blocks. A server asks for it whenever a worker waits, so
-// it must not visit each saturated key. No job overtakes one that a budget refuses, so it may ignore those behind.
+// Finds the earliest ready time among the jobs that no limit blocks; see Engine.oldest_ready. A server asks for it
+// whenever a worker waits, so it must not visit each saturated key.
 class OldestSearch {
  public:
   OldestSearch(Scheduler* scheduler, int64_t* since_us) noexcept : scheduler_(scheduler), since_us_(since_us) {}
 
   void run(const char* scope, const KindFilter& kinds) noexcept {
     JobTree& tree = scheduler_->tree;
-    if (scope != nullptr || tree.scopes.size() <= kPatience) {
+    if (scope != nullptr) {
       return tree.for_each_flow(scope, kinds, [&](Flow& flow) {
-        if (!scheduler_->is_blocked(flow)) search(flow);
+        if (next_in_line(flow).is_admitted()) search(flow);
       });
     }
     for (const auto& [name, kind] : tree.kinds) {
       if (!kinds.matches(name)) continue;
-      search_open(kind.by_order);
-      search_open(kind.by_scope);
+      search_open(kind.by_order, true);
+      search_open(kind.by_scope, false);
     }
   }
 
  private:
-  static constexpr size_t kPatience = 32;  // refusals by a shared budget, after which the later nodes are ignored
+  struct Next {
+    LaneJob job;
+    const Limit* refusal = nullptr;  // the narrowest budget that lacks room for it
+
+    bool is_admitted() const noexcept { return job.lane != nullptr && refusal == nullptr; }
+    // Whether the lane or flow of which this is the next job offers none to the wider limits.
+    bool stops_at(Level level) const noexcept { return job.lane == nullptr || (refusal && refusal->level() == level); }
+  };
+
+  Next next_in_line(Lane& lane) noexcept {
+    const LaneJob job = scheduler_->first_eligible(lane);
+    return {job, job.lane ? scheduler_->budgets.first_short(job) : nullptr};
+  }
+
+  Next next_in_line(const Flow& flow) noexcept {
+    if (scheduler_->is_blocked(flow)) return {};
+    for (const auto& [order, lane] : flow.eligible) {
+      if (const Next next = next_in_line(*lane); !next.stops_at(Level::kLane)) return next;
+    }
+    return {};
+  }
 
   // Searches the flows that a kind lists. Only a limit that spans scopes can block one, and it then blocks them all.
-  void search_open(const auto& flows) noexcept {
-    size_t refusals = 0;
+  void search_open(const auto& flows, bool is_in_lease_order) noexcept {
+    Next first;
     for (const auto& [key, flow] : flows) {
       if (scheduler_->is_blocked(*flow)) return;
-      if (search(*flow) == Level::kKind && ++refusals > kPatience) return;
-    }
-  }
-
-  // Returns the level of the budget that refuses the first job, or kLane if none does.
-  Level search(const Flow& flow) noexcept {
-    size_t refusals = 0;
-    std::optional<Level> first;
-    for (const auto& [order, lane] : flow.eligible) {
-      const Level level = search(*lane);
-      if (!first) first = level;
-      if (level != Level::kLane && ++refusals > kPatience) break;
-    }
-    return first.value_or(Level::kLane);
-  }
-
-  Level search(Lane& lane) noexcept {
-    const LaneJob first = scheduler_->first_eligible(lane);
-    if (first.lane == nullptr) return Level::kLane;
-    const bool is_holder = scheduler_->limits.is_holder(lane.traits(), first.order);
-    auto position = lane.due.seek(first.order);
-    while (const DueEntry* const job = lane.due.next(&position)) {
-      if (const Limit* const limit = scheduler_->budgets.first_short({&lane, job->order})) {
-        return job->order == first.order ? limit->level() : Level::kLane;
+      if (first.job.lane != nullptr && first.job.order < flow->next.order) {
+        if (is_in_lease_order) break;
+        continue;
       }
-      *since_us_ = std::min(*since_us_, std::max(job->created_at_us(), job->not_before));
+      const Next next = next_in_line(*flow);
+      if (!next.stops_at(Level::kFlow) && (first.job.lane == nullptr || next.job.order < first.job.order)) first = next;
+    }
+    if (!first.is_admitted()) return;
+    for (const auto& [key, flow] : flows) {
+      if (!next_in_line(*flow).stops_at(Level::kFlow)) search(*flow);
+    }
+  }
+
+  void search(const Flow& flow) noexcept {
+    for (const auto& [order, lane] : flow.eligible) {
+      if (const Next next = next_in_line(*lane); !next.stops_at(Level::kLane)) search(*lane, next.job.order);
+    }
+  }
+
+  void search(Lane& lane, const JobOrder& first) noexcept {
+    const bool is_holder = scheduler_->limits.is_holder(lane.traits(), first);
+    int64_t refused_cost = INT64_MAX;  // a later job must leave at least as much room for others
+    auto position = lane.due.seek(first);
+    while (const DueEntry* const job = lane.due.next(&position)) {
+      const int64_t since_us = std::max(job->created_at_us(), job->not_before);
+      if (since_us < *since_us_ && job->cost < refused_cost) {
+        if (scheduler_->budgets.first_short({&lane, job->order})) {
+          refused_cost = job->cost;
+        } else {
+          *since_us_ = since_us;
+        }
+      }
       if (is_holder) break;
       if (job->created_at_us() < *since_us_) continue;
       // The later jobs of this priority are younger.
@@ -153,7 +179,6 @@ class OldestSearch {
       if (next_priority < job->order) break;
       position = lane.due.seek(next_priority);
     }
-    return Level::kLane;
   }
 
   Scheduler* scheduler_;

@@ -350,7 +350,13 @@ class Engine(Protocol):
         """Return `counts` for each kind that has jobs, in UTF-8 byte order. Corrupt rows have the kind ""."""
 
     def oldest_ready(self, scope: bytes | None, kinds: Kinds, now_us: int) -> int | None:
-        """Return the minimum of max(created_at, not_before) over the ready jobs that no limit blocks, or None."""
+        """Return the minimum of max(created_at, not_before) over the ready jobs that no limit blocks, or None.
+
+        These are the due, unpaused jobs without `blocking_limits`, except those behind a refusal. A kind's next job in
+        a group is its first there that no rule but "cost" blocks. Its next job in a scope is the first of its groups'
+        next jobs that their budgets admit, and likewise for the queue. If a budget of the group, scope or queue refuses
+        the next job there, every job of the kind there is behind a refusal. With `scope`, only its jobs can be next.
+        """
 
     def ready_counts(self, scope: bytes | None, kinds: Kinds, now_us: int) -> dict[str, int]:
         """Count the jobs that an unbounded `lease_many(scope, kinds)` in priority order would return, by kind.

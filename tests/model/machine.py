@@ -14,7 +14,7 @@ from telha_queue.job import ReapReport
 from telha_queue.testing import ManualClock
 from tests.model import invariants
 from tests.model.limit_oracle import LimitOracle
-from tests.stats_checks import assert_stats_match, changes_by_job, possible_oldest_ready
+from tests.stats_checks import assert_stats_match, changes_by_job
 
 MAX_UUID = UUID(int=2**128 - 1)
 SCOPES = (Scope.SYSTEM, Scope.named("acme"), Scope.named("other"), Scope.tenant(MAX_UUID, MAX_UUID))
@@ -190,8 +190,8 @@ class Machine:
         _assert_equal("counts_by_kind", queue.counts_by_kind(scope), reference.counts_by_kind(scope))
         if self.limits.by_name:
             _assert_equal("ready counts", queue.ready_counts_by_kind(scope), reference.ready_counts_by_kind(scope))
-        if self.all_features and (oldest := queue.oldest_ready(scope)) != reference.oldest_ready(scope):
-            assert oldest in possible_oldest_ready(reference, scope), f"oldest_ready: got {oldest} in scope {scope}"
+        if self.all_features:
+            _assert_equal("oldest_ready", queue.oldest_ready(scope), reference.oldest_ready(scope))
 
     def _check_changes(self, jobs: list[JobRecord], max_transitions: int | None) -> None:
         newest_us = max((job.created_at for job in self.jobs.values()), default=-1)

@@ -11,7 +11,7 @@ import os
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from heapq import nlargest
-from itertools import filterfalse, islice
+from itertools import islice
 from secrets import randbits
 from typing import Any, Never
 
@@ -306,7 +306,7 @@ class MemoryEngine:
 
     def oldest_ready(self, scope: bytes | None, kinds: Kinds, now_us: int) -> int | None:
         with self._monitor.locked():
-            rows = (job.fields for job in filterfalse(self._usage(now_us).is_blocked, self._due(scope, kinds, now_us)))
+            rows = (job.fields for job in self._usage(now_us).unblocked(self._due(scope, kinds, now_us)))
             return min((max(row.created_at, row.not_before or 0) for row in rows), default=None)
 
     def ready_counts(self, scope: bytes | None, kinds: Kinds, now_us: int) -> dict[str, int]:

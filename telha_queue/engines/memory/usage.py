@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
 from functools import cached_property
+from itertools import filterfalse
 
 from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.engines.interface import KeyUsages, LimitBlocks, LimitKey
 from telha_queue.engines.memory.job_table import LEASE_ORDER_OFFSET, JobTable
 from telha_queue.engines.memory.limits import Limits, StoredLimit
 from telha_queue.engines.memory.pauses import Pauses
-from telha_queue.engines.rules.budgets import Budget, Call, Contender
+from telha_queue.engines.rules.budgets import Budget, Call, Contender, Level
 from telha_queue.engines.rules.limits import job_backlog_key, job_limit_key, limit_key, sorted_usage
 from telha_queue.engines.rules.store import ReservedSlot, StoredJob
 from telha_queue.job import ID_BYTES, JobState
@@ -44,11 +45,15 @@ class Usage:
                     state.take(key, job, self._now_us)
                 yield job
 
-    def is_blocked(self, job: StoredJob) -> bool:
-        """Whether `blocks` would return anything."""
-        return bool(self._rule_blocks(job)) or not all(
-            budget.fits(_contender(job), Call.PRIORITY, self._is_holder(job)) for budget in self._budgets_of(job)
-        )
+    def unblocked(self, jobs: Iterable[StoredJob]) -> Iterator[StoredJob]:
+        """Yield those of the due jobs, which are in lease order, that `Engine.oldest_ready` counts."""
+        is_open: dict[tuple[object, ...], bool] = {}
+        for job in filterfalse(self._rule_blocks, jobs):
+            contender, is_holder = _contender(job), self._is_holder(job)
+            short = {each.level for each in self._budgets_of(job) if not each.fits(contender, Call.PRIORITY, is_holder)}
+            lane = job.fields.group, job.scope, job.fields.kind
+            if all(is_open.setdefault(lane[level:], level not in short) for level in Level) and not short:
+                yield job
 
     def blocks(self, job: StoredJob) -> LimitBlocks:
         """See `Engine.blocking_limits`."""

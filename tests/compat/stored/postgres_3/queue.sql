@@ -105,6 +105,7 @@ CREATE TYPE stored_queue.outlook_v1 AS (
 	ready_since bigint,
 	opens_at bigint,
 	blocked_level integer,
+	place bytea,
 	refused_level integer
 );
 CREATE TYPE stored_queue.release_v1 AS (
@@ -1102,13 +1103,15 @@ BEGIN
         EXIT WHEN NOT FOUND;
         SELECT count(*) AS blocks, count(until) AS timed, max(until) AS until,
             min(limit_level) FILTER (WHERE reason NOT IN ('cost', 'oversized')) AS blocked_level,
-            min(limit_level) FILTER (WHERE reason = 'cost') AS refused_level,
+            max(limit_level) FILTER (WHERE reason = 'cost') AS refused_level,
+            count(*) FILTER (WHERE reason <> 'cost') = 0 AS is_in_line,
             (array_agg(other ORDER BY limit_level) FILTER (WHERE reason = 'ordered'))[1] AS holder
         INTO v_blocks FROM "stored_queue".job_blocks_v1(p_place, p_is_waiter AND p_scope IS NOT NULL, p_now, v_max_rows);
         o.ready_since := CASE WHEN v_blocks.blocks = 0 THEN v_since END;
         o.opens_at := CASE WHEN v_blocks.timed = v_blocks.blocks THEN v_blocks.until END;
-        IF v_is_holder = 0 THEN
-            o.blocked_level := v_blocks.blocked_level;
+        o.blocked_level := coalesce(o.blocked_level, v_blocks.blocked_level);
+        IF v_blocks.is_in_line THEN
+            o.place := p_place;
             o.refused_level := v_blocks.refused_level;
         END IF;
         p_place := v_blocks.holder;
@@ -1294,6 +1297,19 @@ CREATE FUNCTION stored_queue.lane_kinds_v1(p_scope bytea, p_kinds bytea[]) RETUR
     SELECT kind FROM unnest("stored_queue".ready_kinds_v1(p_scope, '')) kind, "stored_queue".meta
     WHERE width_bucket(kind, p_kinds) % 2 = 1 AND width_bucket(kind, limited_kinds) % 2 = 1
 $$;
+CREATE FUNCTION stored_queue.lane_outlook_v1(p_lane stored_queue.lane_update, p_now bigint) RETURNS stored_queue.outlook_v1
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_kinds CONSTANT bytea[] := ARRAY[p_lane.kind, p_lane.kind || decode('00', 'hex')];
+BEGIN
+    RETURN "stored_queue".job_outlook_v1(least("stored_queue".lane_front_v1(p_lane, p_now), (
+        SELECT place FROM (
+            SELECT place FROM "stored_queue".unmarked_jobs_v1(p_lane.scope, v_kinds, p_now)
+            WHERE job_group = p_lane.job_group ORDER BY place OFFSET 0
+        ) due WHERE NOT "stored_queue".is_oversized_v1(place) LIMIT 1
+    )), p_lane.scope, v_kinds, p_now, false);
+END $$;
 CREATE FUNCTION stored_queue.lane_prefix_v1(p_scope bytea, p_kind bytea, p_group bytea, p_from bytea, p_now bigint) RETURNS SETOF bytea
     LANGUAGE plpgsql STABLE
     AS $$
@@ -1602,34 +1618,6 @@ CREATE FUNCTION stored_queue.lock_scheduler_v1() RETURNS void
 BEGIN
     PERFORM pg_advisory_xact_lock(tableoid::integer, 1818324581) FROM "stored_queue".meta;  -- "lane"
 END $$;
-CREATE FUNCTION stored_queue.longest_due_v1(p_scope bytea, p_kind bytea, p_now bigint, p_n integer) RETURNS TABLE(since bigint, place bytea)
-    LANGUAGE plpgsql STABLE
-    AS $$
-DECLARE
-    v_after bytea := '';
-BEGIN
-    LOOP
-        IF p_scope IS NULL THEN
-            SELECT j.place INTO place FROM "stored_queue".job j
-            WHERE ready AND state = 0 AND kind = p_kind AND j.place > v_after
-                AND not_before IS NULL AND (expires_at IS NULL OR expires_at > p_now)
-            ORDER BY j.place LIMIT 1;
-        ELSE
-            SELECT head.place INTO place FROM (VALUES (false), (true)) g (grouped), LATERAL (
-                SELECT j.place FROM "stored_queue".job j
-                WHERE ready AND scope = p_scope AND kind = p_kind AND j.grouped = g.grouped AND j.place > v_after
-                    AND not_before IS NULL AND (expires_at IS NULL OR expires_at > p_now)
-                ORDER BY j.place LIMIT 1
-            ) head ORDER BY head.place LIMIT 1;
-        END IF;
-        EXIT WHEN NOT FOUND;
-        since := "stored_queue".created_at_v1(place);
-        RETURN NEXT;
-        v_after := substr(place, 1, 1) || decode(repeat('ff', 25), 'hex');
-    END LOOP;
-    RETURN QUERY SELECT * FROM "stored_queue".scheduled_jobs_v1(p_scope, p_kind, p_now)
-    WHERE not_before <= p_now ORDER BY not_before LIMIT p_n;
-END $$;
 CREATE FUNCTION stored_queue.lower_bound_v1(b stored_queue.scan_bound_v1) RETURNS stored_queue.scan_bound_v1
     LANGUAGE plpgsql STABLE
     SET stats_fetch_consistency TO 'none'
@@ -1706,6 +1694,46 @@ BEGIN
         ))
         FROM "stored_queue".scheduled_kinds_v1(p_kinds) wanted
     );
+END $$;
+CREATE FUNCTION stored_queue.next_in_line_v1(p_scope bytea, p_kind bytea, p_now bigint) RETURNS stored_queue.outlook_v1
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_head_size CONSTANT integer := 32;
+    v_kinds CONSTANT bytea[] := ARRAY[p_kind, p_kind || decode('00', 'hex')];
+    v_level CONSTANT integer := num_nonnulls(p_scope);
+    v_place bytea;
+    v_lane "stored_queue".lane_update;
+    o "stored_queue".outlook_v1;
+    v_next "stored_queue".outlook_v1;
+BEGIN
+    FOR v_place IN  -- it is usually among the first jobs, which saves listing the lanes
+        SELECT unnest("stored_queue".candidates_v1(p_scope, ARRAY[p_kind], '', v_head_size, p_now))
+        UNION ALL SELECT place FROM "stored_queue".unmarked_jobs_v1(p_scope, v_kinds, p_now) ORDER BY 1 LIMIT v_head_size
+    LOOP
+        EXIT WHEN "stored_queue".is_oversized_v1(v_place);
+        o := "stored_queue".job_outlook_v1(v_place, p_scope, v_kinds, p_now, false);
+        EXIT WHEN o.refused_level > v_level;
+        IF o.place = v_place OR o.blocked_level <= v_level THEN
+            RETURN o;
+        END IF;
+    END LOOP;
+    FOR v_lane IN
+        SELECT * FROM (
+            SELECT DISTINCT ON (scope, CASE WHEN v_level = 1 THEN job_group END) *
+            FROM "stored_queue".open_lanes_v1(p_scope, p_kind, p_now, NULL)
+            ORDER BY scope, CASE WHEN v_level = 1 THEN job_group END, place
+        ) parts ORDER BY place
+    LOOP
+        EXIT WHEN v_lane.place >= v_next.place;
+        o := CASE v_level WHEN 0 THEN "stored_queue".next_in_line_v1(v_lane.scope, p_kind, p_now)
+            ELSE "stored_queue".lane_outlook_v1(v_lane, p_now) END;
+        IF coalesce(o.refused_level, 0) <= v_level AND o.place = least(o.place, v_next.place) THEN
+            v_next := o;
+        END IF;
+        EXIT WHEN o.blocked_level <= v_level AND (v_level = 1 OR o.place IS NOT NULL);
+    END LOOP;
+    RETURN v_next;
 END $$;
 CREATE FUNCTION stored_queue.next_opening_v1(p_scope bytea, p_kinds bytea[], p_now bigint) RETURNS bigint
     LANGUAGE plpgsql STABLE
@@ -1853,49 +1881,175 @@ CREATE FUNCTION stored_queue.oldest_allowed_v1(p_scope bytea, p_kinds bytea[], p
     SET jit TO 'off'
     AS $$
 DECLARE
-    v_sample CONSTANT integer := 32;
+    v_limited CONSTANT bytea[] := (SELECT limited_kinds FROM "stored_queue".meta);
     v_kind bytea;
-    v_places bytea[];
+    v_open_kinds bytea[] := '{}';
     v_place bytea;
-    o "stored_queue".outlook_v1;
-    v_most integer;
-    v_since bigint;
-    v_earliest bigint;
+    v_jobs "stored_queue".lane_update[];
+    v_heads "stored_queue".lane_update[] := '{}';  -- the first job of each open kind and priority
+    v_head "stored_queue".lane_update;
     v_lanes "stored_queue".lane_update[];
+    v_floor bigint;
+    o "stored_queue".outlook_v1;
 BEGIN
-    <<kinds>> FOR v_kind IN SELECT * FROM "stored_queue".lane_kinds_v1(p_scope, p_kinds) LOOP
-        v_most := NULL;
-        v_places := "stored_queue".candidates_v1(p_scope, ARRAY[v_kind], '', v_sample, p_now);
-        FOREACH v_place IN ARRAY v_places LOOP
-            CONTINUE WHEN "stored_queue".created_at_v1(v_place) >= p_oldest;
-            o := "stored_queue".job_outlook_v1(v_place, p_scope, p_kinds, p_now, false);
-            p_oldest := least(p_oldest, o.ready_since);
-            CONTINUE kinds WHEN o.blocked_level = 0;  -- all its lanes are open, however many there are
-            v_most := CASE o.refused_level WHEN 0 THEN v_sample ELSE v_most END;
-        END LOOP;
-        CONTINUE WHEN cardinality(v_places) < v_sample;
-        v_earliest := NULL;
-        FOR v_since, v_place IN
-            SELECT * FROM "stored_queue".longest_due_v1(p_scope, v_kind, p_now, v_sample) ORDER BY since LIMIT v_sample
-        LOOP
-            v_earliest := least(v_earliest, v_since);
-            EXIT WHEN v_since >= p_oldest;
-            p_oldest := least(p_oldest, ("stored_queue".job_outlook_v1(v_place, p_scope, p_kinds, p_now, false)).ready_since);
-        END LOOP;
-        CONTINUE WHEN p_oldest <= v_earliest;  -- no job of the kind has been due for longer
-        v_lanes := ARRAY(
-            SELECT lane FROM "stored_queue".open_lanes_v1(p_scope, v_kind, p_now, v_most) lane ORDER BY substr(place, 2)
-        );
-        p_oldest := "stored_queue".oldest_front_v1(v_lanes, true, p_scope, p_kinds, p_now, p_oldest);
-    END LOOP;
-    FOR v_lanes IN
-        SELECT array_agg((scope, kind, job_group, place)::"stored_queue".lane_update ORDER BY substr(place, 2)) FROM (
-            SELECT j.*, row_number() OVER (PARTITION BY scope, kind, job_group ORDER BY place) AS n
-            FROM "stored_queue".unmarked_jobs_v1(p_scope, p_kinds, p_now) j
-            WHERE width_bucket(kind, (SELECT limited_kinds FROM "stored_queue".meta)) % 2 = 1
-        ) due WHERE n <= v_sample GROUP BY kind
+    FOR v_kind IN
+        SELECT * FROM "stored_queue".lane_kinds_v1(p_scope, p_kinds)
+        UNION SELECT kind FROM "stored_queue".unmarked_jobs_v1(p_scope, p_kinds, p_now)
+        WHERE width_bucket(kind, v_limited) % 2 = 1
     LOOP
-        p_oldest := "stored_queue".oldest_front_v1(v_lanes, false, p_scope, p_kinds, p_now, p_oldest);
+        CONTINUE WHEN "stored_queue".is_paused_v1(coalesce(p_scope, ''), v_kind);
+        IF EXISTS (
+            SELECT FROM "stored_queue".limit_budget
+            WHERE "stored_queue".level_of_v1(per, scope) = 0 AND width_bucket(v_kind, kind_bounds) % 2 = 1
+        ) THEN
+            o := "stored_queue".next_in_line_v1(p_scope, v_kind, p_now);
+            CONTINUE WHEN o.ready_since IS NULL;
+            p_oldest := least(p_oldest, o.ready_since);
+        ELSE
+            o := "stored_queue".job_outlook_v1(
+                ("stored_queue".candidates_v1(p_scope, ARRAY[v_kind], '', 1, p_now))[1], p_scope,
+                ARRAY[v_kind, v_kind || decode('00', 'hex')], p_now, false
+            );
+        END IF;
+        IF o.blocked_level <= num_nonnulls(p_scope) THEN  -- at most the holder of an ordered key is free
+            p_oldest := least(p_oldest, o.ready_since);
+            CONTINUE;
+        END IF;
+        v_open_kinds := v_open_kinds || v_kind;
+        v_jobs := '{}';
+        v_place := '';
+        LOOP
+            SELECT scope, kind, job_group, place INTO v_head
+            FROM "stored_queue".candidate_at_v1(("stored_queue".candidates_v1(p_scope, ARRAY[v_kind], v_place, 1, p_now))[1]);
+            EXIT WHEN NOT FOUND;
+            v_jobs := v_jobs || v_head;
+            v_place := "stored_queue".place_at_v1(v_head.place, NULL);
+        END LOOP;
+        v_heads := v_heads || v_jobs;
+        p_oldest := "stored_queue".oldest_among_v1(v_jobs || ARRAY(
+            SELECT (scope, kind, job_group, place)::"stored_queue".lane_update FROM "stored_queue".candidate_at_v1((
+                SELECT place FROM "stored_queue".scheduled_jobs_v1(p_scope, v_kind, p_now)
+                WHERE not_before < least(p_oldest, p_now) ORDER BY not_before LIMIT 1
+            ))
+        ), false, p_now, p_oldest);
+    END LOOP;
+    IF cardinality(v_open_kinds) = 0 THEN
+        RETURN p_oldest;
+    END IF;
+    v_floor := "stored_queue".oldest_due_v1(p_scope, ARRAY(
+        SELECT unnest(ARRAY[kind, kind || decode('00', 'hex')]) FROM unnest(v_open_kinds) kind ORDER BY 1
+    ), p_now);
+    IF p_oldest <= v_floor THEN
+        RETURN p_oldest;
+    END IF;
+    FOR v_jobs IN  -- those that have become due since the last lease
+        SELECT array_agg(
+            (scope, kind, job_group, place)::"stored_queue".lane_update ORDER BY first, scope, job_group, not_before
+        ) FROM (
+            SELECT scope, kind, job_group, place, not_before,
+                min(not_before) OVER (PARTITION BY scope, kind, job_group) AS first
+            FROM "stored_queue".job WHERE NOT ready AND not_before <= least(p_oldest, p_now)
+                AND scope = coalesce(p_scope, scope) AND (kind = ANY (v_open_kinds)) IS TRUE
+                AND NOT "stored_queue".is_paused_v1(scope, kind)
+        ) due GROUP BY kind
+    LOOP
+        p_oldest := "stored_queue".oldest_among_v1(v_jobs, false, p_now, p_oldest);
+    END LOOP;
+    v_kind := NULL;
+    FOREACH v_head IN ARRAY v_heads LOOP
+        EXIT WHEN p_oldest <= v_floor;
+        CONTINUE WHEN "stored_queue".created_at_v1(v_head.place) >= p_oldest;
+        IF v_head.kind IS DISTINCT FROM v_kind THEN
+            v_kind := v_head.kind;
+            v_lanes := ARRAY(SELECT lane FROM "stored_queue".open_lanes_v1(p_scope, v_kind, p_now, NULL) lane);
+        END IF;
+        v_place := "stored_queue".place_at_v1(v_head.place, p_oldest);
+        p_oldest := "stored_queue".oldest_among_v1(ARRAY(
+            SELECT (scope, kind, job_group, first)::"stored_queue".lane_update FROM (
+                SELECT l.*, CASE WHEN l.place >= v_head.place THEN l.place ELSE (
+                    SELECT j.place FROM "stored_queue".lane_jobs_v1(l.scope, l.kind, l.job_group, v_head.place, p_now) j
+                    WHERE j.place < v_place LIMIT 1
+                ) END AS first FROM unnest(v_lanes) l OFFSET 0
+            ) lanes WHERE first < v_place ORDER BY first
+        ), true, p_now, p_oldest);
+    END LOOP;
+    RETURN p_oldest;
+END $$;
+CREATE FUNCTION stored_queue.oldest_among_v1(p_jobs stored_queue.lane_update[], p_and_later boolean, p_now bigint, p_oldest bigint) RETURNS bigint
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_kinds CONSTANT bytea[] := ARRAY[p_jobs[1].kind, p_jobs[1].kind || decode('00', 'hex')];
+    v_has_order CONSTANT boolean := EXISTS (SELECT FROM "stored_queue".job_limit WHERE ordered);
+    v_first "stored_queue".lane_update;
+    v_job record;
+    o "stored_queue".outlook_v1;
+    v_levels integer[];
+    v_closed_level integer;
+    v_closed_scopes bytea[] := '{}';
+    v_closed_lane bytea;
+    -- The last job that a budget had no room for. A later one in its key must leave at least as much room for others,
+    -- unless it holds an ordered key.
+    v_refused "stored_queue".candidate_v1;
+    v_refused_level integer;
+BEGIN
+    FOREACH v_first IN ARRAY p_jobs LOOP
+        IF "stored_queue".created_at_v1(v_first.place) >= p_oldest THEN
+            EXIT WHEN p_and_later;
+            CONTINUE;
+        END IF;
+        CONTINUE WHEN v_first.scope = ANY (v_closed_scopes) OR v_first.scope || v_first.job_group = v_closed_lane;
+        v_closed_level := NULL;
+        FOR v_job IN
+            SELECT due.place, j.* FROM (
+                SELECT v_first.place WHERE NOT p_and_later
+                UNION ALL
+                SELECT place
+                FROM "stored_queue".lane_jobs_v1(v_first.scope, v_first.kind, v_first.job_group, v_first.place, p_now)
+                WHERE p_and_later AND is_due AND place < "stored_queue".place_at_v1(v_first.place, p_oldest)
+            ) due, LATERAL (
+                SELECT not_before, requeued, coalesce((SELECT cost FROM "stored_queue".job_cost WHERE id = job.id), 1) AS cost
+                FROM "stored_queue".job WHERE id = substr(due.place, 10) OFFSET 0
+            ) j
+        LOOP
+            EXIT WHEN "stored_queue".created_at_v1(v_job.place) >= p_oldest;
+            CONTINUE WHEN v_job.not_before >= p_oldest;
+            CONTINUE WHEN v_refused_level IS NOT NULL AND v_job.place > v_refused.place
+                AND v_job.cost >= v_refused.cost
+                AND (v_refused_level < 1 OR v_first.scope = v_refused.scope)
+                AND (v_refused_level < 2 OR v_first.job_group = v_refused.job_group)
+                AND NOT (v_has_order AND v_job.requeued);
+            o := "stored_queue".job_outlook_v1(v_job.place, v_first.scope, v_kinds, p_now, false);
+            v_closed_level := o.blocked_level;
+            v_levels := ARRAY(
+                SELECT level FROM "stored_queue".lane_budgets_v1(v_first.scope, v_first.kind, v_first.job_group)
+                WHERE o.place IS NOT NULL
+            );
+            IF 1 = ANY (v_levels)
+                AND ("stored_queue".next_in_line_v1(v_first.scope, v_first.kind, p_now)).refused_level = 1
+            THEN
+                v_closed_level := least(v_closed_level, 1);
+            ELSIF 2 = ANY (v_levels) AND o.blocked_level IS NULL AND (
+                "stored_queue".lane_outlook_v1((v_first.scope, v_first.kind, v_first.job_group, ''), p_now)
+            ).refused_level = 2 THEN
+                v_closed_level := 2;
+            ELSIF o.ready_since IS NOT NULL THEN
+                p_oldest := least(p_oldest, o.ready_since);
+            ELSIF o.blocked_level IS NULL THEN
+                SELECT * INTO v_refused FROM "stored_queue".candidate_at_v1(v_job.place);
+                v_refused_level := coalesce(o.refused_level, (
+                    SELECT min(level) FROM "stored_queue".lane_budgets_v1(v_first.scope, v_first.kind, v_first.job_group)
+                    WHERE cost_count < v_job.cost
+                ));
+            END IF;
+            EXIT WHEN v_closed_level IS NOT NULL;
+        END LOOP;
+        EXIT WHEN v_closed_level = 0;
+        IF v_closed_level = 1 THEN
+            v_closed_scopes := v_closed_scopes || v_first.scope;
+        ELSIF v_closed_level = 2 THEN
+            v_closed_lane := v_first.scope || v_first.job_group;
+        END IF;
     END LOOP;
     RETURN p_oldest;
 END $$;
@@ -1950,33 +2104,6 @@ BEGIN
     END LOOP;
     RETURN oldest;
 END $$;
-CREATE FUNCTION stored_queue.oldest_front_v1(p_fronts stored_queue.lane_update[], p_are_lanes boolean, p_scope bytea, p_kinds bytea[], p_now bigint, p_oldest bigint) RETURNS bigint
-    LANGUAGE plpgsql STABLE
-    AS $$
-DECLARE
-    v_patience CONSTANT integer := 32;  -- after this many refusals, a budget is taken to refuse the later jobs too
-    v_front "stored_queue".lane_update;
-    o "stored_queue".outlook_v1;
-    v_refusals integer := 0;
-    v_blocked_scopes bytea[] := '{}';
-BEGIN
-    FOREACH v_front IN ARRAY p_fronts LOOP
-        EXIT WHEN "stored_queue".created_at_v1(v_front.place) >= p_oldest;
-        CONTINUE WHEN v_front.scope = ANY (v_blocked_scopes);
-        o := "stored_queue".job_outlook_v1(
-            CASE WHEN p_are_lanes THEN "stored_queue".lane_front_v1(v_front, p_now) ELSE v_front.place END,
-            p_scope, p_kinds, p_now, false
-        );
-        p_oldest := least(p_oldest, o.ready_since);
-        v_refusals := v_refusals + num_nonnulls(o.refused_level);
-        o.blocked_level := least(o.blocked_level, CASE WHEN v_refusals > v_patience THEN o.refused_level END);
-        EXIT WHEN o.blocked_level = 0;
-        IF o.blocked_level = 1 THEN
-            v_blocked_scopes := v_blocked_scopes || v_front.scope;
-        END IF;
-    END LOOP;
-    RETURN p_oldest;
-END $$;
 CREATE FUNCTION stored_queue.oldest_ready_v1(p_scope bytea, p_kinds bytea[], p_now bigint) RETURNS bigint
     LANGUAGE plpgsql
     AS $$
@@ -2001,9 +2128,15 @@ CREATE FUNCTION stored_queue.open_lanes_v1(p_scope bytea, p_kind bytea, p_now bi
     AS $$
 BEGIN
     RETURN QUERY WITH updates AS MATERIALIZED (
-        SELECT * FROM "stored_queue".lane_update
-        WHERE scope BETWEEN coalesce(p_scope, '') AND coalesce(p_scope, decode(repeat('ff', 33), 'hex'))
-        ORDER BY scope LIMIT 32 * p_n
+        (
+            SELECT * FROM "stored_queue".lane_update
+            WHERE scope BETWEEN coalesce(p_scope, '') AND coalesce(p_scope, decode(repeat('ff', 33), 'hex'))
+            ORDER BY scope LIMIT 32 * p_n
+        )
+        UNION ALL SELECT scope, kind, job_group, NULL FROM "stored_queue".reserved_slot
+        WHERE p_n IS NULL AND ends_at <= p_now AND scope = coalesce(p_scope, scope)
+        UNION ALL SELECT scope, kind, job_group, place FROM "stored_queue".job
+        WHERE p_n IS NULL AND NOT ready AND not_before <= p_now AND scope = coalesce(p_scope, scope)
     ), heads AS (
         SELECT p_scope AS scope WHERE p_scope IS NOT NULL
         UNION (
@@ -2151,6 +2284,9 @@ CREATE FUNCTION stored_queue.pending_kinds_v1(p_scope bytea, p_kinds bytea[]) RE
     ) c, (VALUES (false), (true)) g (grouped)
     WHERE NOT "stored_queue".is_paused_v1(c.scope, c.kind)
 $$;
+CREATE FUNCTION stored_queue.place_at_v1(p_place bytea, p_at bigint) RETURNS bytea
+    LANGUAGE sql IMMUTABLE
+    RETURN (substr(p_place, 1, 1) || int8send(COALESCE(p_at, '9223372036854775807'::bigint)));
 CREATE FUNCTION stored_queue.purge_v1(p_ids bytea[]) RETURNS void
     LANGUAGE plpgsql
     AS $$
@@ -3443,52 +3579,52 @@ CREATE TABLE stored_queue.worker (
     details bytea NOT NULL
 )
 WITH (fillfactor='50', vacuum_truncate='false');
-INSERT INTO stored_queue.access_tokens VALUES (true, '\x7b0a202276657273696f6e223a20312c0a2022746f6b656e73223a205b0a20207b0a20202022746f6b656e5f6964223a20223635373036656339222c0a202020226e616d65223a2022726561646572222c0a20202022736861323536223a202237316564613634316631363932663834306630633437623161376634303264333239646334333462623361616638353463616631323834303938663562623833222c0a2020202273636f706573223a205b0a202020202261636d65220a2020205d2c0a202020227065726d697373696f6e73223a205b0a2020202022726561643a776f726b5f6974656d220a2020205d2c0a20202022637265617465645f6174223a20313739383334373035313037363734372c0a20202022657870697265735f6174223a206e756c6c0a20207d0a205d0a7d', '\xfc9271872d7a46ebb4a68baf1f8bc922', '\x0000000000000000000000000000000000000000000000000000000000000000');
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (726, 1, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x800006379da05b600001977420dc0070008e2bda8bbfa48c00', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (992, 2, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x800006379da05b600101977420dc007001b127b50306f1d3ba', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (995, 3, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x800006379da05b600201977420dc0070028c6361585566f12a', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (998, 4, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x800006379da05b600301977420dc007003bef275b7a48b001e', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1001, 5, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x800006379da05b600401977420dc00700496fa26bcbe2b62cd', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1007, 6, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x800006379da05b600601977420dc007006b894aae1b3ae3247', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1009, 7, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x800006379da05b600701977420dc0070078e19cff9d60530e6', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1010, 8, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x800006379da05b600801977420dc00700883cbb94f7dbe3542', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1012, 9, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x800006379da05b600901977420dc007009a1ec844c3fb7dcfd', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1015, 10, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', NULL, 1750000012000000);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1021, 11, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x800006379da079e48001977420e3d0700087d1fbcaf45034fb', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1025, 12, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', '\x800006379da079e48101977420e3d070018808c9d1b11448db', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1029, 13, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x800006379da079e48201977420e3d0700289a39c988dd89885', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1032, 14, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', NULL, 1750003602000000);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1033, 15, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x800006379da079e48401977420e3d0700488295bd9c64ae45d', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1034, 16, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x800006379da079e48501977420e3d070059226ee70e38ab77d', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1036, 17, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x800006379da079e48601977420e3d07006b7cd592c39de0d99', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1038, 18, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x800006379da079e48701977420e3d07007b2d978f2dbbd020e', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1040, 19, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x800006379da079e48801977420e3d07008b56ae00206b26938', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1041, 20, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x030006379da079e48801977420e3d07008b56ae00206b26938', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1042, 21, '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\xff0006379da079e48901977420e3d07009a9f3aea0ea9cde59', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1044, 22, '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x800006379da079e48a01977420e3d0700a8946157caebd6212', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1049, 23, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700b928cead14e2f550a', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1053, 24, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700b928cead14e2f550a', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1054, 25, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x800006379da079e48c01977420e3d0700c8d2713df8e2d0ddb', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1072, 26, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4201977420ef887002a3b4c2dd0bab908b', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1078, 27, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef8870089fb82ede970af3c6', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1080, 28, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', NULL, 1750000125000000);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1081, 29, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700a8096328d6fc1e631', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1083, 30, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4d01977420ef88700d9107990b8fd79188', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1088, 31, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4e01977420ef88700ea0339cb167287745', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1090, 32, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4f01977420ef88700fa3b810a4858a385b', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1094, 33, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', '\x800006379da0a7ab5101977420ef88701180087aa6d8a0ccc1', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1097, 34, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x800006379da0a7ab5201977420ef887012a8bb52e54f244a6d', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1099, 35, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', NULL, 1750000015000000);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1100, 36, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x800006379da0a7ab5301977420ef887013a07a675b06367268', NULL);
+INSERT INTO stored_queue.access_tokens VALUES (true, '\x7b0a202276657273696f6e223a20312c0a2022746f6b656e73223a205b0a20207b0a20202022746f6b656e5f6964223a20226633366436346232222c0a202020226e616d65223a2022726561646572222c0a20202022736861323536223a202239336132363863333763383663363962393164656439623465653334643232373863633961376263646466636633393435643534396266663666346536323537222c0a2020202273636f706573223a205b0a202020202261636d65220a2020205d2c0a202020227065726d697373696f6e73223a205b0a2020202022726561643a776f726b5f6974656d220a2020205d2c0a20202022637265617465645f6174223a20313739383335363138313537393136372c0a20202022657870697265735f6174223a206e756c6c0a20207d0a205d0a7d', '\xa376a8eb741848c3855079d419ed21d6', '\x0000000000000000000000000000000000000000000000000000000000000000');
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (726, 1, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x800006379da05b600001977420dc007000a19c55094c869af9', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (992, 2, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x800006379da05b600101977420dc007001922326b5e480c28e', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (995, 3, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x800006379da05b600201977420dc007002b00f458326e3823b', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (998, 4, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x800006379da05b600301977420dc007003b077988ea779e391', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1001, 5, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x800006379da05b600401977420dc0070048eb7e36611de83c3', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1006, 6, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x800006379da05b600601977420dc00700680beee0e7f997832', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1008, 7, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x800006379da05b600701977420dc007007946ed1876bd71680', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1009, 8, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x800006379da05b600801977420dc007008ba9e38e319c8ca02', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1011, 9, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x800006379da05b600901977420dc007009b84ca91d5228de2c', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1014, 10, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', NULL, 1750000012000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1020, 11, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x800006379da079e48001977420e3d070009aa56e0f1b96c780', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1024, 12, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', '\x800006379da079e48101977420e3d0700182d796f82c14f62f', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1028, 13, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x800006379da079e48201977420e3d070028307d1f91be655ae', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1030, 14, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', NULL, 1750003602000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1031, 15, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x800006379da079e48401977420e3d07004b70927faba10a4c3', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1032, 16, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x800006379da079e48501977420e3d070059d87d0f5d46d2344', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1034, 17, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x800006379da079e48601977420e3d070069135a2c5b19609d9', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1036, 18, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x800006379da079e48701977420e3d07007891aa9549a3b2c0c', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1038, 19, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x800006379da079e48801977420e3d07008b86f5015104d55fb', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1039, 20, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x030006379da079e48801977420e3d07008b86f5015104d55fb', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1040, 21, '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\xff0006379da079e48901977420e3d07009a06848e146022779', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1042, 22, '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x800006379da079e48a01977420e3d0700ab06a2c06113ecbce', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1048, 23, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700ba517f8eee4ced98f', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1051, 24, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700ba517f8eee4ced98f', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1052, 25, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x800006379da079e48c01977420e3d0700c94c74e3bbb93d29e', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1069, 26, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4201977420ef887002aceb5c8e8fa67468', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1074, 27, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef8870088cc39d67a5773bee', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1076, 28, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', NULL, 1750000125000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1077, 29, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700a9231a8d9bba0e901', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1079, 30, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4d01977420ef88700daf7404cb61ac467f', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1083, 31, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4e01977420ef88700eaab644d499067ff9', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1086, 32, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4f01977420ef88700f888ed0645f438a2c', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1090, 33, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', '\x800006379da0a7ab5101977420ef8870119045eeb37fd2c7f1', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1093, 34, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x800006379da0a7ab5201977420ef887012afdf8fe647458b6b', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1095, 35, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', NULL, 1750000015000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1096, 36, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x800006379da0a7ab5301977420ef887013a2ca845d0cd2a581', NULL);
 INSERT INTO stored_queue.backlog_lock VALUES (48176);
-INSERT INTO stored_queue.blob VALUES ('\x01977420dc007001b127b50306f1d3ba', true, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
-INSERT INTO stored_queue.blob VALUES ('\x01977420e3d0700087d1fbcaf45034fb', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
-INSERT INTO stored_queue.blob VALUES ('\x01977420e3d0700289a39c988dd89885', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (1, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012a8bb52e54f244a6d', '\x696e206261636b6f6666', 0, 1750000005000000, 'enqueued');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (2, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012a8bb52e54f244a6d', '\x696e206261636b6f6666', 1, 1750000005000000, 'leased');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (3, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012a8bb52e54f244a6d', '\x696e206261636b6f6666', 0, 1750000005000000, 'failed');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (4, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887013a07a675b06367268', '\x6a757374206c6561736564', 0, 1750000005000000, 'enqueued');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (5, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887013a07a675b06367268', '\x6a757374206c6561736564', 1, 1750000005000000, 'leased');
+INSERT INTO stored_queue.blob VALUES ('\x01977420dc007001922326b5e480c28e', true, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
+INSERT INTO stored_queue.blob VALUES ('\x01977420e3d070009aa56e0f1b96c780', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
+INSERT INTO stored_queue.blob VALUES ('\x01977420e3d070028307d1f91be655ae', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (1, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012afdf8fe647458b6b', '\x696e206261636b6f6666', 0, 1750000005000000, 'enqueued');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (2, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012afdf8fe647458b6b', '\x696e206261636b6f6666', 1, 1750000005000000, 'leased');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (3, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012afdf8fe647458b6b', '\x696e206261636b6f6666', 0, 1750000005000000, 'failed');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (4, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887013a2ca845d0cd2a581', '\x6a757374206c6561736564', 0, 1750000005000000, 'enqueued');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (5, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887013a2ca845d0cd2a581', '\x6a757374206c6561736564', 1, 1750000005000000, 'leased');
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', 2, 1, 1750000000000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', -1, 1, 1750000000000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', 2, 1, 1750000000000000);
@@ -3580,448 +3716,448 @@ INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', 0, -1, 1750000005000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', 1, 1, 1750000005000000);
 INSERT INTO stored_queue.data VALUES ('\x086163636f756e747337', '\x62616c616e6365');
-INSERT INTO stored_queue.feed VALUES (true, 1750001586347616, 1750001586347616);
-INSERT INTO stored_queue.job VALUES (2236611868327599557, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -5110456085014611775, 2, false, false, false, false, '\x01977420dc0070008e2bda8bbfa48c00', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x', '\x800006379da05b600001977420dc0070008e2bda8bbfa48c00', NULL, '\x01dc001cc41001977420dc0070008e2bda8bbfa48c00ac736d616c6c20726573756c74c400cc80cf0006379da05b6000020001c0c0c0c0c0c0dc010193cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a57374617473a13593cf0006379da05b6000a57374617473a13693cf0006379da05b6000a57374617473a13793cf0006379da05b6000a57374617473a13893cf0006379da05b6000a57374617473a13993cf0006379da05b6000a57374617473a2313093cf0006379da05b6000a57374617473a2313193cf0006379da05b6000a57374617473a2313293cf0006379da05b6000a57374617473a2313393cf0006379da05b6000a57374617473a2313493cf0006379da05b6000a57374617473a2313593cf0006379da05b6000a57374617473a2313693cf0006379da05b6000a57374617473a2313793cf0006379da05b6000a57374617473a2313893cf0006379da05b6000a57374617473a2313993cf0006379da05b6000a57374617473a2323093cf0006379da05b6000a57374617473a2323193cf0006379da05b6000a57374617473a2323293cf0006379da05b6000a57374617473a2323393cf0006379da05b6000a57374617473a2323493cf0006379da05b6000a57374617473a2323593cf0006379da05b6000a57374617473a2323693cf0006379da05b6000a57374617473a2323793cf0006379da05b6000a57374617473a2323893cf0006379da05b6000a57374617473a2323993cf0006379da05b6000a57374617473a2333093cf0006379da05b6000a57374617473a2333193cf0006379da05b6000a57374617473a2333293cf0006379da05b6000a57374617473a2333393cf0006379da05b6000a57374617473a2333493cf0006379da05b6000a57374617473a2333593cf0006379da05b6000a57374617473a2333693cf0006379da05b6000a57374617473a2333793cf0006379da05b6000a57374617473a2333893cf0006379da05b6000a57374617473a2333993cf0006379da05b6000a57374617473a2343093cf0006379da05b6000a57374617473a2343193cf0006379da05b6000a57374617473a2343293cf0006379da05b6000a57374617473a2343393cf0006379da05b6000a57374617473a2343493cf0006379da05b6000a57374617473a2343593cf0006379da05b6000a57374617473a2343693cf0006379da05b6000a57374617473a2343793cf0006379da05b6000a57374617473a2343893cf0006379da05b6000a57374617473a2343993cf0006379da05b6000a57374617473a2353093cf0006379da05b6000a57374617473a2353193cf0006379da05b6000a57374617473a2353293cf0006379da05b6000a57374617473a2353393cf0006379da05b6000a57374617473a2353493cf0006379da05b6000a57374617473a2353593cf0006379da05b6000a57374617473a2353693cf0006379da05b6000a57374617473a2353793cf0006379da05b6000a57374617473a2353893cf0006379da05b6000a57374617473a2353993cf0006379da05b6000a57374617473a2363093cf0006379da05b6000a57374617473a2363193cf0006379da05b6000a57374617473a2363293cf0006379da05b6000a57374617473a2363393cf0006379da05b6000a57374617473a2363493cf0006379da05b6000a57374617473a2363593cf0006379da05b6000a57374617473a2363693cf0006379da05b6000a57374617473a2363793cf0006379da05b6000a57374617473a2363893cf0006379da05b6000a57374617473a2363993cf0006379da05b6000a57374617473a2373093cf0006379da05b6000a57374617473a2373193cf0006379da05b6000a57374617473a2373293cf0006379da05b6000a57374617473a2373393cf0006379da05b6000a57374617473a2373493cf0006379da05b6000a57374617473a2373593cf0006379da05b6000a57374617473a2373693cf0006379da05b6000a57374617473a2373793cf0006379da05b6000a57374617473a2373893cf0006379da05b6000a57374617473a2373993cf0006379da05b6000a57374617473a2383093cf0006379da05b6000a57374617473a2383193cf0006379da05b6000a57374617473a2383293cf0006379da05b6000a57374617473a2383393cf0006379da05b6000a57374617473a2383493cf0006379da05b6000a57374617473a2383593cf0006379da05b6000a57374617473a2383693cf0006379da05b6000a57374617473a2383793cf0006379da05b6000a57374617473a2383893cf0006379da05b6000a57374617473a2383993cf0006379da05b6000a57374617473a2393093cf0006379da05b6000a57374617473a2393193cf0006379da05b6000a57374617473a2393293cf0006379da05b6000a57374617473a2393393cf0006379da05b6000a57374617473a2393493cf0006379da05b6000a57374617473a2393593cf0006379da05b6000a57374617473a2393693cf0006379da05b6000a57374617473a2393793cf0006379da05b6000a57374617473a2393893cf0006379da05b6000a57374617473a2393993cf0006379da05b6000a57374617473a331303093cf0006379da05b6000a57374617473a331303193cf0006379da05b6000a57374617473a331303293cf0006379da05b6000a57374617473a331303393cf0006379da05b6000a57374617473a331303493cf0006379da05b6000a57374617473a331303593cf0006379da05b6000a57374617473a331303693cf0006379da05b6000a57374617473a331303793cf0006379da05b6000a57374617473a331303893cf0006379da05b6000a57374617473a331303993cf0006379da05b6000a57374617473a331313093cf0006379da05b6000a57374617473a331313193cf0006379da05b6000a57374617473a331313293cf0006379da05b6000a57374617473a331313393cf0006379da05b6000a57374617473a331313493cf0006379da05b6000a57374617473a331313593cf0006379da05b6000a57374617473a331313693cf0006379da05b6000a57374617473a331313793cf0006379da05b6000a57374617473a331313893cf0006379da05b6000a57374617473a331313993cf0006379da05b6000a57374617473a331323093cf0006379da05b6000a57374617473a331323193cf0006379da05b6000a57374617473a331323293cf0006379da05b6000a57374617473a331323393cf0006379da05b6000a57374617473a331323493cf0006379da05b6000a57374617473a331323593cf0006379da05b6000a57374617473a331323693cf0006379da05b6000a57374617473a331323793cf0006379da05b6000a57374617473a331323893cf0006379da05b6000a57374617473a331323993cf0006379da05b6000a57374617473a331333093cf0006379da05b6000a57374617473a331333193cf0006379da05b6000a57374617473a331333293cf0006379da05b6000a57374617473a331333393cf0006379da05b6000a57374617473a331333493cf0006379da05b6000a57374617473a331333593cf0006379da05b6000a57374617473a331333693cf0006379da05b6000a57374617473a331333793cf0006379da05b6000a57374617473a331333893cf0006379da05b6000a57374617473a331333993cf0006379da05b6000a57374617473a331343093cf0006379da05b6000a57374617473a331343193cf0006379da05b6000a57374617473a331343293cf0006379da05b6000a57374617473a331343393cf0006379da05b6000a57374617473a331343493cf0006379da05b6000a57374617473a331343593cf0006379da05b6000a57374617473a331343693cf0006379da05b6000a57374617473a331343793cf0006379da05b6000a57374617473a331343893cf0006379da05b6000a57374617473a331343993cf0006379da05b6000a57374617473a331353093cf0006379da05b6000a57374617473a331353193cf0006379da05b6000a57374617473a331353293cf0006379da05b6000a57374617473a331353393cf0006379da05b6000a57374617473a331353493cf0006379da05b6000a57374617473a331353593cf0006379da05b6000a57374617473a331353693cf0006379da05b6000a57374617473a331353793cf0006379da05b6000a57374617473a331353893cf0006379da05b6000a57374617473a331353993cf0006379da05b6000a57374617473a331363093cf0006379da05b6000a57374617473a331363193cf0006379da05b6000a57374617473a331363293cf0006379da05b6000a57374617473a331363393cf0006379da05b6000a57374617473a331363493cf0006379da05b6000a57374617473a331363593cf0006379da05b6000a57374617473a331363693cf0006379da05b6000a57374617473a331363793cf0006379da05b6000a57374617473a331363893cf0006379da05b6000a57374617473a331363993cf0006379da05b6000a57374617473a331373093cf0006379da05b6000a57374617473a331373193cf0006379da05b6000a57374617473a331373293cf0006379da05b6000a57374617473a331373393cf0006379da05b6000a57374617473a331373493cf0006379da05b6000a57374617473a331373593cf0006379da05b6000a57374617473a331373693cf0006379da05b6000a57374617473a331373793cf0006379da05b6000a57374617473a331373893cf0006379da05b6000a57374617473a331373993cf0006379da05b6000a57374617473a331383093cf0006379da05b6000a57374617473a331383193cf0006379da05b6000a57374617473a331383293cf0006379da05b6000a57374617473a331383393cf0006379da05b6000a57374617473a331383493cf0006379da05b6000a57374617473a331383593cf0006379da05b6000a57374617473a331383693cf0006379da05b6000a57374617473a331383793cf0006379da05b6000a57374617473a331383893cf0006379da05b6000a57374617473a331383993cf0006379da05b6000a57374617473a331393093cf0006379da05b6000a57374617473a331393193cf0006379da05b6000a57374617473a331393293cf0006379da05b6000a57374617473a331393393cf0006379da05b6000a57374617473a331393493cf0006379da05b6000a57374617473a331393593cf0006379da05b6000a57374617473a331393693cf0006379da05b6000a57374617473a331393793cf0006379da05b6000a57374617473a331393893cf0006379da05b6000a57374617473a331393993cf0006379da05b6000a57374617473a332303093cf0006379da05b6000a57374617473a332303193cf0006379da05b6000a57374617473a332303293cf0006379da05b6000a57374617473a332303393cf0006379da05b6000a57374617473a332303493cf0006379da05b6000a57374617473a332303593cf0006379da05b6000a57374617473a332303693cf0006379da05b6000a57374617473a332303793cf0006379da05b6000a57374617473a332303893cf0006379da05b6000a57374617473a332303993cf0006379da05b6000a57374617473a332313093cf0006379da05b6000a57374617473a332313193cf0006379da05b6000a57374617473a332313293cf0006379da05b6000a57374617473a332313393cf0006379da05b6000a57374617473a332313493cf0006379da05b6000a57374617473a332313593cf0006379da05b6000a57374617473a332313693cf0006379da05b6000a57374617473a332313793cf0006379da05b6000a57374617473a332313893cf0006379da05b6000a57374617473a332313993cf0006379da05b6000a57374617473a332323093cf0006379da05b6000a57374617473a332323193cf0006379da05b6000a57374617473a332323293cf0006379da05b6000a57374617473a332323393cf0006379da05b6000a57374617473a332323493cf0006379da05b6000a57374617473a332323593cf0006379da05b6000a57374617473a332323693cf0006379da05b6000a57374617473a332323793cf0006379da05b6000a57374617473a332323893cf0006379da05b6000a57374617473a332323993cf0006379da05b6000a57374617473a332333093cf0006379da05b6000a57374617473a332333193cf0006379da05b6000a57374617473a332333293cf0006379da05b6000a57374617473a332333393cf0006379da05b6000a57374617473a332333493cf0006379da05b6000a57374617473a332333593cf0006379da05b6000a57374617473a332333693cf0006379da05b6000a57374617473a332333793cf0006379da05b6000a57374617473a332333893cf0006379da05b6000a57374617473a332333993cf0006379da05b6000a57374617473a332343093cf0006379da05b6000a57374617473a332343193cf0006379da05b6000a57374617473a332343293cf0006379da05b6000a57374617473a332343393cf0006379da05b6000a57374617473a332343493cf0006379da05b6000a57374617473a332343593cf0006379da05b6000a57374617473a332343693cf0006379da05b6000a57374617473a332343793cf0006379da05b6000a57374617473a332343893cf0006379da05b6000a57374617473a332343993cf0006379da05b6000a57374617473a332353093cf0006379da05b6000a57374617473a332353193cf0006379da05b6000a57374617473a332353293cf0006379da05b6000a57374617473a332353393cf0006379da05b6000a57374617473a332353493cf0006379da05b6000a57374617473a332353593cf0006379da05b6000a57374617473a332353693cf0006379da05b6000a57374617473a332353793cf0006379da05b6000a57374617473a332353893cf0006379da05b6000a57374617473a332353993cf0006379da05b6000a9636f6d706c65746564c000c0c00600c0c0c0c0c0c0c404646f6e6504');
-INSERT INTO stored_queue.job VALUES (-5698050190786546548, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -3357255739692058060, 2, false, false, false, false, '\x01977420dc007001b127b50306f1d3ba', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x', '\x800006379da05b600101977420dc007001b127b50306f1d3ba', NULL, '\x01dc001cc41001977420dc007001b127b50306f1d3baac6c6172676520726573756c74c400cc80cf0006379da05b6001020001c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0cd1400');
-INSERT INTO stored_queue.job VALUES (-5773154035182134666, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -5600237173374468132, 4, false, false, false, false, '\x01977420dc0070028c6361585566f12a', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x', '\x800006379da05b600201977420dc0070028c6361585566f12a', NULL, '\x01dc0016c41001977420dc0070028c6361585566f12aa9657868617573746564c400cc80cf0006379da05b6002040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164b0636f6e6e656374696f6e20726573657400a8617474656d707473c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-3874350633491375453, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -6373160008757160011, 4, false, false, false, false, '\x01977420dc007003bef275b7a48b001e', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x', '\x800006379da05b600301977420dc007003bef275b7a48b001e', NULL, '\x01dc0016c41001977420dc007003bef275b7a48b001ea974696d6564206f7574c400cc80cf0006379da05b6003040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a8746f6f20736c6f7700a774696d656f7574c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-6103482528455922608, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 5701816464551955185, 4, false, false, false, false, '\x01977420dc00700496fa26bcbe2b62cd', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x', '\x800006379da05b600401977420dc00700496fa26bcbe2b62cd', NULL, '\x01dc0023c41001977420dc00700496fa26bcbe2b62cda872656a6563746564c400cc80cf0006379da05b6004040101c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a962616420696e70757400ad6e6f745f726574727961626c65c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c001');
-INSERT INTO stored_queue.job VALUES (-1296164173859434659, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc00700595cc8d72f6d88a1a', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c656420646570656e64656e74', '\x', '\x800006379da05b600501977420dc00700595cc8d72f6d88a1a', NULL, '\x01dc0021c41001977420dc00700595cc8d72f6d88a1ab363616e63656c6c656420646570656e64656e74c400cc80cf0006379da05b6005040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a464656164d934646570656e64656e63792030313937373432302d646330302d373030342d393666612d323662636265326236326364206465616400aa646570656e64656e6379c00000c0c0c0c0c0c0c0c0c0c0c41001977420dc00700496fa26bcbe2b62cd01c41001977420dc00700496fa26bcbe2b62cd');
-INSERT INTO stored_queue.job VALUES (4088108919832996813, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc007006b894aae1b3ae3247', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x', '\x800006379da05b600601977420dc007006b894aae1b3ae3247', NULL, '\x01dc0016c41001977420dc007006b894aae1b3ae3247a963616e63656c6c6564c400cc80cf0006379da05b6006040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a963616e63656c6c6564b76279206f70657261746f723a206e6f74206e656564656400a963616e63656c6c6564c00000c0c0');
-INSERT INTO stored_queue.job VALUES (4884719074068921913, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, -6464793309757201736, 4, false, false, false, false, '\x01977420dc00700883cbb94f7dbe3542', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x', '\x800006379da05b600801977420dc00700883cbb94f7dbe3542', NULL, '\x01dc0016c41001977420dc00700883cbb94f7dbe3542a6706f69736f6ec400cc80cf0006379da05b6008040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a464656164b76c65617365206f6620776f726b6572206578706972656400a6706f69736f6ea6776f726b65720001c0c0');
-INSERT INTO stored_queue.job VALUES (4884719074068921913, 1750000002000000, 0, 1750000012000000, NULL, NULL, NULL, NULL, -1548347555598810936, 0, false, false, true, false, '\x01977420dc007009a1ec844c3fb7dcfd', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x', '\x800006379da05b600901977420dc007009a1ec844c3fb7dcfd', NULL, '\x01dc0016c41001977420dc007009a1ec844c3fb7dcfda6726561706564c400cc80cf0006379da05b6009000101c0c0cf0006379da1127b00c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a6726561706564a6776f726b657200c0a6776f726b65720001c0c0');
-INSERT INTO stored_queue.job VALUES (-2907843957084420260, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc0070078e19cff9d60530e6', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x', '\x800006379da05b600701977420dc0070078e19cff9d60530e6', NULL, '\x01dc0017c41001977420dc0070078e19cff9d60530e6a765787069726564c400cc80cf0006379da05b6007040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da079e480a765787069726564c000a765787069726564c00000c0c0cf0006379da06aa240');
-INSERT INTO stored_queue.job VALUES (-7415987431109453947, 1750000002000000, 5120, NULL, NULL, NULL, NULL, NULL, 378225149349055753, 4, true, false, false, false, '\x01977420e3d0700087d1fbcaf45034fb', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x', '\x800006379da079e48001977420e3d0700087d1fbcaf45034fb', NULL, '\x01dc0016c41001977420e3d0700087d1fbcaf45034fba86172636869766564c0cc80cf0006379da079e480040101c0c0c0c0c0c09493cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a464656164a962616420696e70757493cf0006379da079e480a86172636869766564ab6279206f70657261746f72cd1400ad6e6f745f726574727961626c65c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-775139331572649519, 1750000002000000, 5120, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d0700289a39c988dd89885', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x', '\x800006379da079e48201977420e3d0700289a39c988dd89885', NULL, '\x01dc0016c41001977420e3d0700289a39c988dd89885aa6964656d706f74656e74c0cc80cf0006379da079e482000000c0c0c0a76f726465722037c0c09193cf0006379da079e480a8656e717565756564c0cd1400c0c00000c092a463697479aa53c3a36f205061756c6f');
-INSERT INTO stored_queue.job VALUES (-9136503909618083623, 1750000002000000, 0, 1750003602000000, NULL, NULL, NULL, NULL, NULL, 0, false, false, false, false, '\x01977420e3d070039c69e1cd3e62e87d', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', '\x', '\x000006379da079e48301977420e3d070039c69e1cd3e62e87d', NULL, '\x01dc0016c41001977420e3d070039c69e1cd3e62e87da764656c61796564c40000cf0006379da079e483000000c0c0cf0006379e770d8880c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-862198801430464182, 1750000002000000, 0, NULL, 1750003602000000, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d0700488295bd9c64ae45d', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x', '\x800006379da079e48401977420e3d0700488295bd9c64ae45d', NULL, '\x01dc0017c41001977420e3d0700488295bd9c64ae45da86578706972696e67c400cc80cf0006379da079e484000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0cf0006379e770d8880');
-INSERT INTO stored_queue.job VALUES (3203655170920202558, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d070059226ee70e38ab77d', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x', '\x800006379da079e48501977420e3d070059226ee70e38ab77d', NULL, '\x01dc001ec41001977420e3d070059226ee70e38ab77dab756e6971756520646f6e65c400cc80cf0006379da079e485000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a4646f6e6502');
-INSERT INTO stored_queue.job VALUES (6568257867927652282, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07006b7cd592c39de0d99', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x', '\x800006379da079e48601977420e3d07006b7cd592c39de0d99', NULL, '\x01dc001ec41001977420e3d07006b7cd592c39de0d99ad756e69717565206c6561736564c400cc80cf0006379da079e486000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a66c656173656401');
-INSERT INTO stored_queue.job VALUES (-3719250711203656809, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07007b2d978f2dbbd020e', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x', '\x800006379da079e48701977420e3d07007b2d978f2dbbd020e', NULL, '\x01dc001ec41001977420e3d07007b2d978f2dbbd020eab756e697175652033363030c400cc80cf0006379da079e487000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a433363030cf0006379e770d8880');
-INSERT INTO stored_queue.job VALUES (-1870429927221747926, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07008b56ae00206b26938', '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x', '\x030006379da079e48801977420e3d07008b56ae00206b26938', NULL, '\x01dc0016c41001977420e3d07008b56ae00206b26938aa72656c6174c3b372696fc40003cf0006379da079e488000000c0c0c0c0c0c09293cf0006379da079e480a8656e717565756564c093cf0006379da079e480ab72657363686564756c6564aa7072696f72697479203300c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-3976487158385045245, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07009a9f3aea0ea9cde59', '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\x', '\xff0006379da079e48901977420e3d07009a9f3aea0ea9cde59', NULL, '\x01dc0016c41001977420e3d07009a9f3aea0ea9cde59a673797374656dc400ccffcf0006379da079e489000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (7175322046434000510, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d0700a8946157caebd6212', '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x', '\x800006379da079e48a01977420e3d0700a8946157caebd6212', NULL, '\x01dc0016c41001977420e3d0700a8946157caebd6212a6706175736564c400cc80cf0006379da079e48a000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (2431392953426411399, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, 6853075621491073512, 0, false, true, true, false, '\x01977420e3d0700b928cead14e2f550a', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x', '\x800006379da079e48b01977420e3d0700b928cead14e2f550a', NULL, '\x01dc0016c41001977420e3d0700b928cead14e2f550aa8726573746f726564c400cc80cf0006379da079e48b000001c0c0c0c0c0c09393cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a8726573746f726564a6776f726b657200c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-6969734898655784986, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 8709443220688408548, 2, false, false, false, true, '\x01977420ef887002a3b4c2dd0bab908b', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4201977420ef887002a3b4c2dd0bab908b', NULL, '\x01dc0024c41001977420ef887002a3b4c2dd0bab908ba473656e64c400cc80cf0006379da0a7ab420200cf0006379dfee91e60c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
-INSERT INTO stored_queue.job VALUES (-6969734898655784986, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 8709443220688408548, 2, false, false, false, true, '\x01977420ef887003887dd86a4fdc9c69', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4301977420ef887003887dd86a4fdc9c69', NULL, '\x01dc0024c41001977420ef887003887dd86a4fdc9c69a473656e64c400cc80cf0006379da0a7ab430200cf0006379dfee91e60c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
-INSERT INTO stored_queue.job VALUES (-6969734898655784986, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 8709443220688408548, 2, false, false, false, true, '\x01977420ef887004bef18d01c63fa054', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4401977420ef887004bef18d01c63fa054', NULL, '\x01dc0024c41001977420ef887004bef18d01c63fa054a473656e64c400cc80cf0006379da0a7ab440200cf0006379dfee91e60c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
-INSERT INTO stored_queue.job VALUES (1723838202818054686, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, false, false, false, '\x01977420ef8870009ed327d4a1e0dafe', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x646570656e64656e74', '\x', '\x800006379da0a7ab4001977420ef8870009ed327d4a1e0dafe', NULL, '\x01dc0022c41001977420ef8870009ed327d4a1e0dafea9646570656e64656e74c400cc80cf0006379da0a7ab40000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700c8d2713df8e2d0ddb00c41001977420e3d0700c8d2713df8e2d0ddbcf0006379da0f3f680');
-INSERT INTO stored_queue.job VALUES (7013290169231096537, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, -3450997816909184795, 1, false, false, false, false, '\x01977420e3d0700c8d2713df8e2d0ddb', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x', '\x800006379da079e48c01977420e3d0700c8d2713df8e2d0ddb', NULL, '\x01dc0023c41001977420e3d0700c8d2713df8e2d0ddba772756e6e696e67c400cc80cf0006379da079e48c0100cf0006379dfee91e60a6776f726b6572cf0006379dc46af140c0c0c0c4067061676520389693cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657295cf0006379da08926c0a8657874656e646564c003cf0006379da0a7ab4093cf0006379da0a7ab40aa636865636b706f696e74b064757261626c652c203620627974657393cf0006379da0a7ab40aa636865636b706f696e74a73620627974657393cf0006379da0a7ab40a8657874656e646564c000c0c00000ce23c34600c0c0ce0007a120a468616c66c406706167652037c0c0c0c0c0c0c0c001');
-INSERT INTO stored_queue.job VALUES (7013290169231096537, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, false, false, false, '\x01977420ef887001a1a99531de08b7d9', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x70726f63656564696e6720646570656e64656e74', '\x', '\x800006379da0a7ab4101977420ef887001a1a99531de08b7d9', NULL, '\x01dc0021c41001977420ef887001a1a99531de08b7d9b470726f63656564696e6720646570656e64656e74c400cc80cf0006379da0a7ab41000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700c8d2713df8e2d0ddb02c41001977420e3d0700c8d2713df8e2d0ddb');
-INSERT INTO stored_queue.job VALUES (6533412165075580105, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, true, '\x01977420ef887007bea1300b11cc9bc5', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef887007bea1300b11cc9bc5', NULL, '\x01dc0024c41001977420ef887007bea1300b11cc9bc5a473656e64c400cc80cf0006379da0a7ab47000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
-INSERT INTO stored_queue.job VALUES (-6969734898655784986, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 8709443220688408548, 2, false, false, false, true, '\x01977420ef887005a2bdd770929c57b3', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4501977420ef887005a2bdd770929c57b3', NULL, '\x01dc0024c41001977420ef887005a2bdd770929c57b3a473656e64c400cc80cf0006379da0a7ab450200cf0006379dfee91e60c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
-INSERT INTO stored_queue.job VALUES (-6969734898655784986, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 8709443220688408548, 2, false, false, false, true, '\x01977420ef887006939182183b0a91c0', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4601977420ef887006939182183b0a91c0', NULL, '\x01dc0024c41001977420ef887006939182183b0a91c0a473656e64c400cc80cf0006379da0a7ab460200cf0006379dfee91e60c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
-INSERT INTO stored_queue.job VALUES (-7210789335460144027, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, true, '\x01977420ef8870099e4ec8dd0f3b1589', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef8870099e4ec8dd0f3b1589', NULL, '\x01dc0024c41001977420ef8870099e4ec8dd0f3b1589a56f72646572c400cc80cf0006379da0a7ab49000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a67365636f6e64');
-INSERT INTO stored_queue.job VALUES (5454842794864742570, 1750000005000000, 0, 1750000125000000, NULL, NULL, NULL, NULL, -7468464157641639764, 0, false, false, true, true, '\x01977420ef8870089fb82ede970af3c6', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef8870089fb82ede970af3c6', NULL, '\x01dc0024c41001977420ef8870089fb82ede970af3c6a56f72646572c400cc80cf0006379da0a7ab480001cf0006379dfee91e60c0c0cf0006379da7ceb940c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a56669727374');
-INSERT INTO stored_queue.job VALUES (333318947180864825, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420ef88700b9756be9f090ed590', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4b01977420ef88700b9756be9f090ed590', NULL, '\x01dc0016c41001977420ef88700b9756be9f090ed590a873796e633a63726dc400cc80cf0006379da0a7ab4b000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (333318947180864825, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420ef88700c9f343a2bb109253a', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4c01977420ef88700c9f343a2bb109253a', NULL, '\x01dc0016c41001977420ef88700c9f343a2bb109253aa873796e633a63726dc400cc80cf0006379da0a7ab4c000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-6106103369773765263, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750001586347616, -6106103369773765263, 1, false, false, false, false, '\x01977420ef88700a8096328d6fc1e631', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700a8096328d6fc1e631', '\x776f726b6572', '\x01dc0016c41001977420ef88700a8096328d6fc1e631a873796e633a63726dc400cc80cf0006379da0a7ab4a000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (946521750194479925, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, true, '\x01977420ef88700d9107990b8fd79188', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700d9107990b8fd79188', NULL, '\x01dc0024c41001977420ef88700d9107990b8fd79188a473656e64c400cc80cf0006379da0a7ab4d000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
-INSERT INTO stored_queue.job VALUES (-3812834072311698239, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, true, '\x01977420ef88701087e7ec80b7af272c', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab5001977420ef88701087e7ec80b7af272c', NULL, '\x01dc0025c41001977420ef88701087e7ec80b7af272ca5656d626564c400cc80cf0006379da0a7ab50000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a978');
-INSERT INTO stored_queue.job VALUES (-3812834072311698239, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, false, false, true, '\x01977420ef88700ea0339cb167287745', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4e01977420ef88700ea0339cb167287745', NULL, '\x01dc0025c41001977420ef88700ea0339cb167287745a5656d626564c400cc80cf0006379da0a7ab4e000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9ccc9');
-INSERT INTO stored_queue.job VALUES (3041108744605863768, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, 9146675301655990078, 1, false, false, false, true, '\x01977420ef88700fa3b810a4858a385b', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4f01977420ef88700fa3b810a4858a385b', NULL, '\x01dc0025c41001977420ef88700fa3b810a4858a385ba5656d626564c400cc80cf0006379da0a7ab4f0100cf0006379dfee91e61a6776f726b6572cf0006379dc46af140c0c0c0c09593cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a872656c6561736564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a57374617473a7636f737420373000c0c00000ce23c34600c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a932');
-INSERT INTO stored_queue.job VALUES (7812982114230248500, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420ef88701180087aa6d8a0ccc1', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', '\x', '\x800006379da0a7ab5101977420ef88701180087aa6d8a0ccc1', NULL, '\x01dc0025c41001977420ef88701180087aa6d8a0ccc1a5696e646578c400cc80cf0006379da0a7ab51000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c000');
-INSERT INTO stored_queue.job VALUES (-1072690963694638752, 1750000005000000, 0, 1750000015000000, NULL, NULL, NULL, NULL, 170322702913868447, 0, false, false, true, false, '\x01977420ef887012a8bb52e54f244a6d', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x', '\x800006379da0a7ab5201977420ef887012a8bb52e54f244a6d', NULL, '\x01dc0016c41001977420ef887012a8bb52e54f244a6daa696e206261636b6f6666c400cc80cf0006379da0a7ab520001cf0006379dfee91e60c0c0cf0006379da14041c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-3143792782585996110, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750001586347616, -3143792782585996110, 1, false, false, false, false, '\x01977420ef887013a07a675b06367268', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x', '\x800006379da0a7ab5301977420ef887013a07a675b06367268', '\x776f726b6572', '\x01dc0016c41001977420ef887013a07a675b06367268ab6a757374206c6561736564c400cc80cf0006379da0a7ab53000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88700ea0339cb167287745', 201);
-INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88700fa3b810a4858a385b', 50);
-INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88701087e7ec80b7af272c', 120);
-INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88701180087aa6d8a0ccc1', 0);
-INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', false, '\x6f726465722037', '\x01977420e3d0700289a39c988dd89885');
-INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x646f6e65', '\x01977420e3d070059226ee70e38ab77d');
-INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x6c6561736564', '\x01977420e3d07006b7cd592c39de0d99');
-INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x33363030', '\x01977420e3d07007b2d978f2dbbd020e');
+INSERT INTO stored_queue.feed VALUES (true, 1750004125387140, 1750004125387140);
+INSERT INTO stored_queue.job VALUES (-6826704744689620626, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 8986039218614217937, 2, false, false, false, false, '\x01977420dc007000a19c55094c869af9', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x', '\x800006379da05b600001977420dc007000a19c55094c869af9', NULL, '\x01dc001cc41001977420dc007000a19c55094c869af9ac736d616c6c20726573756c74c400cc80cf0006379da05b6000020001c0c0c0c0c0c0dc010193cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a57374617473a13593cf0006379da05b6000a57374617473a13693cf0006379da05b6000a57374617473a13793cf0006379da05b6000a57374617473a13893cf0006379da05b6000a57374617473a13993cf0006379da05b6000a57374617473a2313093cf0006379da05b6000a57374617473a2313193cf0006379da05b6000a57374617473a2313293cf0006379da05b6000a57374617473a2313393cf0006379da05b6000a57374617473a2313493cf0006379da05b6000a57374617473a2313593cf0006379da05b6000a57374617473a2313693cf0006379da05b6000a57374617473a2313793cf0006379da05b6000a57374617473a2313893cf0006379da05b6000a57374617473a2313993cf0006379da05b6000a57374617473a2323093cf0006379da05b6000a57374617473a2323193cf0006379da05b6000a57374617473a2323293cf0006379da05b6000a57374617473a2323393cf0006379da05b6000a57374617473a2323493cf0006379da05b6000a57374617473a2323593cf0006379da05b6000a57374617473a2323693cf0006379da05b6000a57374617473a2323793cf0006379da05b6000a57374617473a2323893cf0006379da05b6000a57374617473a2323993cf0006379da05b6000a57374617473a2333093cf0006379da05b6000a57374617473a2333193cf0006379da05b6000a57374617473a2333293cf0006379da05b6000a57374617473a2333393cf0006379da05b6000a57374617473a2333493cf0006379da05b6000a57374617473a2333593cf0006379da05b6000a57374617473a2333693cf0006379da05b6000a57374617473a2333793cf0006379da05b6000a57374617473a2333893cf0006379da05b6000a57374617473a2333993cf0006379da05b6000a57374617473a2343093cf0006379da05b6000a57374617473a2343193cf0006379da05b6000a57374617473a2343293cf0006379da05b6000a57374617473a2343393cf0006379da05b6000a57374617473a2343493cf0006379da05b6000a57374617473a2343593cf0006379da05b6000a57374617473a2343693cf0006379da05b6000a57374617473a2343793cf0006379da05b6000a57374617473a2343893cf0006379da05b6000a57374617473a2343993cf0006379da05b6000a57374617473a2353093cf0006379da05b6000a57374617473a2353193cf0006379da05b6000a57374617473a2353293cf0006379da05b6000a57374617473a2353393cf0006379da05b6000a57374617473a2353493cf0006379da05b6000a57374617473a2353593cf0006379da05b6000a57374617473a2353693cf0006379da05b6000a57374617473a2353793cf0006379da05b6000a57374617473a2353893cf0006379da05b6000a57374617473a2353993cf0006379da05b6000a57374617473a2363093cf0006379da05b6000a57374617473a2363193cf0006379da05b6000a57374617473a2363293cf0006379da05b6000a57374617473a2363393cf0006379da05b6000a57374617473a2363493cf0006379da05b6000a57374617473a2363593cf0006379da05b6000a57374617473a2363693cf0006379da05b6000a57374617473a2363793cf0006379da05b6000a57374617473a2363893cf0006379da05b6000a57374617473a2363993cf0006379da05b6000a57374617473a2373093cf0006379da05b6000a57374617473a2373193cf0006379da05b6000a57374617473a2373293cf0006379da05b6000a57374617473a2373393cf0006379da05b6000a57374617473a2373493cf0006379da05b6000a57374617473a2373593cf0006379da05b6000a57374617473a2373693cf0006379da05b6000a57374617473a2373793cf0006379da05b6000a57374617473a2373893cf0006379da05b6000a57374617473a2373993cf0006379da05b6000a57374617473a2383093cf0006379da05b6000a57374617473a2383193cf0006379da05b6000a57374617473a2383293cf0006379da05b6000a57374617473a2383393cf0006379da05b6000a57374617473a2383493cf0006379da05b6000a57374617473a2383593cf0006379da05b6000a57374617473a2383693cf0006379da05b6000a57374617473a2383793cf0006379da05b6000a57374617473a2383893cf0006379da05b6000a57374617473a2383993cf0006379da05b6000a57374617473a2393093cf0006379da05b6000a57374617473a2393193cf0006379da05b6000a57374617473a2393293cf0006379da05b6000a57374617473a2393393cf0006379da05b6000a57374617473a2393493cf0006379da05b6000a57374617473a2393593cf0006379da05b6000a57374617473a2393693cf0006379da05b6000a57374617473a2393793cf0006379da05b6000a57374617473a2393893cf0006379da05b6000a57374617473a2393993cf0006379da05b6000a57374617473a331303093cf0006379da05b6000a57374617473a331303193cf0006379da05b6000a57374617473a331303293cf0006379da05b6000a57374617473a331303393cf0006379da05b6000a57374617473a331303493cf0006379da05b6000a57374617473a331303593cf0006379da05b6000a57374617473a331303693cf0006379da05b6000a57374617473a331303793cf0006379da05b6000a57374617473a331303893cf0006379da05b6000a57374617473a331303993cf0006379da05b6000a57374617473a331313093cf0006379da05b6000a57374617473a331313193cf0006379da05b6000a57374617473a331313293cf0006379da05b6000a57374617473a331313393cf0006379da05b6000a57374617473a331313493cf0006379da05b6000a57374617473a331313593cf0006379da05b6000a57374617473a331313693cf0006379da05b6000a57374617473a331313793cf0006379da05b6000a57374617473a331313893cf0006379da05b6000a57374617473a331313993cf0006379da05b6000a57374617473a331323093cf0006379da05b6000a57374617473a331323193cf0006379da05b6000a57374617473a331323293cf0006379da05b6000a57374617473a331323393cf0006379da05b6000a57374617473a331323493cf0006379da05b6000a57374617473a331323593cf0006379da05b6000a57374617473a331323693cf0006379da05b6000a57374617473a331323793cf0006379da05b6000a57374617473a331323893cf0006379da05b6000a57374617473a331323993cf0006379da05b6000a57374617473a331333093cf0006379da05b6000a57374617473a331333193cf0006379da05b6000a57374617473a331333293cf0006379da05b6000a57374617473a331333393cf0006379da05b6000a57374617473a331333493cf0006379da05b6000a57374617473a331333593cf0006379da05b6000a57374617473a331333693cf0006379da05b6000a57374617473a331333793cf0006379da05b6000a57374617473a331333893cf0006379da05b6000a57374617473a331333993cf0006379da05b6000a57374617473a331343093cf0006379da05b6000a57374617473a331343193cf0006379da05b6000a57374617473a331343293cf0006379da05b6000a57374617473a331343393cf0006379da05b6000a57374617473a331343493cf0006379da05b6000a57374617473a331343593cf0006379da05b6000a57374617473a331343693cf0006379da05b6000a57374617473a331343793cf0006379da05b6000a57374617473a331343893cf0006379da05b6000a57374617473a331343993cf0006379da05b6000a57374617473a331353093cf0006379da05b6000a57374617473a331353193cf0006379da05b6000a57374617473a331353293cf0006379da05b6000a57374617473a331353393cf0006379da05b6000a57374617473a331353493cf0006379da05b6000a57374617473a331353593cf0006379da05b6000a57374617473a331353693cf0006379da05b6000a57374617473a331353793cf0006379da05b6000a57374617473a331353893cf0006379da05b6000a57374617473a331353993cf0006379da05b6000a57374617473a331363093cf0006379da05b6000a57374617473a331363193cf0006379da05b6000a57374617473a331363293cf0006379da05b6000a57374617473a331363393cf0006379da05b6000a57374617473a331363493cf0006379da05b6000a57374617473a331363593cf0006379da05b6000a57374617473a331363693cf0006379da05b6000a57374617473a331363793cf0006379da05b6000a57374617473a331363893cf0006379da05b6000a57374617473a331363993cf0006379da05b6000a57374617473a331373093cf0006379da05b6000a57374617473a331373193cf0006379da05b6000a57374617473a331373293cf0006379da05b6000a57374617473a331373393cf0006379da05b6000a57374617473a331373493cf0006379da05b6000a57374617473a331373593cf0006379da05b6000a57374617473a331373693cf0006379da05b6000a57374617473a331373793cf0006379da05b6000a57374617473a331373893cf0006379da05b6000a57374617473a331373993cf0006379da05b6000a57374617473a331383093cf0006379da05b6000a57374617473a331383193cf0006379da05b6000a57374617473a331383293cf0006379da05b6000a57374617473a331383393cf0006379da05b6000a57374617473a331383493cf0006379da05b6000a57374617473a331383593cf0006379da05b6000a57374617473a331383693cf0006379da05b6000a57374617473a331383793cf0006379da05b6000a57374617473a331383893cf0006379da05b6000a57374617473a331383993cf0006379da05b6000a57374617473a331393093cf0006379da05b6000a57374617473a331393193cf0006379da05b6000a57374617473a331393293cf0006379da05b6000a57374617473a331393393cf0006379da05b6000a57374617473a331393493cf0006379da05b6000a57374617473a331393593cf0006379da05b6000a57374617473a331393693cf0006379da05b6000a57374617473a331393793cf0006379da05b6000a57374617473a331393893cf0006379da05b6000a57374617473a331393993cf0006379da05b6000a57374617473a332303093cf0006379da05b6000a57374617473a332303193cf0006379da05b6000a57374617473a332303293cf0006379da05b6000a57374617473a332303393cf0006379da05b6000a57374617473a332303493cf0006379da05b6000a57374617473a332303593cf0006379da05b6000a57374617473a332303693cf0006379da05b6000a57374617473a332303793cf0006379da05b6000a57374617473a332303893cf0006379da05b6000a57374617473a332303993cf0006379da05b6000a57374617473a332313093cf0006379da05b6000a57374617473a332313193cf0006379da05b6000a57374617473a332313293cf0006379da05b6000a57374617473a332313393cf0006379da05b6000a57374617473a332313493cf0006379da05b6000a57374617473a332313593cf0006379da05b6000a57374617473a332313693cf0006379da05b6000a57374617473a332313793cf0006379da05b6000a57374617473a332313893cf0006379da05b6000a57374617473a332313993cf0006379da05b6000a57374617473a332323093cf0006379da05b6000a57374617473a332323193cf0006379da05b6000a57374617473a332323293cf0006379da05b6000a57374617473a332323393cf0006379da05b6000a57374617473a332323493cf0006379da05b6000a57374617473a332323593cf0006379da05b6000a57374617473a332323693cf0006379da05b6000a57374617473a332323793cf0006379da05b6000a57374617473a332323893cf0006379da05b6000a57374617473a332323993cf0006379da05b6000a57374617473a332333093cf0006379da05b6000a57374617473a332333193cf0006379da05b6000a57374617473a332333293cf0006379da05b6000a57374617473a332333393cf0006379da05b6000a57374617473a332333493cf0006379da05b6000a57374617473a332333593cf0006379da05b6000a57374617473a332333693cf0006379da05b6000a57374617473a332333793cf0006379da05b6000a57374617473a332333893cf0006379da05b6000a57374617473a332333993cf0006379da05b6000a57374617473a332343093cf0006379da05b6000a57374617473a332343193cf0006379da05b6000a57374617473a332343293cf0006379da05b6000a57374617473a332343393cf0006379da05b6000a57374617473a332343493cf0006379da05b6000a57374617473a332343593cf0006379da05b6000a57374617473a332343693cf0006379da05b6000a57374617473a332343793cf0006379da05b6000a57374617473a332343893cf0006379da05b6000a57374617473a332343993cf0006379da05b6000a57374617473a332353093cf0006379da05b6000a57374617473a332353193cf0006379da05b6000a57374617473a332353293cf0006379da05b6000a57374617473a332353393cf0006379da05b6000a57374617473a332353493cf0006379da05b6000a57374617473a332353593cf0006379da05b6000a57374617473a332353693cf0006379da05b6000a57374617473a332353793cf0006379da05b6000a57374617473a332353893cf0006379da05b6000a57374617473a332353993cf0006379da05b6000a9636f6d706c65746564c000c0c00600c0c0c0c0c0c0c404646f6e6504');
+INSERT INTO stored_queue.job VALUES (-1872656627983066547, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 859635266016892382, 2, false, false, false, false, '\x01977420dc007001922326b5e480c28e', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x', '\x800006379da05b600101977420dc007001922326b5e480c28e', NULL, '\x01dc001cc41001977420dc007001922326b5e480c28eac6c6172676520726573756c74c400cc80cf0006379da05b6001020001c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0cd1400');
+INSERT INTO stored_queue.job VALUES (-713889588031953814, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 7039473833468480028, 4, false, false, false, false, '\x01977420dc007002b00f458326e3823b', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x', '\x800006379da05b600201977420dc007002b00f458326e3823b', NULL, '\x01dc0016c41001977420dc007002b00f458326e3823ba9657868617573746564c400cc80cf0006379da05b6002040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164b0636f6e6e656374696f6e20726573657400a8617474656d707473c00000c0c0');
+INSERT INTO stored_queue.job VALUES (2372101294641667430, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 7064080584924008, 4, false, false, false, false, '\x01977420dc007003b077988ea779e391', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x', '\x800006379da05b600301977420dc007003b077988ea779e391', NULL, '\x01dc0016c41001977420dc007003b077988ea779e391a974696d6564206f7574c400cc80cf0006379da05b6003040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a8746f6f20736c6f7700a774696d656f7574c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-5658495570095814984, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 3843960447515924829, 4, false, false, false, false, '\x01977420dc0070048eb7e36611de83c3', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x', '\x800006379da05b600401977420dc0070048eb7e36611de83c3', NULL, '\x01dc0023c41001977420dc0070048eb7e36611de83c3a872656a6563746564c400cc80cf0006379da05b6004040101c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a962616420696e70757400ad6e6f745f726574727961626c65c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c001');
+INSERT INTO stored_queue.job VALUES (-9205952818264090154, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc007005926bf18697db1bb0', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c656420646570656e64656e74', '\x', '\x800006379da05b600501977420dc007005926bf18697db1bb0', NULL, '\x01dc0021c41001977420dc007005926bf18697db1bb0b363616e63656c6c656420646570656e64656e74c400cc80cf0006379da05b6005040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a464656164d934646570656e64656e63792030313937373432302d646330302d373030342d386562372d653336363131646538336333206465616400aa646570656e64656e6379c00000c0c0c0c0c0c0c0c0c0c0c41001977420dc0070048eb7e36611de83c301c41001977420dc0070048eb7e36611de83c3');
+INSERT INTO stored_queue.job VALUES (5951492052713970201, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc00700680beee0e7f997832', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x', '\x800006379da05b600601977420dc00700680beee0e7f997832', NULL, '\x01dc0016c41001977420dc00700680beee0e7f997832a963616e63656c6c6564c400cc80cf0006379da05b6006040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a963616e63656c6c6564b76279206f70657261746f723a206e6f74206e656564656400a963616e63656c6c6564c00000c0c0');
+INSERT INTO stored_queue.job VALUES (2997905086050564016, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, -8767409975174499817, 4, false, false, false, false, '\x01977420dc007008ba9e38e319c8ca02', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x', '\x800006379da05b600801977420dc007008ba9e38e319c8ca02', NULL, '\x01dc0016c41001977420dc007008ba9e38e319c8ca02a6706f69736f6ec400cc80cf0006379da05b6008040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a464656164b76c65617365206f6620776f726b6572206578706972656400a6706f69736f6ea6776f726b65720001c0c0');
+INSERT INTO stored_queue.job VALUES (2997905086050564016, 1750000002000000, 0, 1750000012000000, NULL, NULL, NULL, NULL, -1645076620326161618, 0, false, false, true, false, '\x01977420dc007009b84ca91d5228de2c', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x', '\x800006379da05b600901977420dc007009b84ca91d5228de2c', NULL, '\x01dc0016c41001977420dc007009b84ca91d5228de2ca6726561706564c400cc80cf0006379da05b6009000101c0c0cf0006379da1127b00c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a6726561706564a6776f726b657200c0a6776f726b65720001c0c0');
+INSERT INTO stored_queue.job VALUES (-4843261962419419854, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc007007946ed1876bd71680', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x', '\x800006379da05b600701977420dc007007946ed1876bd71680', NULL, '\x01dc0017c41001977420dc007007946ed1876bd71680a765787069726564c400cc80cf0006379da05b6007040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da079e480a765787069726564c000a765787069726564c00000c0c0cf0006379da06aa240');
+INSERT INTO stored_queue.job VALUES (8109247253718803793, 1750000002000000, 5120, NULL, NULL, NULL, NULL, NULL, -4652574180786337460, 4, true, false, false, false, '\x01977420e3d070009aa56e0f1b96c780', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x', '\x800006379da079e48001977420e3d070009aa56e0f1b96c780', NULL, '\x01dc0016c41001977420e3d070009aa56e0f1b96c780a86172636869766564c0cc80cf0006379da079e480040101c0c0c0c0c0c09493cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a464656164a962616420696e70757493cf0006379da079e480a86172636869766564ab6279206f70657261746f72cd1400ad6e6f745f726574727961626c65c00000c0c0');
+INSERT INTO stored_queue.job VALUES (3594505616521556719, 1750000002000000, 5120, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d070028307d1f91be655ae', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x', '\x800006379da079e48201977420e3d070028307d1f91be655ae', NULL, '\x01dc0016c41001977420e3d070028307d1f91be655aeaa6964656d706f74656e74c0cc80cf0006379da079e482000000c0c0c0a76f726465722037c0c09193cf0006379da079e480a8656e717565756564c0cd1400c0c00000c092a463697479aa53c3a36f205061756c6f');
+INSERT INTO stored_queue.job VALUES (-1620909264382708529, 1750000002000000, 0, 1750003602000000, NULL, NULL, NULL, NULL, NULL, 0, false, false, false, false, '\x01977420e3d07003aa072c7aab90ed16', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', '\x', '\x000006379da079e48301977420e3d07003aa072c7aab90ed16', NULL, '\x01dc0016c41001977420e3d07003aa072c7aab90ed16a764656c61796564c40000cf0006379da079e483000000c0c0cf0006379e770d8880c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-5813808147598547549, 1750000002000000, 0, NULL, 1750003602000000, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07004b70927faba10a4c3', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x', '\x800006379da079e48401977420e3d07004b70927faba10a4c3', NULL, '\x01dc0017c41001977420e3d07004b70927faba10a4c3a86578706972696e67c400cc80cf0006379da079e484000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0cf0006379e770d8880');
+INSERT INTO stored_queue.job VALUES (7057117476059488002, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d070059d87d0f5d46d2344', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x', '\x800006379da079e48501977420e3d070059d87d0f5d46d2344', NULL, '\x01dc001ec41001977420e3d070059d87d0f5d46d2344ab756e6971756520646f6e65c400cc80cf0006379da079e485000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a4646f6e6502');
+INSERT INTO stored_queue.job VALUES (65282169770088800, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d070069135a2c5b19609d9', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x', '\x800006379da079e48601977420e3d070069135a2c5b19609d9', NULL, '\x01dc001ec41001977420e3d070069135a2c5b19609d9ad756e69717565206c6561736564c400cc80cf0006379da079e486000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a66c656173656401');
+INSERT INTO stored_queue.job VALUES (-8023878495127217831, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07007891aa9549a3b2c0c', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x', '\x800006379da079e48701977420e3d07007891aa9549a3b2c0c', NULL, '\x01dc001ec41001977420e3d07007891aa9549a3b2c0cab756e697175652033363030c400cc80cf0006379da079e487000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a433363030cf0006379e770d8880');
+INSERT INTO stored_queue.job VALUES (-7507004768988519072, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07008b86f5015104d55fb', '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x', '\x030006379da079e48801977420e3d07008b86f5015104d55fb', NULL, '\x01dc0016c41001977420e3d07008b86f5015104d55fbaa72656c6174c3b372696fc40003cf0006379da079e488000000c0c0c0c0c0c09293cf0006379da079e480a8656e717565756564c093cf0006379da079e480ab72657363686564756c6564aa7072696f72697479203300c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-4433530306113642129, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07009a06848e146022779', '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\x', '\xff0006379da079e48901977420e3d07009a06848e146022779', NULL, '\x01dc0016c41001977420e3d07009a06848e146022779a673797374656dc400ccffcf0006379da079e489000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (1768407353938747009, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d0700ab06a2c06113ecbce', '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x', '\x800006379da079e48a01977420e3d0700ab06a2c06113ecbce', NULL, '\x01dc0016c41001977420e3d0700ab06a2c06113ecbcea6706175736564c400cc80cf0006379da079e48a000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-245254446421947637, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, 3252760057097680152, 0, false, true, true, false, '\x01977420e3d0700ba517f8eee4ced98f', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x', '\x800006379da079e48b01977420e3d0700ba517f8eee4ced98f', NULL, '\x01dc0016c41001977420e3d0700ba517f8eee4ced98fa8726573746f726564c400cc80cf0006379da079e48b000001c0c0c0c0c0c09393cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a8726573746f726564a6776f726b657200c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (5059080012804666157, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -2593880688542081742, 2, false, false, false, true, '\x01977420ef887002aceb5c8e8fa67468', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4201977420ef887002aceb5c8e8fa67468', NULL, '\x01dc0024c41001977420ef887002aceb5c8e8fa67468a473656e64c400cc80cf0006379da0a7ab420200cf0006379e963fc984c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
+INSERT INTO stored_queue.job VALUES (5059080012804666157, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -2593880688542081742, 2, false, false, false, true, '\x01977420ef8870039ff72bd3935eae96', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4301977420ef8870039ff72bd3935eae96', NULL, '\x01dc0024c41001977420ef8870039ff72bd3935eae96a473656e64c400cc80cf0006379da0a7ab430200cf0006379e963fc984c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
+INSERT INTO stored_queue.job VALUES (5059080012804666157, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -2593880688542081742, 2, false, false, false, true, '\x01977420ef887004ae78f72f3a652c8b', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4401977420ef887004ae78f72f3a652c8b', NULL, '\x01dc0024c41001977420ef887004ae78f72f3a652c8ba473656e64c400cc80cf0006379da0a7ab440200cf0006379e963fc984c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
+INSERT INTO stored_queue.job VALUES (9200995873671542456, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, false, false, false, '\x01977420ef8870009896f602b0da4c48', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x646570656e64656e74', '\x', '\x800006379da0a7ab4001977420ef8870009896f602b0da4c48', NULL, '\x01dc0022c41001977420ef8870009896f602b0da4c48a9646570656e64656e74c400cc80cf0006379da0a7ab40000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700c94c74e3bbb93d29e00c41001977420e3d0700c94c74e3bbb93d29ecf0006379da0f3f680');
+INSERT INTO stored_queue.job VALUES (5234191579896748566, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, -415462235625207967, 1, false, false, false, false, '\x01977420e3d0700c94c74e3bbb93d29e', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x', '\x800006379da079e48c01977420e3d0700c94c74e3bbb93d29e', NULL, '\x01dc0023c41001977420e3d0700c94c74e3bbb93d29ea772756e6e696e67c400cc80cf0006379da079e48c0100cf0006379e963fc984a6776f726b6572cf0006379dc46af140c0c0c0c4067061676520389693cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657295cf0006379da08926c0a8657874656e646564c003cf0006379da0a7ab4093cf0006379da0a7ab40aa636865636b706f696e74b064757261626c652c203620627974657393cf0006379da0a7ab40aa636865636b706f696e74a73620627974657393cf0006379da0a7ab40a8657874656e646564c000c0c00000ce23c34600c0c0ce0007a120a468616c66c406706167652037c0c0c0c0c0c0c0c001');
+INSERT INTO stored_queue.job VALUES (5234191579896748566, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, false, false, false, '\x01977420ef8870018aada8b869383004', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x70726f63656564696e6720646570656e64656e74', '\x', '\x800006379da0a7ab4101977420ef8870018aada8b869383004', NULL, '\x01dc0021c41001977420ef8870018aada8b869383004b470726f63656564696e6720646570656e64656e74c400cc80cf0006379da0a7ab41000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700c94c74e3bbb93d29e02c41001977420e3d0700c94c74e3bbb93d29e');
+INSERT INTO stored_queue.job VALUES (-1010538680805531123, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, true, '\x01977420ef887007bcb6b9372306c4a2', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef887007bcb6b9372306c4a2', NULL, '\x01dc0024c41001977420ef887007bcb6b9372306c4a2a473656e64c400cc80cf0006379da0a7ab47000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
+INSERT INTO stored_queue.job VALUES (5059080012804666157, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -2593880688542081742, 2, false, false, false, true, '\x01977420ef887005a6f4c50b98700922', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4501977420ef887005a6f4c50b98700922', NULL, '\x01dc0024c41001977420ef887005a6f4c50b98700922a473656e64c400cc80cf0006379da0a7ab450200cf0006379e963fc984c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
+INSERT INTO stored_queue.job VALUES (5059080012804666157, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -2593880688542081742, 2, false, false, false, true, '\x01977420ef887006966df5a498e7e475', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4601977420ef887006966df5a498e7e475', NULL, '\x01dc0024c41001977420ef887006966df5a498e7e475a473656e64c400cc80cf0006379da0a7ab460200cf0006379e963fc984c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
+INSERT INTO stored_queue.job VALUES (1169779204133348991, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, true, '\x01977420ef887009a3d0449568bab029', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef887009a3d0449568bab029', NULL, '\x01dc0024c41001977420ef887009a3d0449568bab029a56f72646572c400cc80cf0006379da0a7ab49000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a67365636f6e64');
+INSERT INTO stored_queue.job VALUES (-7605038193951796609, 1750000005000000, 0, 1750000125000000, NULL, NULL, NULL, NULL, 7353034913729370817, 0, false, false, true, true, '\x01977420ef8870088cc39d67a5773bee', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef8870088cc39d67a5773bee', NULL, '\x01dc0024c41001977420ef8870088cc39d67a5773beea56f72646572c400cc80cf0006379da0a7ab480001cf0006379e963fc984c0c0cf0006379da7ceb940c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a56669727374');
+INSERT INTO stored_queue.job VALUES (-4048078413526569302, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420ef88700b8f7a3ca9d5685247', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4b01977420ef88700b8f7a3ca9d5685247', NULL, '\x01dc0016c41001977420ef88700b8f7a3ca9d5685247a873796e633a63726dc400cc80cf0006379da0a7ab4b000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-4048078413526569302, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420ef88700cb877be4d37ba3cdd', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4c01977420ef88700cb877be4d37ba3cdd', NULL, '\x01dc0016c41001977420ef88700cb877be4d37ba3cdda873796e633a63726dc400cc80cf0006379da0a7ab4c000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (4121869843076165748, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750004125387140, 4121869843076165748, 1, false, false, false, false, '\x01977420ef88700a9231a8d9bba0e901', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700a9231a8d9bba0e901', '\x776f726b6572', '\x01dc0016c41001977420ef88700a9231a8d9bba0e901a873796e633a63726dc400cc80cf0006379da0a7ab4a000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (521364790025829803, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, true, '\x01977420ef88700daf7404cb61ac467f', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700daf7404cb61ac467f', NULL, '\x01dc0024c41001977420ef88700daf7404cb61ac467fa473656e64c400cc80cf0006379da0a7ab4d000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
+INSERT INTO stored_queue.job VALUES (-2025597728986675471, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, true, '\x01977420ef8870109c576187808cf653', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab5001977420ef8870109c576187808cf653', NULL, '\x01dc0025c41001977420ef8870109c576187808cf653a5656d626564c400cc80cf0006379da0a7ab50000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a978');
+INSERT INTO stored_queue.job VALUES (-2025597728986675471, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, false, false, true, '\x01977420ef88700eaab644d499067ff9', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4e01977420ef88700eaab644d499067ff9', NULL, '\x01dc0025c41001977420ef88700eaab644d499067ff9a5656d626564c400cc80cf0006379da0a7ab4e000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9ccc9');
+INSERT INTO stored_queue.job VALUES (1275775980350520514, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, -1058088890157728886, 1, false, false, false, true, '\x01977420ef88700f888ed0645f438a2c', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4f01977420ef88700f888ed0645f438a2c', NULL, '\x01dc0025c41001977420ef88700f888ed0645f438a2ca5656d626564c400cc80cf0006379da0a7ab4f0100cf0006379e963fc985a6776f726b6572cf0006379dc46af140c0c0c0c09593cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a872656c6561736564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a57374617473a7636f737420373000c0c00000ce23c34600c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a932');
+INSERT INTO stored_queue.job VALUES (-6428944605950721484, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420ef8870119045eeb37fd2c7f1', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', '\x', '\x800006379da0a7ab5101977420ef8870119045eeb37fd2c7f1', NULL, '\x01dc0025c41001977420ef8870119045eeb37fd2c7f1a5696e646578c400cc80cf0006379da0a7ab51000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c000');
+INSERT INTO stored_queue.job VALUES (484668450569367393, 1750000005000000, 0, 1750000015000000, NULL, NULL, NULL, NULL, 4274849388812520742, 0, false, false, true, false, '\x01977420ef887012afdf8fe647458b6b', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x', '\x800006379da0a7ab5201977420ef887012afdf8fe647458b6b', NULL, '\x01dc0016c41001977420ef887012afdf8fe647458b6baa696e206261636b6f6666c400cc80cf0006379da0a7ab520001cf0006379e963fc984c0c0cf0006379da14041c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-4157061755701119571, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750004125387140, -4157061755701119571, 1, false, false, false, false, '\x01977420ef887013a2ca845d0cd2a581', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x', '\x800006379da0a7ab5301977420ef887013a2ca845d0cd2a581', '\x776f726b6572', '\x01dc0016c41001977420ef887013a2ca845d0cd2a581ab6a757374206c6561736564c400cc80cf0006379da0a7ab53000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88700eaab644d499067ff9', 201);
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88700f888ed0645f438a2c', 50);
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef8870109c576187808cf653', 120);
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef8870119045eeb37fd2c7f1', 0);
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', false, '\x6f726465722037', '\x01977420e3d070028307d1f91be655ae');
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x646f6e65', '\x01977420e3d070059d87d0f5d46d2344');
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x6c6561736564', '\x01977420e3d070069135a2c5b19609d9');
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x33363030', '\x01977420e3d07007891aa9549a3b2c0c');
 INSERT INTO stored_queue.job_limit VALUES ('\x6261636b6c6f67', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', NULL, 'scope', NULL, NULL, NULL, false, 6, '{"\\x00","\\xff"}');
 INSERT INTO stored_queue.job_limit VALUES ('\x656e76c3ad6f', NULL, '{"\\x3d73656e64"}', 'group', NULL, 2, 60000000, false, NULL, '{"\\x73656e64","\\x73656e6400"}');
 INSERT INTO stored_queue.job_limit VALUES ('\x6c696d69743a73796e63', NULL, '{"\\x3d63c3b3706961","\\x5e73796e633a"}', 'kind', 1, NULL, NULL, false, NULL, '{"\\x63c3b3706961","\\x63c3b370696100","\\x73796e633a","\\x73796e633aff"}');
 INSERT INTO stored_queue.job_limit VALUES ('\x6f7264657273', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '{"\\x5e6f72646572"}', 'all', 1, NULL, NULL, true, NULL, '{"\\x6f72646572","\\x6f72646572ff"}');
 INSERT INTO stored_queue.job_limit VALUES ('\x746f6b656e73', NULL, '{"\\x3d656d626564"}', 'group', NULL, NULL, NULL, false, NULL, '{"\\x656d626564","\\x656d62656400"}');
 INSERT INTO stored_queue.key_setting VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 'group', NULL, NULL, NULL, 200, 30000000, NULL, NULL);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef8870089fb82ede970af3c6', NULL);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef8870099e4ec8dd0f3b1589', NULL);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700a8096328d6fc1e631', NULL);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef887007bea1300b11cc9bc5', NULL);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700d9107990b8fd79188', NULL);
-INSERT INTO stored_queue.lane VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4f01977420ef88700fa3b810a4858a385b', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef8870088cc39d67a5773bee', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef887009a3d0449568bab029', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700a9231a8d9bba0e901', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef887007bcb6b9372306c4a2', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700daf7404cb61ac467f', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4f01977420ef88700f888ed0645f438a2c', NULL);
 INSERT INTO stored_queue.lane_update VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', NULL);
 INSERT INTO stored_queue.limit_budget VALUES ('\x746f6b656e73', NULL, 'group', '{"\\x656d626564","\\x656d62656400"}', 100, 60000000);
-INSERT INTO stored_queue.limit_spend OVERRIDING SYSTEM VALUE VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1750000005000000, 1, 50, '\x01977420ef88700fa3b810a4858a385b', NULL);
-INSERT INTO stored_queue.limit_spend OVERRIDING SYSTEM VALUE VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1750000005000000, 2, 70, '\x01977420ef88700fa3b810a4858a385b', NULL);
+INSERT INTO stored_queue.limit_spend OVERRIDING SYSTEM VALUE VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1750000005000000, 1, 50, '\x01977420ef88700f888ed0645f438a2c', NULL);
+INSERT INTO stored_queue.limit_spend OVERRIDING SYSTEM VALUE VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1750000005000000, 2, 70, '\x01977420ef88700f888ed0645f438a2c', NULL);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000c3a9', 1750000005000000, 0);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da0000000000000000000000000000000061', 1750000005000000, 0);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da0000000000000000000000000000000062', 1750000005000000, 0);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000c3a9', 1750000005000000, 1);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da0000000000000000000000000000000061', 1750000005000000, 1);
 INSERT INTO stored_queue.limit_total VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1749999975000000, 120);
-INSERT INTO stored_queue.link VALUES ('\x01977420dc00700496fa26bcbe2b62cd', '\x01977420dc00700595cc8d72f6d88a1a');
-INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700c8d2713df8e2d0ddb', '\x01977420ef8870009ed327d4a1e0dafe');
-INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700c8d2713df8e2d0ddb', '\x01977420ef887001a1a99531de08b7d9');
-INSERT INTO stored_queue.meta VALUES (true, 1750001586347616, 1000000, '{"\\x63c3b3706961","\\x63c3b370696100","\\x656d626564","\\x656d62656400","\\x6f72646572","\\x6f72646572ff","\\x73656e64","\\x73656e6400","\\x73796e633a","\\x73796e633aff"}', true);
-INSERT INTO stored_queue.migration VALUES (1, '2026-12-27 04:50:50.539532+00');
-INSERT INTO stored_queue.migration VALUES (2, '2026-12-27 04:50:50.539532+00');
-INSERT INTO stored_queue.parked_job VALUES ('\x01977420ef88700ea0339cb167287745', -3812834072311698239, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', NULL, 201);
+INSERT INTO stored_queue.link VALUES ('\x01977420dc0070048eb7e36611de83c3', '\x01977420dc007005926bf18697db1bb0');
+INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700c94c74e3bbb93d29e', '\x01977420ef8870009896f602b0da4c48');
+INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700c94c74e3bbb93d29e', '\x01977420ef8870018aada8b869383004');
+INSERT INTO stored_queue.meta VALUES (true, 1750004125387140, 1000000, '{"\\x63c3b3706961","\\x63c3b370696100","\\x656d626564","\\x656d62656400","\\x6f72646572","\\x6f72646572ff","\\x73656e64","\\x73656e6400","\\x73796e633a","\\x73796e633aff"}', true);
+INSERT INTO stored_queue.migration VALUES (1, '2026-12-27 07:23:01.237546+00');
+INSERT INTO stored_queue.migration VALUES (2, '2026-12-27 07:23:01.237546+00');
+INSERT INTO stored_queue.parked_job VALUES ('\x01977420ef88700eaab644d499067ff9', -2025597728986675471, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', NULL, 201);
 INSERT INTO stored_queue.pause VALUES ('\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x', 1750000002000000, '\x6f70657261746f72');
 INSERT INTO stored_queue.pause VALUES ('\x', '\x6d61696c', 1750000002000000, '\x');
 INSERT INTO stored_queue.pause VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706f7274', 1750000002000000, '\x');
 INSERT INTO stored_queue.pause VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', 1750000005000000, '\x6f70657261746f72');
 INSERT INTO stored_queue.pause_end VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', 1750000005000000, 1750000050000000);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b0a0db5e889a7e01bfc1a5f7016228', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b0adaee4797bea4f72d163dff73376', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b108f4824d690ea00269ac452417e2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b10d140157d88f110161d59fbec8af', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b111cd65176355b8784cd17d24100c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b11682c8b91a856ad7553babc6665c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b11838afd184aeb2324925540e4850', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b119bd1360a1ba9ad15af25e054ffb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b11b3ba474359d1969c196918e6de4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b11f898f544b9214789b3d38f10290', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b120fa69ee12864ef346a42c655c42', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b122a75303c49a7f88ecb734e0d354', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b12626c8ad628e64ec0cc8ea3c5458', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b129d91770c587c19a9e99154af9e2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b12b055546672863503de02a36a422', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b12c2207b52b31665c73d3c0969516', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b12d71947cca7d5798f1820974bfe2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b12e977f447d8cf3f857a8cd598f4b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b12faa39d36d6cded88db3f2ce38c7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b130b69f3d1ace11881ebae6473925', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b13446f4b0f82a33cebbca96d77d77', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b135724d7e0f1d188925e488840523', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b136885f965be814e2c0f4971a3094', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b137a5bf5c4fb00ea908e54c4d6c1b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b13e76303ab24a215b268840080bd3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b13fc1199b9e46b12f578725eafe1b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b140efb512606958270095743c85b9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b14210d1577fb6c289a438b1521bfa', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b143223c8243751b3997689672de11', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b144365157d9dafdb2c2ea3c939163', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b14543e450cea547c6d455ac374597', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b14654a4a31be2f67a62ed6b8f8c8e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1475bc488bbb9e02d1838e012010f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1486ae5bf85bd57c0bfefe30ce3d8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b14d1fa15cd36a757b43ff43f785d4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b14e5e076c1e0b7559c12fb80dda70', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b14f74e19cc8ce8f51c291aa5ec2a1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b155985915e9dce6b81bd67e68f186', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b156ccfb256a7ffa0e34259f975ed7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b15805969a50df7bc8c908c6515a11', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1591b6027846904ce2189a1783984', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b15be7edf1996cb971c1be84586c11', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b15d34ef23a143f4ba5615ad5aac2b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b15f28202a32f6093f0f6ad642741f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b16208ff7f9eea5243ca47c2ba5cd7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1654a0bcbba657465da6aca41baa0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1669a2b6dac1f5979bd64e255880b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b167cc6ef3fec1b49a8adc53be3427', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b168f07917f5ac48678d5e81454341', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b16b2303813a6080a88529f65fb9b4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b16d980e5fef6fc2e58bb49d65848d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b16eb407c68548d4f3f8f54085cf2f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b17010607375d40476e61a8ec62d83', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1729ff356ee348c380af0ad582ae9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b173c31166bf945840b6c8cabbb313', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b174d0a40652dc13864fab055f51e8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b17bf8734dd59a388b929750910f89', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b17d688dcbe5d72aeb0209ef532812', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b17e8d631553a5155c432d1ce724e5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b17fa4eebd655d2628cf751f929f3e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b180b862ca52daaa6381ff85920455', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b181c601157726e8e60064227f182a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b182d9e7f1909fba2afb863fced56c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b183e45835a84a786e6ed793abeb10', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b184efde043dd16ea22cb62e19404f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b185fb90c31a0e7c1cba154f3da668', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b187129fddccbbafd98feb296ffaa8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1881ccd064bf21e69ab2523f2b63e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b18929bfa11472cfbca509e3c0b2eb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b18a32cfdd7e5a58b830e3e55fba9e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b18b970b8df90613f31ed4fa305b85', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b18cb7f6fc7af332ba13bc8a22487c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b18dccee09c7b0fb2b76722e15e95c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b18f591f17f7d1cdfba5f696aa338b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b190b15b9f29215b3b58ac8bb57cc9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b19469f08492c2cad69691ef52b148', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b195d6abf823019e84d19b951b71b0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b19c4bb5814674ac2c627a11cad2f5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b19d97ac9e354826f8bc4d013272b4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b19eb5d3e4e27c27085e3f597b96c6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b19fcaf29ab9736c5306a7170703d4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1a0dbddeca049fe560b201adecb97', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1a1e9c53afbc2032173ef2274d2da', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1a547eab1b49678ad9f09c20ff590', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1a6763d14aabef3e2476aacb3a933', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1a78cf55c4f7b16aa871e6889697c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1a89bed1ddd4349483347fd24db79', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1aaeda999ecb3cdd61dc84e767b35', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1ace3310a6443b9f9282c1b0c05ff', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1ae0919aa1e4b763213418aa3928c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1af1c36a407691061cab804c78530', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1b029f7d8788720ad14c18eb53cf4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1b7288e67b525874472be6c5476eb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1b857e9c28afdb8c60ec348b85eb7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1b9fb72e92accabbf436ed6b45e33', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1bb7d303ec7ae1c60e2ff32006e43', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1bce99efc14bb558188e2b3c926ae', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1beae43efa937460f3a5f82e0d6ab', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1bff79e28228b48bbee53be3c5520', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1c11dd617b69ddab130be468ceaf6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1c2394e8b73336ee45b295d59e45b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1c35859868f37746bd9c40a897dac', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1c4787b95b3cd0b01ce08ef4cb265', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1c5919ec39c9d6935098b67ba617b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1c6ac3719ca743082f7c1d8aa2a77', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1c7fa1cb29059dcb7fd844b218452', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1cd47fef5f3a93c8936cb3047c361', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1ce8f1e3e6ecb4cc3d180902badcd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1cfb68c928dcd83021be3b27a96f0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1d0eab901b1b80fbf31e2e06d7de6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1d426e1d4f53bc398130832116baf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1d559ce551609d41375218b2a88d7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1d67cf465afb7b23619ea7308548f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1d81c25995c3d0d1b31de07367a23', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1dd55a6f8f65a8346431353fdc216', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1de9567ef81ab50999e6939119628', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1dfbf3f2017e11faa8baf3d5d7d61', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1e1ad80bf20439c733e6fa245bcf6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1e402702d51ae8d4149546efc8bf5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1ea96d838b0f2891de1b5dadf5839', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1ebf0b81c91a435490bd78afe4152', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1ed205a7944154a2c1ea96b1cb098', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b1fedd74dab5413e084aef62a2ac83', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b201176724a4c3a3a6da245f7ba968', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2025e9cbc53b31540025ddc6241f4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b20399d0fa5854a961861886e6b4c7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b204cc7723fb550965fe44f9619018', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b20600aa2bf0a6a628789ba0993e0a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2072cc81011c8c0a2d283c55e9a94', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b208a0daa89baa12352d10ae184853', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b209cf0eb5badafbb141c614a5ed01', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b20af4e50eacc83a00c05e665213b1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b20c6996022a09ea4bbf09314f1985', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b20da076d9b4114305f4669d71cd65', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b20ee6669962a8c72ec1962350158e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2101e024d19f4c17f331ca9005b40', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2116a54101035cdb24b72b75af6b2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b21296c818c2bbee382d8cc6c85710', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b213bfeade557c5e5b87517a915987', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b214eb48958ca17d3c4da7ba20f145', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b216211e1471a35a2f87559e4d7638', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b21762daee0359034b57951b07fb05', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b218dd202d0571d5972546366fb8ae', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b21a07e6a6696348c453af3c3c0e35', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b21b29345c646867068db50cb9b014', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b21c4cf5f5d44c3f7aacd52304f2fe', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b21d6f8fb163c4b9ac538c1096a2d1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b21e94a3a708d7ff18f80ac63a1121', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b21fb9daee06d087e8ef53bfe34d27', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b220da26ab3e0fcffdaf760d288fb4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b22543a468375e1110078a8eca8bc9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2277bf2a9c5dacdab6d4ab15f5d16', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b228ba779f0f3a7b0b19e987d479cb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b22b759ec089fd9ee769d9c0fbaaf3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b22eceb77128c5c9b642a34fd545d6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b23005e9759a3213bfa11ac234092f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2313aa689be0fe50b932a000e2b40', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2343c3889c53af1de6deb393ec40a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b23634fb1d1f7b126de465e4d72ec6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b237a28f52a4a98e30f937fde60ad9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b23a10deeeb1d0c47ceb12b8254fc2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b23b6b92e33953ec76b3ced4e1ac4a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b23cff8d1d2dacbfa5f041937ffb7f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b23ed64d899d3a89c18be711d6af91', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2400dbeac3316f008b2284562b7f3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b246025cce87182dcc637e94819ea3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b24787bd15ca258356f8ac5965fc71', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b248c23aa249dbcc6874c1ee7ddc9a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b24a01ae7141c36266c266dc03f24f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b24b2f759fbe89b45fb2ffc48673fe', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b24e48f1a29bfeb47495a6af97a71a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b24f843d18e1be7c5a93835eea10b1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b250b6c84d383a62d520bb56144622', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b25513e8475fa3aa840045c9dcd6eb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b256a2c36d1028947c57c3f03da0ba', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b257e1723e1326ab1aa1c16d751a75', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b25b0b01c27830ec630c2e07311c52', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b25c4fc18d2d50f26662ea99a6cf65', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2630909e0c436f13a88853f0146e6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b264591a55b1c965b7057810f02f35', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2659141a8c72fe9b6c3831460b347', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2670014e9118b3b0f0fbb489f650b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b268646cc57c2763216b33e8787d00', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b269d69875502bbb717b2af9aa95c4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b26b0ed71a6c52a601fddc3c41b13c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b26c3a1178b9f39ea0b87be100514e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b26d6e013b9714930fdc8a4001213f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b26ea11761fe09713967c7e5113c6c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b26fd263cc747ec0b42e56fd5debfd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2710bec2374246c38a0c671daf9f0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b27235e47c175f7ce205012dee6f53', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b27360774da8c7e5f2f25cb94ce1a7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b274949ea176320fcb85878067417a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b276c7a25d703fa46993cfb5a27a14', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b279e49c5f66150a505b535fe5f47e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b27dedccf902660c7eb408084408f8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b27f31cf7c8c2fa1b0898e94579b0b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b28072eb987db65daaad88b67bcd88', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b282102defe3771f928e6c84233ece', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b292229b2bda11dca2585e5ff1f682', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2947a219d6a47e0c0027d77bfc6f3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b29677426a723b12762931ac401683', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b297f7ec93cde1a0cfb10449ba22db', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2994af2f3fde5512d5b273ab40429', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b29a869a806b77062db8635950fb07', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b29bc1b7b41f35d46fec455e5f3d2b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2a0e868c3bfd4de6716b919326b32', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2a23912c8c8cb3d54c00336f0d993', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2a3744f1bc183c7b2648015982ccb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2a4eae329d68dec8bc60ee11d81fc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2b4dd5957d170db9307937680ef63', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2b6fbd63cb85c697da8f5e938acda', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2b883218874efe3b1807ac1985499', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2b9f18cbb8ec20278c9374977e29b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2bb518f8a454cdb2de2b5457e4150', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2bc9d1fc6bb60fbdc44890585902f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2bdecb1160557bb5023b32b12c796', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2bf33c4cd891b45997dca6b0bb4d0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2c0752279f8f8666c79023449de4b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2c1bf216fa449e52ec14642b39e10', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2c3452b2ff1bc64e32dff68216561', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2c5336802fdba77b190a63b9cff2b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2c6b5f8285f72b38f9b0296c6ff5d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2c7fe8e8d5dbc66f763955b4833e8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2c93b871441d465f3750490debc76', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2ca9d746f716ba3474c82817d9b7e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2cbe16244201e48f145f9d0128185', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2cda3d65a6433c53c2039445bd95a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2ceec364f6e158681074b8b8463c3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2d088aef0b78353f269d282a7a6c5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2d1c52b86df074ffc23c37e1323b1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2d388ae4cdb85056db639b42bd223', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2d50d51070b3bc93d903b87a57b29', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2d6b5bd3c1c6fb135c2baf7df8d15', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2d82e405c9a45ca9e12f116eba399', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2dc9111c10efdebe35732db8ee584', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2de1fc9da2d2e21e43f2264a93ac5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2e117c26d2fe5c6d4dc3c5ad742dd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2e4178e4756bfb0f61507c8ed9601', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2e79b88f9d7c21c10ca2134b7151a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2e9fea0a92daa216a42f99fae4fcb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2ec82b357a08bbe143bbea99a864d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2f033ab6ee821a95843f2a57f4a84', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2f1e824dac8e3146d522cdf50c67e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2f55d28facddb915156387d6409d4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2fa2bde508c0c194fb5a0dd78bf19', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b2fb7dd9df946676c4ad06847f137e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b302984c529a2a83eed442c47ec20a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b3040261411f1e5ec72979aa0e2968', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b30550c3824eb80b1f32d0977b367b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b3068fc024e767d4a71183d321c023', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b307c849b1a707bfef92bd6211419b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b30907267e58663346fd1c005cc77f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b30a430b608e069a236f5a17c2147c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b30b97a96593699dc7077c84d7ab10', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b30d08137c49087207c28dfbd06014', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b30e472ec030faebbd623d8d1a5099', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b30f842d91023c2e0302e4199f0314', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b310cf6849b98c8621b7e595606252', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b3125184db68b2a94317cf7ddbb408', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b31394f1714ee2fe74ac4f222c996c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b317f81ddb21cc1080fd8da779b608', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b319a2bf9a0903da0c829c210f4a1c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b31dffb54981741e0b6b1cf3e42727', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b322f1202dbbd62d661f57bf592fd9', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b332174353cf2fef88aa3cd7b0b31b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b33b32335b24adc768405978008b2f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b34346d4767e196d65db6c4685b61f', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b346a9e55905d5163ab110033ce7f0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b3493abe244c42625f4cb259d31989', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b34b162a44dc6f2b4c3a130090783e', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b34dee7ef846b6b5d583bacb99a878', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b34f8c200994df691945fb3143241d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b356779fc4b9b2d661fceddd7179da', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b3619773a333603da5167f37253eae', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b36e012131d3c0e29de9f89472bcdf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b386cee8f36ccc5ee20b26bf7ef570', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b38beeb4d858f7991e399f5636fe27', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b390732b3de16c7acd7c3e695ab0bc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b392d6fee8078cceb81f13c9a5e59c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b394e7db191a1c39c546f356fad547', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b3966ff0e8462beb64dc20cfde3298', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b398dca51333d6c02593c72b818371', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b39a4a0c01f4bc7ca8443ed2f68115', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b3a993f687de27424a81b8e7eae02b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b3bea559d442fb511621d11accd3db', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b3eff48ae328e4d53b14e0bf0a614d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b3f4e34db3701c01326e168e57b7c9', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b3fa2786fcbde4a0c972df254458e6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b4024218e3db9676e96d3fca4df68a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b405254df0495ad8b2fa3d5ddc1819', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b406fdf5899edeec0700b61cf57cf4', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b40a42b5b693ed2de65814f13b010d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b412d3cb12fc17d36b84cdcb97abdd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b4252d8cc3b117e24dee1a47e38a1f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b42a9eca4c940105c3638ff163d482', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b42d36e97207c4023389558b7a04ca', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b4310e43d6c75e6167a5e2c150c50b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b43c2e1b8d16d7e554b05a9dc5a4f6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b43fef891618e81b66b2bf38c913ca', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b4421e14c29d441d88d7bd88d97048', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b446c2828ac9ea97f5753da924316a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b448764c069ed795245449189b2b27', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b4582323eafd85e5e84d4ca535a1d6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b46f22c01279bdb0e74b93716dd7aa', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b471ddd71da5a25b0bb9f35143aa45', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b473a581f0868708695703bf9b884f', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b4910cfac67490d02f6c762e1fca8b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b497171be5d82d26297857fbd2a707', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b49bea64b098ae518191e7a24ff0cb', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b49ef509950ab5b60c59b20fe9c703', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b4a0983bce76c38aafad25cc3ea3ee', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b4a2410a98046aec4f8b583a57d52a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b4a3d4791afdf5b6ba7b7f4b21de4a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b4a75098ce6f83741340aaa63902ee', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b4aa098da5ecb994e4c8cbb5919cff', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b4b36a4ed377555fbd0d48b14e2edb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b4bd719bb5cd4f276e571151158261', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b5469beb93a60d39258f7b75ad66e7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b555ab7c98591dedaf89ef19bdff23', 5);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b5ac726a25fe943f6275f5c5c60d07', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b5b2ca8d80991f92d16f306a5b6cbf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b5b7aa430bb95dcb140236e37bd10e', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b5ccd96e4fb6e745edc92d60935e80', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b5cf9dc7723f276efb18bc7d70f1fc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b5d3576babe75030dfbfcf6e791e11', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b5df4f4ce68a553baf7cc4338ecbb4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b60bb2a04ef261dd822b9f4265e8d7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b6121ba3bfb690a8d184879f7c24c1', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b643e760e4584a35712fb5653e5c01', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b647351d161a75d6aa59f0d73b1049', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b6548ab3324e767ee26201e31170cc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b65d1929982e08af1563517f76615b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b6787f5b0d7a453cf4edbd0058c865', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b6818e1db42fbf93fd3813b5b26b44', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b6864421e86d69c16d20bb4adabda4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b688810a70179f3ad4cd3747fb91b5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639672b68af0fe0b5f6b76d160ef974c3f01', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892eb552abb6250975f4f18590eaf41ab', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892eb613fc4917cd0d75339173b4ee0d7', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892eba2280153362c9edc4ad59fbe7b1a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892eba5b93ecb94c1916e0ff669df10c6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892eba75a1215a50edc9989d8ce54f361', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892eba8cc0566e5976805937ee750bb32', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebaa1b5e3db4d41a44bacf1dfaad53', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebab57e6c8f536ec17998d807c2b7f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebac7b01a63eb19af5b974908ce519', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebada1dafd3c59d5e50591fe0bd070', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebaeb9b7b696a94dc58a89fe46bfe2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebafc98efe0c353acf8320f2bad045', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebb1230b84cc1e3b84039f14f9bc23', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebb23ba1d431476e7bdd1ba22760bd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebb34bc83bc2c759758e8b80cfed3d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebb4597ec099c5625422d1f27a548d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebb568291a57b4ec4221bf19357f39', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebb67851a6a8107c027becbac0c756', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebb78425bde9b4e40d3b79e8570ad1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebb88eed18cd94911be29ff040392b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebb9d96fd88ebe8ce024d3f745e029', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebbaf6f866846da068a5bf2d1dd6e3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebbc0309b4163f346418394eab3769', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebbd0f4a3afef7e3d9ce2101c0aa0b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebbe1a85e46560c3edaac211385ce3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebbf233f41a030b672cadbc0ce2a4a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebc0803b39340546f57ac8325d0787', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebc18d1dd5fdbbc798259ed1c561c9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebc295cabd2f944c8ce720bab2c1c1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebc39c2ef7a5457b14d9b04af1e926', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebc4a4c92da34066732b7d4a484f54', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebc5acd9ae94a40f905923a274ec86', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebc6bfce88578245de070503b41805', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebc7c9c33da4d46e8fcc0b9ade8411', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebc8d23fa0c48bae5246ea713327f2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebc9f9dc159a9df871163b27c77059', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebcb075d076f0f4fa25c8fce04d8ab', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebcc1823a708bdc1236dfad6a2ed86', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebcd317ed9f67b65a775497f5f53c5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebce41418b6e6a3356d0fa59b72c3f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebcf8d2e25b4d38fc0cc8777fd2f8e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebd0afe0e42da8d444e7cd011aa986', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebd1b8861872f86a55e73ccde54e75', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebd2bf42fd0dc39077e0d61c13254b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebd3c545406b5c8e8d0ff90f642deb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebd4cc50498e34efd2783a18a14bf6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebd5d36d10da599a5517e46ae8f5d3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebd6d7cfc3dca1d9fb51860a463abb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebd7e90018b3795f599ff4b0d27ec0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebd907414e02500134c32e7fabc6d1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebda70046b18d5c6084c639e902b08', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebdbd8974bb9e978afd170b92d226b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebdd573429188f5918a2cfd5229d91', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebde953db8f0700523d0fee879c69c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebe07d711f0f51a04cd320297115f3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebe1def397f2482c8b8785b899c879', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebe2f2fcce752fe988a344bccddf1c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebe40ae09c3f8aff2410e930beef90', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebe517399b7bc11f3ae81ab953ced5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebe62634d332e5b508a235b709c350', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebe731615ffc848ed07e19bc11fd6f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebe83d7a4f94c359e2fcf38c7de531', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebe949a166f50cac718fd8abf88954', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebea547ea0ac5f2cc4372d7eba7800', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebeb633f070574170fef0903e1b27a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebec71962ed0367593a8f16288baca', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebed8a93030a4a3aa6afd6365b0717', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebeec0fa49265473291ddd43969510', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebefdc131016a447ddd4d7f4903d98', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebf12c8ebadded361b47c9b3bffe35', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebf23e6a76ee494582247e0bc9fcc5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebf34897d56e957fdd6b720ba50ca4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebf454bc66798d9f4a4f16dedd297c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebf57cb99830fd55371254d7271f4e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebf68ac5ce1fada7223fc63feadb82', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebf798a9f239ebbe59d9a051d0db54', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebf8a2c8b7a69aae5001014b9a5bdf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebf9b026ef901e1a4e69f7aa2b920e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebfabb66cc5a0ca8bbae2322d4e7bc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebfbc67b74d9cb1388671ea2d43493', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebfcd0a4f170c0a455bcd3faa836a2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebfddc57170d19d9b9be48fc91fb8d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebff2de82614e0ba2a228cd990d58e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec0071b33c169d24f7e8e61e61efa1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec022548d683e56a79b840384eecbe', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec038ea6d145f4d2fe0dc544ba59a8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec04b485d6e3c6ca47b8f3397a2fd3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec05eec43174132cb6dbc8fbee8f0d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec0888a2327c59fe6aee6744e0dd5f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec09abcfe6e878282f94e6217780b4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec0abe4992696209bc69549c4614b0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec0bcf466d8d6e7da70e5f894403f3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec0cdebcafe39cb5f1c49846ab8aa0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec0e201067221951923b48c25248b1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec0f4e96a2f09c4125843104eeccf7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec10736a153b5b78cb19741598a6f8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec11b6add4cefc92b022cd4f95e6b1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec12d657559fc8ab88b2406acc2adf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec13fdf7e3d20f6d6f940eb39e47bb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec15210563bb05a01522018b5a666f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec163f11a616b519a0c2a8355fa5f6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec175c69db0179890617e146eb116e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec187c049756536b27db4654fb6147', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec199d4a86422fca27c602b4061458', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec1abb3996b123497919ab734e9c1c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec1bda7d0b3b3323d5554089442a5b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec1cf9ecef4429a086156df086f5b0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec1e506e8288b725561029c790866a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec1f72864fccca8bb1b91f2fb8aec8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec2092ce6cc1e3131646e49340eca0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec21d194fd676846379d2c30c0d227', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec22f546b05ac986cbe329d465e6fc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec2416b1e00858d6022179ccb9c322', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec253ab6812f890e040f91fdaa5bf0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec265c0566de5a8b9765a554ebe95e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec277ea2b0379ac1fe92ed358333ac', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec289eda53c4cb6e143a6f0965f923', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec29bbe5a50defb5ec98de9677da5c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec2b34279c6f80551c05d7bb91d89c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec2c5806717e745b77306be5c5f65e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec2dae17c391b83825710b28a62c16', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec2f189e860ca4646ee6e7e0d78cfb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec304f3db222abc6025412e12cface', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec31795014b17cc5ec530f78d2660d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec329d9c48d7e245cabba5eb4ca2ff', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec341f23f4965df94f939d516b91cc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec354b74deefb4d1f75154261ae08f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec36706840e3f3f8a87a65ae091c7b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec37952b94d0d3b25d036cb0533a4f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec38bc2f54683b14ca8f124d159be2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec39de6db3c040278cb2d96385cd17', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec3b04b0ed44dd13a6459848b93c60', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec3c287c90b1af82f26f59339cd76a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec3d814563378568c2986963d46a28', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec3ea857d34416177952313229039b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec3fcb6dbeace0c0f37449a5f54d5a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec40ed174dc3c2d8a293912c0cfb7c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec4211d2caab519be552868edfc79b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec4331fd8f9eb0f1858faac21f5908', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec445312eb63178365f66fffa19c20', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec45861f03590df4676f46c2c232a3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec46a92639c25359374fdd697ab94e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec47cc94ec2f5da195b7a1e1876f63', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec48ef390add551a7af751c65aedda', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec4a1569e820c3e54f3647a6c9badf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec4b38672c6380be3c82dc71575042', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec4c8862c84d4ca6da060dc4b926d0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec4db7bcf0e1e731e1023e4babc793', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec4edda852ee9bd7898c6f4b943b56', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec50002ce9af2eb3ece7b82fe720f6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec5124d30d6e032b7f5b42cd3da52f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec5246b94c3471a4ab32fb06b0cf24', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec536d56239fa5684ceff31796b38e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec54909e24bcab6a882d2f47de0183', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec55b49148e38cc4a27714cb7742de', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec5734a2ad6c420e0c219a7c0968c9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec585ff12335816db4296e90224f68', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec5a57c8ce721a461072e9f8df578f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec5b882d245158e74c3defcf33657e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec5ced858956bb5cfa5a91ddce4dc4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec5e1560cd26549bb18704575f1122', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec5f3b87d0c8bcf56070f9f14d0b4d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec6065a57403dd59280dad744c3c82', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec618f9a9c98fd4933417cf9bd86b7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec62c25cace12b1696a5837536a181', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec63eb88db2bb098ac91dc04b85437', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec6515da5ded0e0f85a188b56ed097', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec663d17e7d222098084146160a0e7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec6769b2e1e39a8f7ce4c0c4414e4f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec68924a6c67e05b7c4d97c2d1391c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec69b98dcef41e6825714c46dfb6a9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec6ae12b34886785a81e36eb00505b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec6c402431761e957542ad385669fa', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec6d6f2c8844d9ea15332f70905cab', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec6e9862e2caefd3925c0307a70774', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec6fc37c6662d577397d1f4462639e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec711d6a629a1277a2a5251ff899f9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec724b6ef4ce862f522f85fbb5f38c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec7384757166478e851cabedd5aeac', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec74b224e06e429e9f4db31869a821', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec75e116208b8f87e5c0f125cc0e3a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec770a54a5acf33f5b0be2f21d9813', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec7836b5a3cfd9629e44f4a53d973b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec796295f6e220c74dd1af0416d7c0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec7a8c627399776829e054b4a78f2b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec7bf016b6cefa09a5f62d56409a01', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec7d6dfc4c7e6b10ab25664dc086c8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec7eae11fec3f06b838f1906ef18bf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec7fe98eafefb5f9085aa1e58bb8bd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec8197987683e60021ae2211164b29', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec8375fef53697b658ac8d752ee7e4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec84ddf1e42eed52babc7352140a52', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec8691aebae3c27843db3785d42bca', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec87d03b2238550b0691eada3e774c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec89009cc75ac3d4b4c1a64d7822f0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec8a38849cf99c2416c409c2566538', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec8ba0a49f01418ae74726e58380c7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec8cd2a00656f0ae9e2d8f4e2abda7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec8e237dfb4105b9a4c2b2a2da0a14', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec8f55c001d57828d6bdeac9a28df1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec9085e0faa9db6e3178e130c18738', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec91b58c0870adbb8652b188211858', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec92e3649d539f5f8082c0680b5b06', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec9413df0319748b6c8a5b164f2b1c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec953e870b6a71d468313cbb902e31', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec966ba30adea9bbf8d363441db8d1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec979a184a75150ed89671db9ef68a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec98cab3694ca7ec7de773456b2323', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec9a199ec6eb56caaba0a9cbc2c531', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec9b80489419d7a64a5263c7dc9f84', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec9cb9985226e8f8c9400d1d6f8185', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec9ded74dec10393d15fdd220e7723', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec9f1eb0e4b1b7574cc5004ffc31da', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892eca0acb17b0f19c71d30ccde62ffa1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892eca1e7ae00163a477f7375c4020ebc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892eca357a3ba4dfeb42d8eafcd51a6f4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892eca510d00ab324b98dfc8bcca1285d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892eca64e73f393a904a4e7a6b9d55f41', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892eca78429c26aa4eefa3ff9da70e868', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892eca8b81fcfeabea64934a8f42af62e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecaa14d02ea172aae712c13ca4119b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecab5bf8dcb3b29d514e0342bcad0f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecac9380c16329cdcae0eacfccf2d5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecadc72b846177e01db3db391670fd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecaefb4d54f74e55aca1d5cd2a810b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecb0426fa3beaaf8c188303eea2465', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecb1787319f9391d80cadd06ee627e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecb3303417473ec1e6b43c0215faa5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecb4706c6f351494d12cd169288a1d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecb5afc6f0930a923fa03b19627030', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecb6e96a2e6a78957e9cb0bbfd67d3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecb81eb47f0c1b2b8ccb19f0e361a3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecb95bfcb0516c43dbd7bb5594cbf9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecbacbd2d64a837534a47b8e5843df', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecbc28b0b6230c14f3e21b229c44a2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecbd7243b2cfe6d03daf44c0c9f9a1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecbeab4aa44c285864739872d794b5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecbfebc13d10064dbc116bd08588a6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecc131ca57ead9b739a39f363c3575', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecc2711f2498c1bea2f7617728bb04', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecc3ac3eb5aefe05483167d0172668', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecc4e82e1a4768399b8c0191e0b4a9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecc62cf38676344cdb9fb01b50fd74', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecc76825c160e930d988cf8c8887f1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecc8a798f5cc8d04f20b6b26fa6ccf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecca2a4940e36efe4073371d9f6741', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892eccbe9409022228b7780a80c242c1c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892eccdb9ff349541149994ed9a4d4574', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892eccf571c6718d1496db5d29f40b4f3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecd0e888a10e4677b1ee98fa102310', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecd264c9f432d05c2a942b92f54f6c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecd3e47230caf941d623d6a70d06eb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecd525eeb4238a4cdedff8d725a9d5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecd664e01bf5b21559febf54b95999', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecd7a903a4b484b006d5032a0207b8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecd915108ca543db44e57f2b2d19d7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecda82efb5de8cb9520ee7779cf458', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecdbcdbd7517d828fe4943ce674dce', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecdd198a8be1db17e044327df7fddd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecdeacb5e8fb90af93cfdbba6fc095', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecdffbaaec1abc971ddacb6e07b0ee', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ece13ead3c84e3539dc31876f9a09b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ece295e6eb573b561c0e0e47dbe614', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ece4c8215583eb910811592c530cac', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ece765ff80d7cb9696a0d0c0121dce', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecf33c6f8c6385bee1149ba12a7553', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecf92a08b0704ed2ed7a4c0f859225', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecfba0363aa239539f74983a184a79', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecfdffb8a6129ee84dd0099bf26ca3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecff863a4cd9834272ae535c2400cf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed00d5af56e4c2f536053d4d9ef7a1', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed02e3e0251e72cb89019b7d5ec6e8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed04361f2299d77617efcec63a5c6a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed05723b7ffea6e29dbcf64bd0aa0a', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed0d9838fbf814b2a0365d67695793', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed142ae062f2d60e6da12bfd3b3807', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed1bdb0b10a5de7448cf098cf3db46', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed1f8ad8161184c7ac7fa54abc40ab', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed228a67e2753b6cb3f142cd2637ed', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed2416bfcedc884621a3ecdec82641', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed25ab8afd38864a519cd5ec6f96dd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed27128bb79d0359f6cd78b0e05487', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed29219e29aa45b865531961032b14', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed2a56bc9061e882c4a49c73de653e', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed330e648eb189d465d0e2687c49db', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed3ae0cc6304e1c11adfa03256a203', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed4fed11c6c31e85bec9fe4a007ad2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed52010bcb98c9402fb0be181329a0', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed5455059c9a38374ede7a7e54b1eb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed576efbf20f47bd708dc3a3f7dd72', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed58d9a118e1fac224c2697f7b164b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed5a12503d2929f6c744a60692a8a0', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed5bdcf2a3db96ac2435b7dd9b666b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed5e544b6bbed73077c9fce659636f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed65dc223bd905968eb337b375996b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed69af3e33ffe5444fc1588dc0db6b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed6b0442a4a21b870e75ad1ec28bdd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed6da37fe798ba80188361361d6ad4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed709fea2fe5079b8b022c1cf23eca', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed737214246108f8cc6c83ebf88432', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed75ce27b299424627161fcc033dd0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed78df02ddda71aca4374e8c9db4b1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed7ad357e010ec40e7ffd9c10c5fb2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed801ea6ec90ef70d6e3688f94d86b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed94aa750a8e3669c5c9a23e55b9a6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed96f66f4789c36b976449672dca5f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed988cdfc9a472a1c4b61b028cc1cd', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892eda74b5810e175ef0122d7808096f1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892edaa0f43d5bb77ec2cb1e1c5b4713a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892edab57ae9194a3aba24751b3e03eb7', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892edade1db64523ba275e2cb33dbb5db', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892edaf632e6c41bb2de2bc0a6bf89e9d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892edb1140d338fb100f1e140ea82969a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892edb30399e13aa1f6502f6210f91d5b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892edb5c4a93d915bfd7bed8224d09def', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892edb7141b5fb3754f62cb8eecc051cf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892edba233593e5953c421ddd9a7d3f70', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892edbdaed0fbc9a6828d61ccd3201c00', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892edf877f916da4fc61f067aa3b9bf66', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ee04a3ad201eaa9f6f5a5e5746abbf', 5);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ee3899ef8ae7b410547e477b1cab85', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ee3e9b48abcca4a6eb851cc3a0e808', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ee42dd223fe0d622aa61f7d886dd1f', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ee547433bf1abdd7f9772e2fee69bf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ee573fa922dfb00331ee1dab98b2c7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ee5a3f84991df3d2aa7020617ef4f0', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ee658ff2a5f5dbf6b527f0cc44301f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ee885a3e7a28d2d32ebe54b5580d11', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892ee904551503ed4425ff3bac77881d8', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892eebd9d2da72da2788351567767b729', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892eec124496210443e349598e10eb605', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892eecd9489b94237cbc3a585363af83c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892eed56c61f2866c0199078e831b85db', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892eee654586cfb52b4ce2d3aff527eec', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892eeea80d393b7edad4c6856dbbc4763', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892eeef02f622cff5028160a0e0281625', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892eef17b8633c2e1541d8d5176b2a905', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006639892eef399ad4e2cb6d3c6d2dfc27ff8f3', 1);
 INSERT INTO stored_queue.scope VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x61636d65');
 INSERT INTO stored_queue.scope VALUES ('\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564');
 INSERT INTO stored_queue.scope VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6c696d69746564');
 INSERT INTO stored_queue.scope VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x6d657465726564');
-INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700a8096328d6fc1e631', NULL);
-INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef8870089fb82ede970af3c6', NULL);
-INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4701977420ef887007bea1300b11cc9bc5', NULL);
-INSERT INTO stored_queue.scope_head VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4f01977420ef88700fa3b810a4858a385b', NULL);
-INSERT INTO stored_queue.setting_request VALUES ('\x617263686976655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798347110712141);
-INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f73656373', '\x4a44dc15364204a80fe80e9039455cc1608281820fe2b24f1e5233ade6af1dd5', '\x3130', 1798347110712141);
-INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f736563735f62795f6b696e64', '\x44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a', '\x7b7d', 1798347110712141);
-INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f6361705f73656373', '\x8b34042b7a96b3ba94b27ad723ca8f57787eefbab2083b3098173c444aefbfdf', '\x33363030', 1798347110712141);
-INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f666163746f72', '\x4b227777d4dd1fc61c6f884f48641d02b4d121d3fd328cb08b5531fcacdabf8a', '\x34', 1798347110712141);
-INSERT INTO stored_queue.setting_request VALUES ('\x666169726e657373', '\x360c05205088fe390b52b275662ac6ba2fe1be3f77a7a17abf7299c23309fb3a', '\x227072696f7269747922', 1798347110712141);
-INSERT INTO stored_queue.setting_request VALUES ('\x6964656d706f74656e63795f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798347110712141);
-INSERT INTO stored_queue.setting_request VALUES ('\x6c656173655f67726163655f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798347817712141);
-INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f617474656d707473', '\xef2d127de37b942baad06145e54b0c619a1f22327b2ebbcfbec78f5564afe39d', '\x35', 1798347817712141);
-INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f63726173686573', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798347817712141);
-INSERT INTO stored_queue.setting_request VALUES ('\x70757267655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798347110712141);
+INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700a9231a8d9bba0e901', NULL);
+INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef8870088cc39d67a5773bee', NULL);
+INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4701977420ef887007bcb6b9372306c4a2', NULL);
+INSERT INTO stored_queue.scope_head VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4f01977420ef88700f888ed0645f438a2c', NULL);
+INSERT INTO stored_queue.setting_request VALUES ('\x617263686976655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798356241357924);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f73656373', '\x4a44dc15364204a80fe80e9039455cc1608281820fe2b24f1e5233ade6af1dd5', '\x3130', 1798356241357924);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f736563735f62795f6b696e64', '\x44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a', '\x7b7d', 1798356241357924);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f6361705f73656373', '\x8b34042b7a96b3ba94b27ad723ca8f57787eefbab2083b3098173c444aefbfdf', '\x33363030', 1798356241357924);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f666163746f72', '\x4b227777d4dd1fc61c6f884f48641d02b4d121d3fd328cb08b5531fcacdabf8a', '\x34', 1798356241357924);
+INSERT INTO stored_queue.setting_request VALUES ('\x666169726e657373', '\x360c05205088fe390b52b275662ac6ba2fe1be3f77a7a17abf7299c23309fb3a', '\x227072696f7269747922', 1798356241357924);
+INSERT INTO stored_queue.setting_request VALUES ('\x6964656d706f74656e63795f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798356241357924);
+INSERT INTO stored_queue.setting_request VALUES ('\x6c656173655f67726163655f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798356948357924);
+INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f617474656d707473', '\xef2d127de37b942baad06145e54b0c619a1f22327b2ebbcfbec78f5564afe39d', '\x35', 1798356948357924);
+INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f63726173686573', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798356948357924);
+INSERT INTO stored_queue.setting_request VALUES ('\x70757267655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798356241357924);
 INSERT INTO stored_queue.weight VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', 300);
 INSERT INTO stored_queue.worker VALUES ('\x776f726b6572', 1750000000000000, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', 1750000005000000, '\x7b2273636f7065223a205b2230386130343763323564623135313136613533303138306630643836393939653030303030303030303030303030303030303030303030303030303030303030222c202261636d65225d2c20226b696e6473223a205b5b2272656c61745c753030663372696f222c20747275655d2c205b2273796e633a222c2066616c73655d5d2c2022636f6e63757272656e6379223a20342c202272756e6e696e67223a20312c20227363686564756c6573223a205b5b2272656c61745c753030663372696f222c205b2230386130343763323564623135313136613533303138306630643836393939653030303030303030303030303030303030303030303030303030303030303030222c202261636d65225d2c2022302033202a202a202a20555443222c205b313735303030303030303030303030305d5d5d7d');
 SELECT pg_catalog.setval('stored_queue.arrival_number_seq', 36, true);

@@ -84,12 +84,13 @@ CREATE TYPE {schema}.outlook_v1 AS (
     ready_since bigint,  -- NULL if a limit blocks the job
     opens_at bigint,  -- NULL unless time alone ends every block
     blocked_level integer,  -- the widest level at which a rule other than a budget blocks all other jobs too
-    refused_level integer  -- the widest level at which a budget refuses the job
+    place bytea,  -- NULL if the job is oversized, or a rule other than a budget blocks it
+    refused_level integer  -- the narrowest level at which a budget refuses the job
 );
 
 -- Summarizes the blocks of a job that a filter matches. If it must wait for the holder of an ordered key, and the
--- filter matches that, the times are those of the holder. `opens_at` is of use only with p_is_waiter, which also
--- counts the room that a call with this scope keeps.
+-- filter matches that, all but `blocked_level` describes the holder. `opens_at` is of use only with p_is_waiter, which
+-- also counts the room that a call with this scope keeps.
 CREATE FUNCTION {schema}.job_outlook_v1(
     p_place bytea, p_scope bytea, p_kinds bytea[], p_now bigint, p_is_waiter boolean
 ) RETURNS {schema}.outlook_v1 LANGUAGE plpgsql STABLE AS $$
@@ -108,13 +109,15 @@ BEGIN
         EXIT WHEN NOT FOUND;
         SELECT count(*) AS blocks, count(until) AS timed, max(until) AS until,
             min(limit_level) FILTER (WHERE reason NOT IN ('cost', 'oversized')) AS blocked_level,
-            min(limit_level) FILTER (WHERE reason = 'cost') AS refused_level,
+            max(limit_level) FILTER (WHERE reason = 'cost') AS refused_level,
+            count(*) FILTER (WHERE reason <> 'cost') = 0 AS is_in_line,
             (array_agg(other ORDER BY limit_level) FILTER (WHERE reason = 'ordered'))[1] AS holder
         INTO v_blocks FROM {schema}.job_blocks_v1(p_place, p_is_waiter AND p_scope IS NOT NULL, p_now, v_max_rows);
         o.ready_since := CASE WHEN v_blocks.blocks = 0 THEN v_since END;
         o.opens_at := CASE WHEN v_blocks.timed = v_blocks.blocks THEN v_blocks.until END;
-        IF v_is_holder = 0 THEN
-            o.blocked_level := v_blocks.blocked_level;
+        o.blocked_level := coalesce(o.blocked_level, v_blocks.blocked_level);
+        IF v_blocks.is_in_line THEN
+            o.place := p_place;
             o.refused_level := v_blocks.refused_level;
         END IF;
         p_place := v_blocks.holder;
@@ -136,13 +139,20 @@ BEGIN
 END $$;
 
 -- Returns the unpaused lanes of a kind that the next lease would find open. p_n bounds the rows of each source.
+-- Without it, the result also has the lanes that ended reservations and newly due jobs will open.
 CREATE FUNCTION {schema}.open_lanes_v1(p_scope bytea, p_kind bytea, p_now bigint, p_n integer)
 RETURNS SETOF {schema}.lane_update LANGUAGE plpgsql STABLE AS $$
 BEGIN
     RETURN QUERY WITH updates AS MATERIALIZED (
-        SELECT * FROM {schema}.lane_update
-        WHERE scope BETWEEN coalesce(p_scope, '') AND coalesce(p_scope, decode(repeat('ff', 33), 'hex'))
-        ORDER BY scope LIMIT 32 * p_n
+        (
+            SELECT * FROM {schema}.lane_update
+            WHERE scope BETWEEN coalesce(p_scope, '') AND coalesce(p_scope, decode(repeat('ff', 33), 'hex'))
+            ORDER BY scope LIMIT 32 * p_n
+        )
+        UNION ALL SELECT scope, kind, job_group, NULL FROM {schema}.reserved_slot
+        WHERE p_n IS NULL AND ends_at <= p_now AND scope = coalesce(p_scope, scope)
+        UNION ALL SELECT scope, kind, job_group, place FROM {schema}.job
+        WHERE p_n IS NULL AND NOT ready AND not_before <= p_now AND scope = coalesce(p_scope, scope)
     ), heads AS (
         SELECT p_scope AS scope WHERE p_scope IS NOT NULL
         UNION (
@@ -182,7 +192,7 @@ $$;
 
 ALTER FUNCTION {schema}.oldest_ready_v1 RENAME TO oldest_due_v1;
 
--- Returns since when the oldest job that no limit blocks has been ready.
+-- Returns since when the oldest job that no limit blocks has been ready. See Engine.oldest_ready.
 CREATE FUNCTION {schema}.oldest_ready_v1(p_scope bytea, p_kinds bytea[], p_now bigint) RETURNS bigint
 LANGUAGE plpgsql AS $$
 DECLARE
@@ -202,113 +212,243 @@ BEGIN
     ), p_now));
 END $$;
 
--- Returns the jobs of a kind that may have been due the longest, and since when at the earliest: the first of each
--- priority among those without a due time, and the first p_n by due time. Ignores limits.
-CREATE FUNCTION {schema}.longest_due_v1(p_scope bytea, p_kind bytea, p_now bigint, p_n integer)
-RETURNS TABLE (since bigint, place bytea) LANGUAGE plpgsql STABLE AS $$
+-- Returns the outlook of the job that a lease would try first in a lane.
+CREATE FUNCTION {schema}.lane_outlook_v1(p_lane {schema}.lane_update, p_now bigint) RETURNS {schema}.outlook_v1
+LANGUAGE plpgsql STABLE AS $$
 DECLARE
-    v_after bytea := '';
+    v_kinds CONSTANT bytea[] := ARRAY[p_lane.kind, p_lane.kind || decode('00', 'hex')];
 BEGIN
-    LOOP
-        IF p_scope IS NULL THEN
-            SELECT j.place INTO place FROM {schema}.job j
-            WHERE ready AND state = 0 AND kind = p_kind AND j.place > v_after
-                AND not_before IS NULL AND (expires_at IS NULL OR expires_at > p_now)
-            ORDER BY j.place LIMIT 1;
-        ELSE
-            SELECT head.place INTO place FROM (VALUES (false), (true)) g (grouped), LATERAL (
-                SELECT j.place FROM {schema}.job j
-                WHERE ready AND scope = p_scope AND kind = p_kind AND j.grouped = g.grouped AND j.place > v_after
-                    AND not_before IS NULL AND (expires_at IS NULL OR expires_at > p_now)
-                ORDER BY j.place LIMIT 1
-            ) head ORDER BY head.place LIMIT 1;
-        END IF;
-        EXIT WHEN NOT FOUND;
-        since := {schema}.created_at_v1(place);
-        RETURN NEXT;
-        v_after := substr(place, 1, 1) || decode(repeat('ff', 25), 'hex');
-    END LOOP;
-    RETURN QUERY SELECT * FROM {schema}.scheduled_jobs_v1(p_scope, p_kind, p_now)
-    WHERE not_before <= p_now ORDER BY not_before LIMIT p_n;
+    RETURN {schema}.job_outlook_v1(least({schema}.lane_front_v1(p_lane, p_now), (
+        SELECT place FROM (
+            SELECT place FROM {schema}.unmarked_jobs_v1(p_lane.scope, v_kinds, p_now)
+            WHERE job_group = p_lane.job_group ORDER BY place OFFSET 0
+        ) due WHERE NOT {schema}.is_oversized_v1(place) LIMIT 1
+    )), p_lane.scope, v_kinds, p_now, false);
 END $$;
 
--- Lowers p_oldest by the jobs of the kinds that have lanes. It examines the first jobs of each kind and, if there are
--- more, those that have been due the longest and the first of each open lane.
+-- Returns the outlook of the first job of a kind that a lease would check against the budgets of a scope or, without
+-- one, of the queue. If these refuse it, the lease skips the kind there.
+CREATE FUNCTION {schema}.next_in_line_v1(p_scope bytea, p_kind bytea, p_now bigint) RETURNS {schema}.outlook_v1
+LANGUAGE plpgsql STABLE AS $$
+DECLARE
+    v_head_size CONSTANT integer := 32;
+    v_kinds CONSTANT bytea[] := ARRAY[p_kind, p_kind || decode('00', 'hex')];
+    v_level CONSTANT integer := num_nonnulls(p_scope);
+    v_place bytea;
+    v_lane {schema}.lane_update;
+    o {schema}.outlook_v1;
+    v_next {schema}.outlook_v1;
+BEGIN
+    FOR v_place IN  -- it is usually among the first jobs, which saves listing the lanes
+        SELECT unnest({schema}.candidates_v1(p_scope, ARRAY[p_kind], '', v_head_size, p_now))
+        UNION ALL SELECT place FROM {schema}.unmarked_jobs_v1(p_scope, v_kinds, p_now) ORDER BY 1 LIMIT v_head_size
+    LOOP
+        EXIT WHEN {schema}.is_oversized_v1(v_place);
+        o := {schema}.job_outlook_v1(v_place, p_scope, v_kinds, p_now, false);
+        EXIT WHEN o.refused_level > v_level;
+        IF o.place = v_place OR o.blocked_level <= v_level THEN
+            RETURN o;
+        END IF;
+    END LOOP;
+    FOR v_lane IN
+        SELECT * FROM (
+            SELECT DISTINCT ON (scope, CASE WHEN v_level = 1 THEN job_group END) *
+            FROM {schema}.open_lanes_v1(p_scope, p_kind, p_now, NULL)
+            ORDER BY scope, CASE WHEN v_level = 1 THEN job_group END, place
+        ) parts ORDER BY place
+    LOOP
+        EXIT WHEN v_lane.place >= v_next.place;
+        o := CASE v_level WHEN 0 THEN {schema}.next_in_line_v1(v_lane.scope, p_kind, p_now)
+            ELSE {schema}.lane_outlook_v1(v_lane, p_now) END;
+        IF coalesce(o.refused_level, 0) <= v_level AND o.place = least(o.place, v_next.place) THEN
+            v_next := o;
+        END IF;
+        EXIT WHEN o.blocked_level <= v_level AND (v_level = 1 OR o.place IS NOT NULL);
+    END LOOP;
+    RETURN v_next;
+END $$;
+
+-- Returns the lowest place of a priority (the first byte of p_place) that a job created at p_at or later can have.
+CREATE FUNCTION {schema}.place_at_v1(p_place bytea, p_at bigint) RETURNS bytea LANGUAGE sql IMMUTABLE
+RETURN substr(p_place, 1, 1) || int8send(coalesce(p_at, 9223372036854775807));
+
+-- Lowers p_oldest by the jobs of the kinds that have lanes. The oldest job of a kind is usually the first of a priority
+-- or the first by due time. The open lanes are searched only if an older one may remain.
 CREATE FUNCTION {schema}.oldest_allowed_v1(p_scope bytea, p_kinds bytea[], p_now bigint, p_oldest bigint)
 RETURNS bigint LANGUAGE plpgsql STABLE SET plan_cache_mode = force_generic_plan SET enable_seqscan = off
 SET enable_bitmapscan = off SET enable_sort = off SET enable_incremental_sort = off SET jit = off AS $$
 DECLARE
-    v_sample CONSTANT integer := 32;
+    v_limited CONSTANT bytea[] := (SELECT limited_kinds FROM {schema}.meta);
     v_kind bytea;
-    v_places bytea[];
+    v_open_kinds bytea[] := '{}';
     v_place bytea;
-    o {schema}.outlook_v1;
-    v_most integer;
-    v_since bigint;
-    v_earliest bigint;
+    v_jobs {schema}.lane_update[];
+    v_heads {schema}.lane_update[] := '{}';  -- the first job of each open kind and priority
+    v_head {schema}.lane_update;
     v_lanes {schema}.lane_update[];
+    v_floor bigint;
+    o {schema}.outlook_v1;
 BEGIN
-    <<kinds>> FOR v_kind IN SELECT * FROM {schema}.lane_kinds_v1(p_scope, p_kinds) LOOP
-        v_most := NULL;
-        v_places := {schema}.candidates_v1(p_scope, ARRAY[v_kind], '', v_sample, p_now);
-        FOREACH v_place IN ARRAY v_places LOOP
-            CONTINUE WHEN {schema}.created_at_v1(v_place) >= p_oldest;
-            o := {schema}.job_outlook_v1(v_place, p_scope, p_kinds, p_now, false);
-            p_oldest := least(p_oldest, o.ready_since);
-            CONTINUE kinds WHEN o.blocked_level = 0;  -- all its lanes are open, however many there are
-            v_most := CASE o.refused_level WHEN 0 THEN v_sample ELSE v_most END;
-        END LOOP;
-        CONTINUE WHEN cardinality(v_places) < v_sample;
-        v_earliest := NULL;
-        FOR v_since, v_place IN
-            SELECT * FROM {schema}.longest_due_v1(p_scope, v_kind, p_now, v_sample) ORDER BY since LIMIT v_sample
-        LOOP
-            v_earliest := least(v_earliest, v_since);
-            EXIT WHEN v_since >= p_oldest;
-            p_oldest := least(p_oldest, ({schema}.job_outlook_v1(v_place, p_scope, p_kinds, p_now, false)).ready_since);
-        END LOOP;
-        CONTINUE WHEN p_oldest <= v_earliest;  -- no job of the kind has been due for longer
-        v_lanes := ARRAY(
-            SELECT lane FROM {schema}.open_lanes_v1(p_scope, v_kind, p_now, v_most) lane ORDER BY substr(place, 2)
-        );
-        p_oldest := {schema}.oldest_front_v1(v_lanes, true, p_scope, p_kinds, p_now, p_oldest);
-    END LOOP;
-    FOR v_lanes IN
-        SELECT array_agg((scope, kind, job_group, place)::{schema}.lane_update ORDER BY substr(place, 2)) FROM (
-            SELECT j.*, row_number() OVER (PARTITION BY scope, kind, job_group ORDER BY place) AS n
-            FROM {schema}.unmarked_jobs_v1(p_scope, p_kinds, p_now) j
-            WHERE width_bucket(kind, (SELECT limited_kinds FROM {schema}.meta)) % 2 = 1
-        ) due WHERE n <= v_sample GROUP BY kind
+    FOR v_kind IN
+        SELECT * FROM {schema}.lane_kinds_v1(p_scope, p_kinds)
+        UNION SELECT kind FROM {schema}.unmarked_jobs_v1(p_scope, p_kinds, p_now)
+        WHERE width_bucket(kind, v_limited) % 2 = 1
     LOOP
-        p_oldest := {schema}.oldest_front_v1(v_lanes, false, p_scope, p_kinds, p_now, p_oldest);
+        CONTINUE WHEN {schema}.is_paused_v1(coalesce(p_scope, ''), v_kind);
+        IF EXISTS (
+            SELECT FROM {schema}.limit_budget
+            WHERE {schema}.level_of_v1(per, scope) = 0 AND width_bucket(v_kind, kind_bounds) % 2 = 1
+        ) THEN
+            o := {schema}.next_in_line_v1(p_scope, v_kind, p_now);
+            CONTINUE WHEN o.ready_since IS NULL;
+            p_oldest := least(p_oldest, o.ready_since);
+        ELSE
+            o := {schema}.job_outlook_v1(
+                ({schema}.candidates_v1(p_scope, ARRAY[v_kind], '', 1, p_now))[1], p_scope,
+                ARRAY[v_kind, v_kind || decode('00', 'hex')], p_now, false
+            );
+        END IF;
+        IF o.blocked_level <= num_nonnulls(p_scope) THEN  -- at most the holder of an ordered key is free
+            p_oldest := least(p_oldest, o.ready_since);
+            CONTINUE;
+        END IF;
+        v_open_kinds := v_open_kinds || v_kind;
+        v_jobs := '{}';
+        v_place := '';
+        LOOP
+            SELECT scope, kind, job_group, place INTO v_head
+            FROM {schema}.candidate_at_v1(({schema}.candidates_v1(p_scope, ARRAY[v_kind], v_place, 1, p_now))[1]);
+            EXIT WHEN NOT FOUND;
+            v_jobs := v_jobs || v_head;
+            v_place := {schema}.place_at_v1(v_head.place, NULL);
+        END LOOP;
+        v_heads := v_heads || v_jobs;
+        p_oldest := {schema}.oldest_among_v1(v_jobs || ARRAY(
+            SELECT (scope, kind, job_group, place)::{schema}.lane_update FROM {schema}.candidate_at_v1((
+                SELECT place FROM {schema}.scheduled_jobs_v1(p_scope, v_kind, p_now)
+                WHERE not_before < least(p_oldest, p_now) ORDER BY not_before LIMIT 1
+            ))
+        ), false, p_now, p_oldest);
+    END LOOP;
+    IF cardinality(v_open_kinds) = 0 THEN
+        RETURN p_oldest;
+    END IF;
+    v_floor := {schema}.oldest_due_v1(p_scope, ARRAY(
+        SELECT unnest(ARRAY[kind, kind || decode('00', 'hex')]) FROM unnest(v_open_kinds) kind ORDER BY 1
+    ), p_now);
+    IF p_oldest <= v_floor THEN
+        RETURN p_oldest;
+    END IF;
+    FOR v_jobs IN  -- those that have become due since the last lease
+        SELECT array_agg(
+            (scope, kind, job_group, place)::{schema}.lane_update ORDER BY first, scope, job_group, not_before
+        ) FROM (
+            SELECT scope, kind, job_group, place, not_before,
+                min(not_before) OVER (PARTITION BY scope, kind, job_group) AS first
+            FROM {schema}.job WHERE NOT ready AND not_before <= least(p_oldest, p_now)
+                AND scope = coalesce(p_scope, scope) AND (kind = ANY (v_open_kinds)) IS TRUE
+                AND NOT {schema}.is_paused_v1(scope, kind)
+        ) due GROUP BY kind
+    LOOP
+        p_oldest := {schema}.oldest_among_v1(v_jobs, false, p_now, p_oldest);
+    END LOOP;
+    v_kind := NULL;
+    FOREACH v_head IN ARRAY v_heads LOOP
+        EXIT WHEN p_oldest <= v_floor;
+        CONTINUE WHEN {schema}.created_at_v1(v_head.place) >= p_oldest;
+        IF v_head.kind IS DISTINCT FROM v_kind THEN
+            v_kind := v_head.kind;
+            v_lanes := ARRAY(SELECT lane FROM {schema}.open_lanes_v1(p_scope, v_kind, p_now, NULL) lane);
+        END IF;
+        v_place := {schema}.place_at_v1(v_head.place, p_oldest);
+        p_oldest := {schema}.oldest_among_v1(ARRAY(
+            SELECT (scope, kind, job_group, first)::{schema}.lane_update FROM (
+                SELECT l.*, CASE WHEN l.place >= v_head.place THEN l.place ELSE (
+                    SELECT j.place FROM {schema}.lane_jobs_v1(l.scope, l.kind, l.job_group, v_head.place, p_now) j
+                    WHERE j.place < v_place LIMIT 1
+                ) END AS first FROM unnest(v_lanes) l OFFSET 0
+            ) lanes WHERE first < v_place ORDER BY first
+        ), true, p_now, p_oldest);
     END LOOP;
     RETURN p_oldest;
 END $$;
 
--- Lowers p_oldest by the lanes, or else the jobs, of one kind, which are sorted by creation time.
-CREATE FUNCTION {schema}.oldest_front_v1(
-    p_fronts {schema}.lane_update[], p_are_lanes boolean, p_scope bytea, p_kinds bytea[], p_now bigint, p_oldest bigint
+-- Lowers p_oldest by some jobs of one kind. With p_and_later, they are sorted places of one priority, and each stands
+-- for the jobs of its lane and priority from there on. The queue's budgets must admit the next job of the kind.
+CREATE FUNCTION {schema}.oldest_among_v1(
+    p_jobs {schema}.lane_update[], p_and_later boolean, p_now bigint, p_oldest bigint
 ) RETURNS bigint LANGUAGE plpgsql STABLE AS $$
 DECLARE
-    v_patience CONSTANT integer := 32;  -- after this many refusals, a budget is taken to refuse the later jobs too
-    v_front {schema}.lane_update;
+    v_kinds CONSTANT bytea[] := ARRAY[p_jobs[1].kind, p_jobs[1].kind || decode('00', 'hex')];
+    v_has_order CONSTANT boolean := EXISTS (SELECT FROM {schema}.job_limit WHERE ordered);
+    v_first {schema}.lane_update;
+    v_job record;
     o {schema}.outlook_v1;
-    v_refusals integer := 0;
-    v_blocked_scopes bytea[] := '{}';
+    v_levels integer[];
+    v_closed_level integer;
+    v_closed_scopes bytea[] := '{}';
+    v_closed_lane bytea;
+    -- The last job that a budget had no room for. A later one in its key must leave at least as much room for others,
+    -- unless it holds an ordered key.
+    v_refused {schema}.candidate_v1;
+    v_refused_level integer;
 BEGIN
-    FOREACH v_front IN ARRAY p_fronts LOOP
-        EXIT WHEN {schema}.created_at_v1(v_front.place) >= p_oldest;
-        CONTINUE WHEN v_front.scope = ANY (v_blocked_scopes);
-        o := {schema}.job_outlook_v1(
-            CASE WHEN p_are_lanes THEN {schema}.lane_front_v1(v_front, p_now) ELSE v_front.place END,
-            p_scope, p_kinds, p_now, false
-        );
-        p_oldest := least(p_oldest, o.ready_since);
-        v_refusals := v_refusals + num_nonnulls(o.refused_level);
-        o.blocked_level := least(o.blocked_level, CASE WHEN v_refusals > v_patience THEN o.refused_level END);
-        EXIT WHEN o.blocked_level = 0;
-        IF o.blocked_level = 1 THEN
-            v_blocked_scopes := v_blocked_scopes || v_front.scope;
+    FOREACH v_first IN ARRAY p_jobs LOOP
+        IF {schema}.created_at_v1(v_first.place) >= p_oldest THEN
+            EXIT WHEN p_and_later;
+            CONTINUE;
+        END IF;
+        CONTINUE WHEN v_first.scope = ANY (v_closed_scopes) OR v_first.scope || v_first.job_group = v_closed_lane;
+        v_closed_level := NULL;
+        FOR v_job IN
+            SELECT due.place, j.* FROM (
+                SELECT v_first.place WHERE NOT p_and_later
+                UNION ALL
+                SELECT place
+                FROM {schema}.lane_jobs_v1(v_first.scope, v_first.kind, v_first.job_group, v_first.place, p_now)
+                WHERE p_and_later AND is_due AND place < {schema}.place_at_v1(v_first.place, p_oldest)
+            ) due, LATERAL (
+                SELECT not_before, requeued, coalesce((SELECT cost FROM {schema}.job_cost WHERE id = job.id), 1) AS cost
+                FROM {schema}.job WHERE id = substr(due.place, 10) OFFSET 0
+            ) j
+        LOOP
+            EXIT WHEN {schema}.created_at_v1(v_job.place) >= p_oldest;
+            CONTINUE WHEN v_job.not_before >= p_oldest;
+            CONTINUE WHEN v_refused_level IS NOT NULL AND v_job.place > v_refused.place
+                AND v_job.cost >= v_refused.cost
+                AND (v_refused_level < 1 OR v_first.scope = v_refused.scope)
+                AND (v_refused_level < 2 OR v_first.job_group = v_refused.job_group)
+                AND NOT (v_has_order AND v_job.requeued);
+            o := {schema}.job_outlook_v1(v_job.place, v_first.scope, v_kinds, p_now, false);
+            v_closed_level := o.blocked_level;
+            v_levels := ARRAY(
+                SELECT level FROM {schema}.lane_budgets_v1(v_first.scope, v_first.kind, v_first.job_group)
+                WHERE o.place IS NOT NULL
+            );
+            IF 1 = ANY (v_levels)
+                AND ({schema}.next_in_line_v1(v_first.scope, v_first.kind, p_now)).refused_level = 1
+            THEN
+                v_closed_level := least(v_closed_level, 1);
+            ELSIF 2 = ANY (v_levels) AND o.blocked_level IS NULL AND (
+                {schema}.lane_outlook_v1((v_first.scope, v_first.kind, v_first.job_group, ''), p_now)
+            ).refused_level = 2 THEN
+                v_closed_level := 2;
+            ELSIF o.ready_since IS NOT NULL THEN
+                p_oldest := least(p_oldest, o.ready_since);
+            ELSIF o.blocked_level IS NULL THEN
+                SELECT * INTO v_refused FROM {schema}.candidate_at_v1(v_job.place);
+                v_refused_level := coalesce(o.refused_level, (
+                    SELECT min(level) FROM {schema}.lane_budgets_v1(v_first.scope, v_first.kind, v_first.job_group)
+                    WHERE cost_count < v_job.cost
+                ));
+            END IF;
+            EXIT WHEN v_closed_level IS NOT NULL;
+        END LOOP;
+        EXIT WHEN v_closed_level = 0;
+        IF v_closed_level = 1 THEN
+            v_closed_scopes := v_closed_scopes || v_first.scope;
+        ELSIF v_closed_level = 2 THEN
+            v_closed_lane := v_first.scope || v_first.job_group;
         END IF;
     END LOOP;
     RETURN p_oldest;
