@@ -90,6 +90,22 @@ cdef class GuardedClock:
             self._c.advance_time(at_us)
         return self()
 
+    def lead_us(self):
+        """Return how far this clock is ahead of the system clock. Unaffected by a mock of the `time` module."""
+        cdef int64_t now_us = self.read_us()
+        return max(now_us - _wall_us(), 0)
+
+    def keep_lead(self, lead_us):
+        """Advance the clock to at least `lead_us` ahead of the system clock."""
+        self.advance_to(min(_wall_us() + lead_us, INT64_MAX))
+
+
+cdef int64_t _wall_us() noexcept:
+    cdef int64_t wall_us = 0
+    cdef int64_t monotonic_ns = 0
+    read_system_clocks(&wall_us, &monotonic_ns)
+    return wall_us
+
 
 @cython.final
 @cython.freelist(256)

@@ -1131,12 +1131,9 @@ class Queue(QueueBase):
         now_us = self._now_us()
         if (at_us := check.timestamp_us("now_us", at_us, now_us)) <= now_us:
             return now_us
-        try:
-            if save_clock := getattr(self._engine, "save_clock", None):
-                save_clock(at_us)  # first, so that no thread uses a time that a crash could undo
-        finally:  # the engine may have taken the step although it failed to store it
-            now_us = self._now_us.advance_to(at_us)
-        return now_us
+        if save_clock := getattr(self._engine, "save_clock", None):
+            save_clock(at_us)  # first, so that no thread uses a time that a crash could undo
+        return self._now_us.advance_to(at_us)
 
     def archive(self, scope: Scope, job_ids: Iterable[UUID], *, actor: str = "") -> Outcomes:
         """Archive up to 1,000 finished jobs in one write. Returns a JobRecord or an error for each.

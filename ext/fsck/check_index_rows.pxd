@@ -7,7 +7,7 @@ from libc.stdint cimport int64_t, uint64_t
 from libc.string cimport memcmp
 from libcpp.string cimport string
 
-from cache.cache cimport JobId, assign_bytes, is_pause_key, lock_id_of
+from cache.cache cimport JobId, MutexLock, assign_bytes, is_pause_key, lock_id_of
 from fsck.audit cimport (
     CLOCK_WRONG, EXPIRY_ORPHAN, FLOOR_WRONG, ID_ORPHAN, KEY_ORPHAN, LINK_ORPHAN, MAX_PENDING_REPAIRS, PAUSE_WRONG,
     PAYLOAD_ORPHAN, RESULT_ORPHAN, UNIQUE_ORPHAN, Audit, FindingCode, find_by_id, find_by_id_row,
@@ -224,12 +224,13 @@ cdef inline Status check_metadata(Store* store, Audit* audit) noexcept nogil:
     """Check the stored clock and generation floor. The format version was checked when the store was opened."""
     cdef PinnableSlice stored
     cdef WriteBatch batch
+    cdef MutexLock clock_lock
     cdef Slice row_key = Slice(b"clock", 5)
     cdef Status status = audit.reader.get(META, row_key, &stored)
     if status.ok() and not is_valid_clock(stored):
         audit.add(CLOCK_WRONG, row_key, NULL, NULL, b"")
         if audit.is_repairing:
-            put_clock(store, &batch)
+            put_clock(store, &batch, &clock_lock, 0)
             audit.findings.count_repaired(CLOCK_WRONG)
     if status.ok() or status.code == CODE_NOT_FOUND:
         row_key = Slice(b"floor", 5)

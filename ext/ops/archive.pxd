@@ -317,6 +317,7 @@ cdef inline Status _process_batch(
     cdef WriteBatch* batch = reset_thread_batch()
     cdef RetentionCounts batch_counts
     cdef OwnedRows owned
+    cdef MutexLock clock_lock
     cdef size_t i
     cdef Status status
     batch_counts.archived = batch_counts.purged = 0
@@ -324,7 +325,7 @@ cdef inline Status _process_batch(
         if status.ok():
             status = _process_one(store, run, due.at(i), released, batch, &owned, &batch_counts)
     if batch_counts.purged > 0:
-        put_clock(store, batch)
+        put_clock(store, batch, &clock_lock, 0)
     status = commit_and_unlock(store, batch, lock_ids, &no_outcomes, status)
     if status.ok():
         run.counts.archived += batch_counts.archived
@@ -389,6 +390,7 @@ cdef inline Status archive_or_purge(
     cdef List[string] idempotency_rows
     cdef OwnedRows owned
     cdef MutexLock lock
+    cdef MutexLock clock_lock
     cdef size_t i
     cdef bint has_duplicates
     cdef Status status = guard.enter(store)
@@ -418,7 +420,7 @@ cdef inline Status archive_or_purge(
                 store, scope, &jobs[i], request, idempotency_rows.at(i), batch, &owned, out.at(i)
             )
     if request.is_purge and batch.Count() > 0:
-        put_clock(store, batch)
+        put_clock(store, batch, &clock_lock, 0)
     if status.ok() and batch.Count() > 0:
         put_receipt(store, batch, ARCHIVE_RECEIPT, out, NULL)
     elif status.ok():

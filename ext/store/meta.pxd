@@ -4,6 +4,7 @@ from libc.stdint cimport INT64_MAX, int64_t, uint64_t
 from libc.string cimport memcmp, strlen
 from libcpp.memory cimport unique_ptr
 
+from cache.cache cimport MutexLock
 from record.keys cimport JOB_ID_BYTES, SCOPE_BYTES, get_be64, make_job_id, put_be64
 from storage.rocksdb cimport Iterator, PinnableSlice, ReadOptions, Slice, WriteBatch
 from storage.storage cimport (
@@ -109,25 +110,28 @@ cdef inline void put_floor(Store* store, WriteBatch* batch) noexcept nogil:
     batch.Put(store.database.family(META), Slice(b"floor", 5), Slice(value, FLOOR_BYTES))
 
 
-cdef inline void put_clock(Store* store, WriteBatch* batch) noexcept nogil:
-    """Stage the latest time that the store has seen."""
+cdef inline void put_clock(Store* store, WriteBatch* batch, MutexLock* lock, uint64_t at_least_us) noexcept nogil:
+    """Stage the latest time that the store has seen. Acquires `lock`, which the caller holds until it has committed."""
     cdef char[CLOCK_BYTES] value
-    put_be64(value, store.last_seen_us())
+    lock[0] = MutexLock(store.clock_mutex)
+    put_be64(value, max(store.last_seen_us(), at_least_us))
     batch.Put(store.database.family(META), Slice(b"clock", 5), Slice(value, CLOCK_BYTES))
 
 
 cdef inline Status save_clock(Store* store, int64_t at_us) noexcept nogil:
-    """Advance the store's time to `at_us` and write it, so that a crash cannot undo the step."""
+    """Write a step of the clock, so that a crash cannot undo it, and on success advance the store's time."""
     cdef CallGuard guard
+    cdef MutexLock clock_lock
     cdef WriteBatch batch
     cdef Status status
     store.reopen_if_failed()
     status = guard.enter(store)
-    if not status.ok():
-        return status
-    store.advance_time(at_us)
-    put_clock(store, &batch)
-    return store.commit(&batch)
+    if status.ok():
+        put_clock(store, &batch, &clock_lock, at_us)
+        status = store.commit(&batch)
+    if status.ok():
+        store.advance_time(at_us)
+    return status
 
 
 cdef inline bint is_valid_clock(const Slice& stored) noexcept nogil:

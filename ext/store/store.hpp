@@ -142,6 +142,7 @@ class Store : public StoreClock {
   ClientCalls client_calls;
   std::mutex reaper_mutex;  // serializes passes: a second would miss leases popped but not yet reaped
   std::mutex fsck_mutex;    // serializes repairs: a second would act on rows that the first is changing
+  std::mutex clock_mutex;   // orders the writes of the clock row, so that an older time cannot replace a newer one
   std::mutex mutex;         // the "store mutex": guards the in-memory state below
   JobTable jobs;            // backs `locks` and `leased_rows`
   JobLocks locks{&jobs};

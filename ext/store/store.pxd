@@ -61,6 +61,7 @@ cdef extern from "store/store.hpp" namespace "telha" nogil:
         WriteObservers observers
         Mutex reaper_mutex
         Mutex fsck_mutex
+        Mutex clock_mutex
         Mutex mutex
         JobLocks locks
         Waiters waiters

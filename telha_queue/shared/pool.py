@@ -160,7 +160,7 @@ class ConnectionPool(PoolBase):
         The owner resumes from the last time stored, so it would otherwise stay behind its clients. Unlike a time, a
         lead does not age in transit.
         """
-        if (lead_us := self.clock() - time.time_ns() // 1000) > 0:
+        if lead_us := self.clock.lead_us():
             try:
                 channel.call("keep_lead", (lead_us,))
             except (ConnectionError, JobError) as error:  # an older or failing owner; the next call handles a lost one

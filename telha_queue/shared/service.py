@@ -28,7 +28,7 @@ from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue._internal.directory import DirectoryHandle
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue._internal.unix_socket import SocketFile
-from telha_queue.config import MAX_BATCH_BYTES, MAX_US
+from telha_queue.config import MAX_BATCH_BYTES
 from telha_queue.engines.rocks import RocksEngine, build_info
 from telha_queue.engines.rocks.snapshots import take_snapshot
 from telha_queue.errors import InvalidPath, JobError, PermissionDenied, StorageError, TooBusy, short_repr
@@ -293,10 +293,9 @@ class Service:
         routes["describe"] = Route("describe", (), lambda: describe_process(self._queue, self._addresses()), True)
         check_request = partial(blob, "the request", limit_bytes=MAX_BATCH_BYTES)
         routes["renew"] = Route("renew", (check_request,), partial(_renew, self._queue), True)
-        check_time = partial(integer, "now_us", low=0, high=MAX_TIME_US)
+        check_time = partial(integer, "a time in microseconds", low=0, high=MAX_TIME_US)
         routes["advance_clock"] = Route("advance_clock", (check_time,), self._queue._advance_clock, False)
-        check_lead = partial(integer, "lead_us", low=0, high=MAX_US)
-        routes["keep_lead"] = Route("keep_lead", (check_lead,), partial(_keep_lead, self._queue), True)
+        routes["keep_lead"] = Route("keep_lead", (check_time,), self._queue._now_us.keep_lead, True)
         return routes
 
 
@@ -323,10 +322,6 @@ def _snapshot(queue: Queue, directory: str) -> object:
     """Skip the limit on a path's length: the client has checked its own, and sends a longer, temporary one."""
     engine = queue._engine
     return take_snapshot(engine, directory) if isinstance(engine, RocksEngine) else engine.snapshot(directory)
-
-
-def _keep_lead(queue: Queue, lead_us: int) -> None:
-    queue._now_us.advance_to(time.time_ns() // 1000 + lead_us)
 
 
 def _renew(queue: Queue, request: bytes) -> object:

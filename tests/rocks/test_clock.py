@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+import threading
+from unittest.mock import patch
+
 import pytest
 
 from telha_queue.config import QueueConfig
-from telha_queue.errors import LeaseConflict
+from telha_queue.errors import LeaseConflict, StorageFull
 from telha_queue.job import JobState
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
@@ -72,6 +75,40 @@ os.kill(os.getpid(), signal.SIGKILL)
     child.wait()
     with Queue.open(path, OS_CONFIG) as queue:
         assert queue.enqueue(ACME, "x").created_at >= stepped_us
+
+
+def stored_clock_us(queue):
+    return int.from_bytes(queue._engine.scan_rows(0, b"clock", b"", 1, 100)[0][1])
+
+
+def test_clock_step_that_was_not_stored_can_be_retried(path):
+    with Queue.open(path, OS_CONFIG, ManualClock()) as queue:
+        with patch.object(queue._engine, "save_clock", side_effect=StorageFull("full")), pytest.raises(StorageFull):
+            queue.reap_expired(START_US + HOUR_US)
+        assert queue.now_us() == START_US
+        queue.reap_expired(START_US + HOUR_US)
+        assert stored_clock_us(queue) == START_US + HOUR_US
+
+
+@pytest.mark.matrix
+def test_concurrent_purges_do_not_overwrite_a_clock_step(path, run_concurrently):
+    has_finished = threading.Event()
+
+    def purge():
+        while not has_finished.is_set():
+            queue.purge(ACME, [queue.cancel(ACME, queue.enqueue(ACME, "x").job_id).job_id])
+
+    def step():
+        try:
+            for _ in range(100_000):
+                stepped_us = queue.now_us() + HOUR_US
+                queue.reap_expired(stepped_us)
+                assert stored_clock_us(queue) >= stepped_us
+        finally:
+            has_finished.set()
+
+    with Queue.open(path, OS_CONFIG, ManualClock()) as queue:
+        run_concurrently(step, purge, purge, purge)
 
 
 @pytest.mark.matrix

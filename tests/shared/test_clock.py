@@ -28,6 +28,14 @@ def test_new_owner_catches_up_with_its_client(shared_path):
         assert job.not_before - job.created_at < HOUR_US // 2
 
 
+def test_mocked_time_module_does_not_step_a_new_owner(shared_path, monkeypatch):
+    with Queue.open(shared_path, FAST_CONFIG, shared=True) as queue:
+        job = queue.enqueue(SCOPE, "mail")
+        kill_owner(shared_path)
+        monkeypatch.setattr("time.time_ns", lambda: 0)
+        assert queue.enqueue(SCOPE, "mail").created_at < job.created_at + HOUR_US
+
+
 def test_client_that_is_ahead_can_use_an_older_owner(tmpfs_path, monkeypatch):
     routes, added = Service._routes, ("advance_clock", "keep_lead")
     monkeypatch.setattr(Service, "_routes", lambda self: {k: v for k, v in routes(self).items() if k not in added})
