@@ -10,8 +10,6 @@ from telha_queue import JobSpec, connect
 from telha_queue.testing import ManualClock, memory_queue
 from tests.engine.named_jobs import ACME, GLOBEX, add, names
 
-pytestmark = pytest.mark.matrix
-
 SCOPES, KINDS, GROUPS = (ACME, GLOBEX), ("mail", "sync"), ("a", "b", "c")
 
 
@@ -60,6 +58,7 @@ def observe(queue, clock, seed):
 
 
 @pytest.mark.parametrize("seed", range(20))
+@pytest.mark.matrix
 def test_ready_jobs_match_the_memory_engine(postgres_url, seed):
     clock, memory_clock = ManualClock(), ManualClock()
     with connect(postgres_url, clock=clock) as queue, memory_queue(clock=memory_clock) as reference:

@@ -54,7 +54,10 @@ def room_of(spec: LimitSpec, running: int, starts: int) -> float:
 def replay_lease(
     limits: list[LimitState], jobs: Candidates, costs: dict[bytes, int], scope: bytes | None, kinds: Kinds
 ) -> Iterator[tuple[bytes, Lane]]:
-    """Yield the jobs that the lease would return. `limits` are sorted by name. A budget needs `costs`, by place."""
+    """Yield the jobs that the lease would return.
+
+    `limits` must be sorted by name. `costs` maps each place to its job's cost, and may be empty without budgets.
+    """
     call = Call.PRIORITY if scope is None else Call.SCOPED
     budgets: dict[Lane, list[Budget]] = {}
 
@@ -84,7 +87,7 @@ def replay_lease(
         for lane, key in limit.keys.items():
             budgets.setdefault(lane, []).append(own[key])
     for place, lane in jobs.items():
-        for limit in limits:
+        for limit in limits:  # not all(), because a generator for each job is slow
             if not limit.allows(place, lane):
                 break
         else:

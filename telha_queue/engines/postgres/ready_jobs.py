@@ -174,7 +174,7 @@ class ReadyJobs(LimitUsage):
             limit.spent = self._in_windows(spec, _SPENT, {key: limit.spec_of(key).cost_us for key in keys}, now_us)
 
     def _key_settings(self, limit: LimitSpec, keys: list[LimitKey], now_us: int) -> list[tuple[Any, ...]]:
-        """Return the settings of at least these keys. Sending the keys pays only if the limit has more settings."""
+        """Return the settings of at least these keys. Reads all those of the limit unless they outnumber the keys."""
         parameters = limit.name.encode(), now_us
         rows = self.database.read(_FIRST_SETTINGS, (*parameters, len(keys) + 1))
         if len(rows) <= len(keys):
