@@ -95,7 +95,7 @@ cdef class GuardedClock:
         cdef int64_t now_us = self.read_us()
         return max(now_us - _wall_us(), 0)
 
-    def keep_lead(self, lead_us):
+    def advance_to_lead(self, lead_us):
         """Advance the clock to at least `lead_us` ahead of the system clock."""
         self.advance_to(min(_wall_us() + lead_us, INT64_MAX))
 
@@ -346,6 +346,7 @@ cdef class QueueBase:
     # The methods read these without a lock. While other threads use the queue, a replaced value must stay alive.
     cdef public object _engine
     cdef public object _now_us
+    cdef public object _sync_clock  # None unless `_now_us` follows another process
     cdef public object _lease_ttl_us
     cdef public int64_t _max_payload_bytes
     cdef public set _named_scopes
@@ -405,7 +406,7 @@ cdef class QueueBase:
         """
         cdef bint needs_fsync = durability is not None and _checks().requires_sync(durability)
         key = scope_key(scope)
-        now_us = self._time_us()
+        now_us = self._time_us() if delay_secs is None and expires_secs is None else self._synced_now_us()
         job = new_job(
             kind, payload, priority, not_before, delay_secs, idempotency_key, max_attempts, headers, expires_at,
             expires_secs, unique, depends_on, dependency_policy, group, cost, self._max_payload_bytes, now_us
@@ -561,6 +562,12 @@ cdef class QueueBase:
         if self._refresh_time != 0 and <double>monotonic() >= self._refresh_time:
             self._refresh_settings()
         return 0
+
+    cpdef object _synced_now_us(self):
+        """Return the current time, as the base of a duration. An idle client may have missed a step of the clock."""
+        if self._sync_clock is not None:
+            self._sync_clock()
+        return self._time_us()
 
     cdef object _time_us(self):
         """Return the current time. In a forked child, the clock raises StoreForked."""

@@ -78,6 +78,11 @@ cdef class PoolBase:
         """Run a method exactly once, even if owners die meanwhile. Returned records load their data from `source`."""
         return _call_when_admitted(self, method, args, writes, source)
 
+    def sync_clock(self):
+        """Bring `clock` up to date now, if the next call would."""
+        if _is_clock_stale(self, _wall_us()):
+            self.call("now_us")
+
     def _call(self, str method, tuple args, bint writes, source, bint is_final=False):
         return _call(self, method, args, writes, source, is_final)
 
@@ -139,9 +144,9 @@ cdef object _call(PoolBase pool, str method, tuple args, bint writes, source, bi
                 channel = pool._connect(connection, may_have_run and writes)
             is_sent = False
             try:
-                if pool._clock_sync_us and not 0 <= wall_us - pool._clock_synced_at < pool._clock_sync_us:
-                    pool._clock_synced_at = wall_us
+                if _is_clock_stale(pool, wall_us):
                     pool.clock.advance_to(channel.call("now_us", ()))
+                    pool._clock_synced_at = wall_us
                 is_sent = True
                 call_id = (connection.slot, connection.sequence, may_have_run) if writes else None
                 return _exchange(channel, method, args, call_id, source)
@@ -212,6 +217,10 @@ cdef _release(PoolBase pool, Connection connection):
             pool._discard_idle()
     else:  # an interrupted call may still be running, so its slot cannot be reused either
         connection.disconnect()
+
+
+cdef inline bint _is_clock_stale(PoolBase pool, int64_t wall_us) noexcept:
+    return pool._clock_sync_us != 0 and not 0 <= wall_us - pool._clock_synced_at < pool._clock_sync_us
 
 
 cdef inline int64_t _wall_us() noexcept:

@@ -111,7 +111,10 @@ cdef inline void put_floor(Store* store, WriteBatch* batch) noexcept nogil:
 
 
 cdef inline void put_clock(Store* store, WriteBatch* batch, MutexLock* lock, uint64_t at_least_us) noexcept nogil:
-    """Stage the latest time that the store has seen. Acquires `lock`, which the caller holds until it has committed."""
+    """Stage the later of `at_least_us` and the latest time that the store has seen.
+
+    Locks `clock_mutex` through `lock`, which the caller must hold until the batch has committed.
+    """
     cdef char[CLOCK_BYTES] value
     lock[0] = MutexLock(store.clock_mutex)
     put_be64(value, max(store.last_seen_us(), at_least_us))

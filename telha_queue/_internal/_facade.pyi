@@ -29,7 +29,7 @@ class GuardedClock:
     def at(self, wall_us: int, monotonic_ns: int) -> int: ...
     def advance_to(self, at_us: int) -> int: ...
     def lead_us(self) -> int: ...
-    def keep_lead(self, lead_us: int) -> None: ...
+    def advance_to_lead(self, lead_us: int) -> None: ...
 
 @final
 class NewJob:
@@ -101,12 +101,14 @@ class QueueBase:
 
     _engine: Engine
     _now_us: GuardedClock | ForkedClock
+    _sync_clock: Callable[[], None] | None
     _lease_ttl_us: int
     _max_payload_bytes: int
     _named_scopes: set[bytes]
     _refresh_time: float
 
     def _refresh_settings_if_due(self) -> None: ...
+    def _synced_now_us(self) -> int: ...
     def enqueue(
         self,
         scope: Scope,

@@ -81,6 +81,9 @@ class SharedEngine:
     def settings(self, is_worker: bool) -> dict[str, Setting]:
         return from_resolved(self._pool.call("settings", (is_worker,)))
 
+    def sync_clock(self) -> None:
+        self._pool.sync_clock()
+
     def save_clock(self, at_us: int) -> None:
         with suppress(UnsupportedByEngine):  # an older owner takes the step in `reap_expired`
             self._pool.call("advance_clock", (at_us,))

@@ -155,14 +155,14 @@ class ConnectionPool(PoolBase):
         return channel
 
     def _hand_over_clock(self, channel: Channel) -> None:
-        """Tell a new owner how far queue time is ahead of the system clock.
+        """Send a new owner the lead of queue time over the system clock.
 
-        The owner resumes from the last time stored, so it would otherwise stay behind its clients. Unlike a time, a
-        lead does not age in transit.
+        The owner resumes from the last time stored, so it would otherwise stay behind its clients. A timestamp
+        would be stale on arrival, but a lead is not.
         """
         if lead_us := self.clock.lead_us():
             try:
-                channel.call("keep_lead", (lead_us,))
+                channel.call("advance_to_lead", (lead_us,))
             except (ConnectionError, JobError) as error:  # an older or failing owner; the next call handles a lost one
                 if is_from_signal_handler(error):
                     raise

@@ -295,7 +295,7 @@ class Service:
         routes["renew"] = Route("renew", (check_request,), partial(_renew, self._queue), True)
         check_time = partial(integer, "a time in microseconds", low=0, high=MAX_TIME_US)
         routes["advance_clock"] = Route("advance_clock", (check_time,), self._queue._advance_clock, False)
-        routes["keep_lead"] = Route("keep_lead", (check_time,), self._queue._now_us.keep_lead, True)
+        routes["advance_to_lead"] = Route("advance_to_lead", (check_time,), self._queue._now_us.advance_to_lead, True)
         return routes
 
 
