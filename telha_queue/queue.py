@@ -653,9 +653,10 @@ class Queue(QueueBase):
         """Return the timestamp at which the longest-waiting ready job became ready, or None if no job is ready.
 
         A job becomes ready at the later of `created_at` and `not_before`, which after a failure is the end of the
-        backoff. Jobs that are paused, expired, or blocked by a dependency or a limit are ignored. So are those behind
-        the next job of their kind while a budget that they share refuses it. Without limits, the first call scans the
-        head of the queue; after that the cost does not depend on the number of jobs. See docs/guides/monitoring.md.
+        backoff. Jobs that are paused, expired, or blocked by a dependency or a limit are ignored. So are those that
+        wait behind a job that a budget refuses, even one of another scope. Like `ready_count`, it assumes leases in
+        priority order. Without limits, the first call scans the head of the queue; after that the cost does not depend
+        on the number of jobs. See docs/guides/monitoring.md.
         """
         key, pairs = None if scope is None else scope_key(scope), kind_filter(kinds)
         return self._engine.oldest_ready(key, pairs, self._now_us())

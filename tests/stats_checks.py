@@ -8,6 +8,7 @@ from typing import Any
 from uuid import UUID
 
 from telha_queue import JobRecord, JobState, Queue, Scope
+from telha_queue.engines.rules.budgets import Level, level_of
 
 ZERO_COUNTS = dict.fromkeys(JobState, 0)
 
@@ -34,7 +35,7 @@ def expected_counts_by_kind(queue: Queue, scope: Scope | None = None) -> dict[st
 
 
 def expected_oldest_ready(queue: Queue, scope: Scope | None = None, kinds: Any = None) -> int | None:
-    """Compute the expected result of `Queue.oldest_ready`."""
+    """Compute the expected result of `Queue.oldest_ready`. With `scope`, no budget may span scopes."""
     now_us, paused = queue._now_us(), {(pause.scope, pause.kind) for pause in queue.paused()}
     jobs = [
         job
@@ -72,11 +73,23 @@ def _unblocked(queue: Queue, jobs: list[JobRecord]) -> list[JobRecord]:
     return [job for job in line if not reasons[job.job_id]]
 
 
+def assert_oldest_ready_matches(queue: Queue, scope: Scope | None) -> None:
+    """Check `oldest_ready` twice if need be, since a delayed job may become due meanwhile."""
+    if scope is not None and any(
+        limit.cost_count and level_of(limit) == Level.QUEUE for limit in queue._engine.limits()
+    ):
+        # `why_waiting` does not tell what room a lease of one scope leaves for the others.
+        had_none, is_none = not queue.ready_count(scope), queue.oldest_ready(scope) is None
+        assert is_none == had_none or is_none == (not queue.ready_count(scope))
+    else:
+        before, actual = expected_oldest_ready(queue, scope), queue.oldest_ready(scope)
+        assert actual == before or actual == expected_oldest_ready(queue, scope)
+
+
 def assert_stats_match(queue: Queue) -> None:
     """Assert that all statistics match the listed jobs. Requires that no other thread is writing."""
     for scope in (None, *queue.scopes()):
-        before, actual = expected_oldest_ready(queue, scope), queue.oldest_ready(scope)
-        assert actual == before or actual == expected_oldest_ready(queue, scope)  # a delayed job may have become due
+        assert_oldest_ready_matches(queue, scope)
         assert queue.counts_by_kind(scope) == expected_counts_by_kind(queue, scope)
         assert queue.counts(scope) == expected_counts(queue, scope)
 

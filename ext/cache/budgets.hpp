@@ -62,12 +62,12 @@ class Budgets {
     return nullptr;
   }
 
-  // As find_refusal() in priority order, but records nothing.
-  const Limit* first_short(const LaneJob& job) noexcept {
+  // As find_refusal(), but records nothing. The call must not be fair.
+  const Limit* first_short(const LaneJob& job, Call call) noexcept {
     const JobTraits traits = job.lane->traits();
     for (Limit* limit : all_) {
       if (!limit->governs(traits)) continue;
-      const int64_t room = need(*limit, traits, job.order, cost_of(job), Call::kPriority).room;
+      const int64_t room = need(*limit, traits, job.order, cost_of(job), call).room;
       if (room > limit->usage_of(traits).budget_room()) return limit;
     }
     return nullptr;

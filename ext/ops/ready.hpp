@@ -100,6 +100,7 @@ class OldestSearch {
   void run(const char* scope, const KindFilter& kinds) noexcept {
     JobTree& tree = scheduler_->tree;
     if (scope != nullptr) {
+      call_ = Call::kScoped;
       return tree.for_each_flow(scope, kinds, [&](Flow& flow) {
         if (next_in_line(flow).is_admitted()) search(flow);
       });
@@ -117,13 +118,13 @@ class OldestSearch {
     const Limit* refusal = nullptr;  // the narrowest budget that lacks room for it
 
     bool is_admitted() const noexcept { return job.lane != nullptr && refusal == nullptr; }
-    // Whether the lane or flow of which this is the next job offers none to the wider limits.
+    // Whether to skip the whole lane or flow (as `level` says): it has no next job, or its own budget refuses that job.
     bool stops_at(Level level) const noexcept { return job.lane == nullptr || (refusal && refusal->level() == level); }
   };
 
   Next next_in_line(Lane& lane) noexcept {
     const LaneJob job = scheduler_->first_eligible(lane);
-    return {job, job.lane ? scheduler_->budgets.first_short(job) : nullptr};
+    return {job, job.lane ? scheduler_->budgets.first_short(job, call_) : nullptr};
   }
 
   Next next_in_line(const Flow& flow) noexcept {
@@ -136,6 +137,7 @@ class OldestSearch {
 
   // Searches the flows that a kind lists. Only a limit that spans scopes can block one, and it then blocks them all.
   void search_open(const auto& flows, bool is_in_lease_order) noexcept {
+    // The first pass finds the kind's next job in the queue. If a budget refuses it, all the others wait behind it.
     Next first;
     for (const auto& [key, flow] : flows) {
       if (scheduler_->is_blocked(*flow)) return;
@@ -160,12 +162,14 @@ class OldestSearch {
 
   void search(Lane& lane, const JobOrder& first) noexcept {
     const bool is_holder = scheduler_->limits.is_holder(lane.traits(), first);
-    int64_t refused_cost = INT64_MAX;  // a later job must leave at least as much room for others
+    // The lowest cost refused so far. A later job must leave at least as much room for others, so it can fit only if
+    // it costs less.
+    int64_t refused_cost = INT64_MAX;
     auto position = lane.due.seek(first);
     while (const DueEntry* const job = lane.due.next(&position)) {
       const int64_t since_us = std::max(job->created_at_us(), job->not_before);
       if (since_us < *since_us_ && job->cost < refused_cost) {
-        if (scheduler_->budgets.first_short({&lane, job->order})) {
+        if (scheduler_->budgets.first_short({&lane, job->order}, call_)) {
           refused_cost = job->cost;
         } else {
           *since_us_ = since_us;
@@ -183,6 +187,7 @@ class OldestSearch {
 
   Scheduler* scheduler_;
   int64_t* since_us_;
+  Call call_ = Call::kPriority;
 };
 
 // Answers `oldest_ready` from the scheduler, if any limit restricts leases. Requires the store mutex.

@@ -352,10 +352,14 @@ class Engine(Protocol):
     def oldest_ready(self, scope: bytes | None, kinds: Kinds, now_us: int) -> int | None:
         """Return the minimum of max(created_at, not_before) over the ready jobs that no limit blocks, or None.
 
-        These are the due, unpaused jobs without `blocking_limits`, except those behind a refusal. A kind's next job in
-        a group is its first there that no rule but "cost" blocks. Its next job in a scope is the first of its groups'
-        next jobs that their budgets admit, and likewise for the queue. If a budget of the group, scope or queue refuses
-        the next job there, every job of the kind there is behind a refusal. With `scope`, only its jobs can be next.
+        A job counts if it is due and unpaused, has no `blocking_limits`, and does not wait behind a job that a budget
+        refuses. To find the latter, take one kind's due jobs in lease order, without those that a rule other than
+        "cost" blocks. Then, for each group, each scope and the queue, in that order: if a budget at that level refuses
+        the first remaining job there, drop all the jobs there.
+
+        With `scope`, take only its jobs, and judge "cost" as `lease_many(scope)` does: a budget that scopes share also
+        keeps room for the kind's first job in the other scopes, if that is earlier. With or without `scope`, the result
+        is thus None exactly if `ready_counts` is empty.
         """
 
     def ready_counts(self, scope: bytes | None, kinds: Kinds, now_us: int) -> dict[str, int]:

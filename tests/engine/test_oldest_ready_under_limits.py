@@ -5,7 +5,7 @@ import random
 import pytest
 
 from telha_queue import JobSpec, Scope
-from tests.stats_checks import expected_oldest_ready
+from tests.stats_checks import assert_oldest_ready_matches
 
 ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
 MANY = 40
@@ -68,6 +68,32 @@ def test_a_job_is_found_behind_many_keys_that_no_lease_has_found_refused(queue, 
     assert add("free").created_at == queue.oldest_ready()
 
 
+def test_a_scope_waits_behind_the_refused_job_of_another(queue, clock):
+    queue.set_limit("llm", cost_rate=(10, 60))
+    queue.enqueue(ACME, "a", cost=6)
+    lease(queue)
+    cheap = queue.enqueue(GLOBEX, "a", cost=1, priority=200)
+    clock.advance(secs=1)
+    refused = queue.enqueue(ACME, "a", cost=6)
+    assert queue.oldest_ready(GLOBEX) is None
+    assert not lease(queue, scope=GLOBEX)
+    queue.cancel(ACME, refused.job_id)
+    assert queue.oldest_ready(GLOBEX) == cheap.created_at
+
+
+def test_a_scope_is_ready_if_its_lease_may_pass_a_refused_job(queue, clock):
+    queue.set_limit("llm", cost_rate=(10, 60))
+    queue.set_limit("one", by="group", running=1)
+    queue.enqueue(ACME, "a", group="full", cost=6)
+    lease(queue)
+    queue.enqueue(ACME, "a", group="full", cost=1, priority=1)  # the only job for which GLOBEX must leave room
+    queue.enqueue(ACME, "a", cost=6, priority=2)
+    cheap = queue.enqueue(GLOBEX, "a", cost=1)
+    assert queue.oldest_ready() is None
+    assert queue.oldest_ready(GLOBEX) == cheap.created_at
+    assert lease(queue, scope=GLOBEX)
+
+
 def test_a_key_is_free_once_its_reserved_slot_has_ended(queue, clock):
     queue.set_limit("one", by="group", running=1)
     queue.enqueue_many(ACME, [JobSpec("a", group="full")] * MANY)
@@ -82,12 +108,13 @@ def test_a_key_is_free_once_its_reserved_slot_has_ended(queue, clock):
     assert queue.oldest_ready() == waiting.created_at
 
 
-@pytest.mark.parametrize("seed", [0, *(pytest.param(seed, marks=pytest.mark.matrix) for seed in range(1, 12))])
+@pytest.mark.parametrize("seed", [0, 1, *(pytest.param(seed, marks=pytest.mark.matrix) for seed in range(2, 12))])
 def test_random_histories_match_the_definition(queue, clock, seed):
     rng = random.Random(seed)
     rules = [{"running": 2}, {"running": 1, "ordered": True}, {"rate": (2, 20)}, *[{"cost_rate": (8, 20)}] * 3]
     queue.set_limit("narrow", by="group", **rng.choice(rules))
     queue.set_limit("wide", by=rng.choice(["scope", "kind", "all"]), cost_rate=(rng.choice([12, 40]), 10))
+    queue.configure(fairness="fair" if seed % 2 else "priority")
     leases = []
     for _ in range(12):
         for _ in range(rng.randrange(8)):
@@ -104,8 +131,10 @@ def test_random_histories_match_the_definition(queue, clock, seed):
             rng.choice([queue.complete, queue.release])(leases.pop(rng.randrange(len(leases))))
         leases += lease(queue, rng.choice([1, 3, 20]), rng.choice([None, ACME]))
         clock.advance(secs=rng.choice([0.5, 2, 6]))
-        scope = rng.choice([None, None, ACME])
-        oldest = queue.oldest_ready(scope)
-        assert oldest == expected_oldest_ready(queue, scope)
-        if scope is None:
-            assert (oldest is None) == (queue.ready_count() == 0)
+        for scope in None, ACME, GLOBEX:
+            assert_oldest_ready_matches(queue, scope)
+        assert (queue.oldest_ready() is None) == (queue.ready_count() == 0)
+        scope = rng.choice([ACME, GLOBEX])
+        oldest, leased = queue.oldest_ready(scope), lease(queue, 1, scope)
+        assert (oldest is None) == (not leased)
+        leases += leased

@@ -306,7 +306,8 @@ class MemoryEngine:
 
     def oldest_ready(self, scope: bytes | None, kinds: Kinds, now_us: int) -> int | None:
         with self._monitor.locked():
-            rows = (job.fields for job in self._usage(now_us).unblocked(self._due(scope, kinds, now_us)))
+            call = Call.PRIORITY if scope is None else Call.SCOPED
+            rows = (job.fields for job in self._usage(now_us).unblocked(self._due(scope, kinds, now_us), call))
             return min((max(row.created_at, row.not_before or 0) for row in rows), default=None)
 
     def ready_counts(self, scope: bytes | None, kinds: Kinds, now_us: int) -> dict[str, int]:

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
 from functools import cached_property
-from itertools import filterfalse
 
 from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.engines.interface import KeyUsages, LimitBlocks, LimitKey
@@ -45,15 +44,15 @@ class Usage:
                     state.take(key, job, self._now_us)
                 yield job
 
-    def unblocked(self, jobs: Iterable[StoredJob]) -> Iterator[StoredJob]:
-        """Yield those of the due jobs, which are in lease order, that `Engine.oldest_ready` counts."""
-        is_open: dict[tuple[object, ...], bool] = {}
-        for job in filterfalse(self._rule_blocks, jobs):
-            contender, is_holder = _contender(job), self._is_holder(job)
-            short = {each.level for each in self._budgets_of(job) if not each.fits(contender, Call.PRIORITY, is_holder)}
-            lane = job.fields.group, job.scope, job.fields.kind
-            if all(is_open.setdefault(lane[level:], level not in short) for level in Level) and not short:
-                yield job
+    def unblocked(self, jobs: Iterable[StoredJob], call: Call) -> list[StoredJob]:
+        """Return those of the due jobs, which are in lease order, that `Engine.oldest_ready` counts."""
+        line = [(job, self._refusing_levels(job, call)) for job in jobs if not self._rule_blocks(job)]
+        for level in Level.GROUP, Level.SCOPE, Level.QUEUE:
+            is_first_refused: dict[tuple[object, ...], bool] = {}
+            for job, refusing_levels in line:
+                is_first_refused.setdefault(_line_of(job, level), level in refusing_levels)
+            line = [(job, levels) for job, levels in line if not is_first_refused[_line_of(job, level)]]
+        return [job for job, refusing_levels in line if not refusing_levels]
 
     def blocks(self, job: StoredJob) -> LimitBlocks:
         """See `Engine.blocking_limits`."""
@@ -104,6 +103,10 @@ class Usage:
     def _rule_blocks(self, job: StoredJob) -> LimitBlocks:
         """Return every block except "cost", which depends on the call and on the other waiting jobs."""
         return [block for state, key in self._keys(job) for block in state.blocks(key, job)]
+
+    def _refusing_levels(self, job: StoredJob, call: Call) -> set[Level]:
+        contender, is_holder = _contender(job), self._is_holder(job)
+        return {budget.level for budget in self._budgets_of(job) if not budget.fits(contender, call, is_holder)}
 
     def _is_holder(self, job: StoredJob) -> bool:
         return any(state.holder(key) == job.fields.job_id for state, key in self._keys(job))
@@ -206,6 +209,15 @@ class _LimitState:
         self.starts[key].append(now_us)
         if self.holder(key) == job.fields.job_id:
             del self._retried[key][0]
+
+
+def _line_of(job: StoredJob, level: Level) -> tuple[object, ...]:
+    """Identify the jobs of the same kind in a job's group, in its scope or in the queue."""
+    if level == Level.GROUP:
+        return job.fields.kind, job.scope, job.fields.group
+    if level == Level.SCOPE:
+        return job.fields.kind, job.scope
+    return (job.fields.kind,)
 
 
 def _contender(job: StoredJob) -> Contender:

@@ -981,6 +981,52 @@ BEGIN
                     OR "stored_queue".is_skipped_v1(s, l.name, key, j.kind))
         );
 END $$;
+CREATE TABLE stored_queue.lane_update (
+    scope bytea NOT NULL,
+    kind bytea NOT NULL,
+    job_group bytea NOT NULL,
+    place bytea
+)
+WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='10000', vacuum_truncate='false');
+ALTER TABLE ONLY stored_queue.lane_update REPLICA IDENTITY FULL;
+CREATE FUNCTION stored_queue.is_lane_full_v1(p_lane stored_queue.lane_update, p_now bigint) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_key CONSTANT bytea := p_lane.scope || p_lane.job_group;
+    l "stored_queue".job_limit;
+    u "stored_queue".usage_v1;
+    v_may_have_holder boolean := false;
+    v_room bigint;
+    v_place bytea;
+BEGIN
+    IF p_lane.job_group = '' THEN
+        RETURN false;
+    END IF;
+    FOR l IN
+        SELECT * FROM "stored_queue".lease_limits_v1() spec
+        WHERE "stored_queue".limit_matches_v1(spec, p_lane.scope, p_lane.kind, true)
+    LOOP
+        v_may_have_holder := v_may_have_holder OR l.ordered;
+        CONTINUE WHEN l.per <> 'group';
+        u := "stored_queue".key_usage_v1(l, v_key, p_now);
+        IF u.running >= l.running OR u.full_until IS NOT NULL THEN
+            RETURN true;
+        END IF;
+    END LOOP;
+    IF v_may_have_holder THEN  -- which goes first, wherever it is in the lane
+        IF EXISTS (SELECT FROM "stored_queue".job WHERE requeued AND scope || job_group = v_key) THEN
+            RETURN false;
+        END IF;
+    END IF;
+    SELECT min(cost_count - "stored_queue".spent_v1(name, key, p_now - cost_us)) INTO v_room
+    FROM "stored_queue".lane_budgets_v1(p_lane.scope, p_lane.kind, p_lane.job_group) WHERE level = 2;
+    IF v_room IS NULL THEN
+        RETURN false;
+    END IF;
+    v_place := "stored_queue".lane_next_v1(p_lane, p_now);
+    RETURN coalesce((SELECT cost FROM "stored_queue".job_cost WHERE id = substr(v_place, 10)), 1) > v_room;
+END $$;
 CREATE FUNCTION stored_queue.is_listed_v1(p_kind bytea, p_kinds bytea[], p_prefixes bytea[]) RETURNS boolean
     LANGUAGE sql IMMUTABLE
     RETURN ((((p_kinds)[width_bucket(p_kind, p_kinds)] = p_kind) OR (POSITION(((p_prefixes)[width_bucket(p_kind, p_prefixes)]) IN (p_kind)) = 1)) IS TRUE);
@@ -1085,7 +1131,7 @@ BEGIN
         END IF;
     END LOOP;
 END $$;
-CREATE FUNCTION stored_queue.job_outlook_v1(p_place bytea, p_scope bytea, p_kinds bytea[], p_now bigint, p_is_waiter boolean) RETURNS stored_queue.outlook_v1
+CREATE FUNCTION stored_queue.job_outlook_v1(p_place bytea, p_scope bytea, p_kinds bytea[], p_now bigint, p_names_scope boolean, p_is_waiter boolean) RETURNS stored_queue.outlook_v1
     LANGUAGE plpgsql STABLE
     AS $$
 DECLARE
@@ -1106,7 +1152,7 @@ BEGIN
             max(limit_level) FILTER (WHERE reason = 'cost') AS refused_level,
             count(*) FILTER (WHERE reason <> 'cost') = 0 AS is_in_line,
             (array_agg(other ORDER BY limit_level) FILTER (WHERE reason = 'ordered'))[1] AS holder
-        INTO v_blocks FROM "stored_queue".job_blocks_v1(p_place, p_is_waiter AND p_scope IS NOT NULL, p_now, v_max_rows);
+        INTO v_blocks FROM "stored_queue".job_blocks_v1(p_place, p_names_scope, p_now, v_max_rows);
         o.ready_since := CASE WHEN v_blocks.blocks = 0 THEN v_since END;
         o.opens_at := CASE WHEN v_blocks.timed = v_blocks.blocks THEN v_blocks.until END;
         o.blocked_level := coalesce(o.blocked_level, v_blocks.blocked_level);
@@ -1258,14 +1304,6 @@ CREATE FUNCTION stored_queue.lane_budgets_v1(p_scope bytea, p_kind bytea, p_grou
     WHERE (b.scope IS NULL OR b.scope = p_scope) AND width_bucket(p_kind, b.kind_bounds) % 2 = 1
         AND (p_group <> '' OR b.per <> 'group') AND NOT "stored_queue".is_control_v1(p_kind)
 $$;
-CREATE TABLE stored_queue.lane_update (
-    scope bytea NOT NULL,
-    kind bytea NOT NULL,
-    job_group bytea NOT NULL,
-    place bytea
-)
-WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='10000', vacuum_truncate='false');
-ALTER TABLE ONLY stored_queue.lane_update REPLICA IDENTITY FULL;
 CREATE FUNCTION stored_queue.lane_front_v1(p_lane stored_queue.lane_update, p_now bigint) RETURNS bytea
     LANGUAGE plpgsql STABLE
     AS $$
@@ -1297,18 +1335,43 @@ CREATE FUNCTION stored_queue.lane_kinds_v1(p_scope bytea, p_kinds bytea[]) RETUR
     SELECT kind FROM unnest("stored_queue".ready_kinds_v1(p_scope, '')) kind, "stored_queue".meta
     WHERE width_bucket(kind, p_kinds) % 2 = 1 AND width_bucket(kind, limited_kinds) % 2 = 1
 $$;
-CREATE FUNCTION stored_queue.lane_outlook_v1(p_lane stored_queue.lane_update, p_now bigint) RETURNS stored_queue.outlook_v1
+CREATE FUNCTION stored_queue.lane_next_v1(p_lane stored_queue.lane_update, p_now bigint) RETURNS bytea
     LANGUAGE plpgsql STABLE
     AS $$
 DECLARE
-    v_kinds CONSTANT bytea[] := ARRAY[p_lane.kind, p_lane.kind || decode('00', 'hex')];
+    v_few CONSTANT integer := 64;
+    v_has_all boolean := false;
+    v_places bytea[];
+    v_place bytea;
 BEGIN
-    RETURN "stored_queue".job_outlook_v1(least("stored_queue".lane_front_v1(p_lane, p_now), (
-        SELECT place FROM (
-            SELECT place FROM "stored_queue".unmarked_jobs_v1(p_lane.scope, v_kinds, p_now)
-            WHERE job_group = p_lane.job_group ORDER BY place OFFSET 0
-        ) due WHERE NOT "stored_queue".is_oversized_v1(place) LIMIT 1
-    )), p_lane.scope, v_kinds, p_now, false);
+    IF p_lane.job_group <> '' THEN
+        SELECT count(*) < v_few, array_agg(place) FILTER (WHERE is_due) INTO v_has_all, v_places FROM (
+            SELECT place, not_before <= p_now AND "stored_queue".is_due_v1(not_before, expires_at, moved_at, p_now) AS is_due
+            FROM "stored_queue".job
+            WHERE grouped AND state = 0 AND scope || job_group = p_lane.scope || p_lane.job_group
+                AND kind = p_lane.kind AND ready::integer = 0
+            ORDER BY place LIMIT v_few
+        ) delayed;
+    END IF;
+    IF NOT v_has_all THEN
+        SELECT array_agg(place) INTO v_places
+        FROM "stored_queue".unmarked_jobs_v1(p_lane.scope, "stored_queue".only_kind_v1(p_lane.kind), p_now)
+        WHERE job_group = p_lane.job_group;
+    END IF;
+    IF v_places IS NOT NULL THEN
+        SELECT place INTO v_place FROM (SELECT place FROM unnest(v_places) place ORDER BY place OFFSET 0) due
+        WHERE NOT "stored_queue".is_oversized_v1(place) LIMIT 1;
+    END IF;
+    RETURN least(v_place, "stored_queue".lane_front_v1(p_lane, p_now));
+END $$;
+CREATE FUNCTION stored_queue.lane_outlook_v1(p_lane stored_queue.lane_update, p_now bigint, p_names_scope boolean) RETURNS stored_queue.outlook_v1
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    RETURN "stored_queue".job_outlook_v1(
+        "stored_queue".lane_next_v1(p_lane, p_now), p_lane.scope, "stored_queue".only_kind_v1(p_lane.kind), p_now, p_names_scope,
+        false
+    );
 END $$;
 CREATE FUNCTION stored_queue.lane_prefix_v1(p_scope bytea, p_kind bytea, p_group bytea, p_from bytea, p_now bigint) RETURNS SETOF bytea
     LANGUAGE plpgsql STABLE
@@ -1695,12 +1758,12 @@ BEGIN
         FROM "stored_queue".scheduled_kinds_v1(p_kinds) wanted
     );
 END $$;
-CREATE FUNCTION stored_queue.next_in_line_v1(p_scope bytea, p_kind bytea, p_now bigint) RETURNS stored_queue.outlook_v1
+CREATE FUNCTION stored_queue.next_in_line_v1(p_scope bytea, p_kind bytea, p_now bigint, p_names_scope boolean) RETURNS stored_queue.outlook_v1
     LANGUAGE plpgsql STABLE
     AS $$
 DECLARE
     v_head_size CONSTANT integer := 32;
-    v_kinds CONSTANT bytea[] := ARRAY[p_kind, p_kind || decode('00', 'hex')];
+    v_kinds CONSTANT bytea[] := "stored_queue".only_kind_v1(p_kind);
     v_level CONSTANT integer := num_nonnulls(p_scope);
     v_place bytea;
     v_lane "stored_queue".lane_update;
@@ -1712,7 +1775,7 @@ BEGIN
         UNION ALL SELECT place FROM "stored_queue".unmarked_jobs_v1(p_scope, v_kinds, p_now) ORDER BY 1 LIMIT v_head_size
     LOOP
         EXIT WHEN "stored_queue".is_oversized_v1(v_place);
-        o := "stored_queue".job_outlook_v1(v_place, p_scope, v_kinds, p_now, false);
+        o := "stored_queue".job_outlook_v1(v_place, p_scope, v_kinds, p_now, p_names_scope, false);
         EXIT WHEN o.refused_level > v_level;
         IF o.place = v_place OR o.blocked_level <= v_level THEN
             RETURN o;
@@ -1726,8 +1789,9 @@ BEGIN
         ) parts ORDER BY place
     LOOP
         EXIT WHEN v_lane.place >= v_next.place;
-        o := CASE v_level WHEN 0 THEN "stored_queue".next_in_line_v1(v_lane.scope, p_kind, p_now)
-            ELSE "stored_queue".lane_outlook_v1(v_lane, p_now) END;
+        CONTINUE WHEN v_level = 1 AND "stored_queue".is_lane_full_v1(v_lane, p_now);
+        o := CASE v_level WHEN 0 THEN "stored_queue".next_in_line_v1(v_lane.scope, p_kind, p_now, p_names_scope)
+            ELSE "stored_queue".lane_outlook_v1(v_lane, p_now, p_names_scope) END;
         IF coalesce(o.refused_level, 0) <= v_level AND o.place = least(o.place, v_next.place) THEN
             v_next := o;
         END IF;
@@ -1775,7 +1839,7 @@ BEGIN
             ) first
         ) END;
         SELECT least(v_at, min(opens_at)), count(ready_since) > 0 INTO v_at, v_has_ready
-        FROM unnest(v_places) place, "stored_queue".job_outlook_v1(place, p_scope, p_kinds, p_now, true);
+        FROM unnest(v_places) place, "stored_queue".job_outlook_v1(place, p_scope, p_kinds, p_now, p_scope IS NOT NULL, true);
         -- A job outside the sample may fit whenever a cost leaves a window. So may one for which a fair lease, which
         -- keeps more room, has found none.
         IF cardinality(v_places) = v_sample OR (v_has_ready AND p_scope IS NULL AND EXISTS (SELECT FROM "stored_queue".turn))
@@ -1882,6 +1946,7 @@ CREATE FUNCTION stored_queue.oldest_allowed_v1(p_scope bytea, p_kinds bytea[], p
     AS $$
 DECLARE
     v_limited CONSTANT bytea[] := (SELECT limited_kinds FROM "stored_queue".meta);
+    v_names_scope CONSTANT boolean := p_scope IS NOT NULL;
     v_kind bytea;
     v_open_kinds bytea[] := '{}';
     v_place bytea;
@@ -1889,7 +1954,7 @@ DECLARE
     v_heads "stored_queue".lane_update[] := '{}';  -- the first job of each open kind and priority
     v_head "stored_queue".lane_update;
     v_lanes "stored_queue".lane_update[];
-    v_floor bigint;
+    v_floor bigint;  -- the result for the open kinds without limits, and so a lower bound
     o "stored_queue".outlook_v1;
 BEGIN
     FOR v_kind IN
@@ -1902,13 +1967,13 @@ BEGIN
             SELECT FROM "stored_queue".limit_budget
             WHERE "stored_queue".level_of_v1(per, scope) = 0 AND width_bucket(v_kind, kind_bounds) % 2 = 1
         ) THEN
-            o := "stored_queue".next_in_line_v1(p_scope, v_kind, p_now);
+            o := "stored_queue".next_in_line_v1(p_scope, v_kind, p_now, v_names_scope);
             CONTINUE WHEN o.ready_since IS NULL;
             p_oldest := least(p_oldest, o.ready_since);
         ELSE
             o := "stored_queue".job_outlook_v1(
                 ("stored_queue".candidates_v1(p_scope, ARRAY[v_kind], '', 1, p_now))[1], p_scope,
-                ARRAY[v_kind, v_kind || decode('00', 'hex')], p_now, false
+                "stored_queue".only_kind_v1(v_kind), p_now, v_names_scope, false
             );
         END IF;
         IF o.blocked_level <= num_nonnulls(p_scope) THEN  -- at most the holder of an ordered key is free
@@ -1931,13 +1996,13 @@ BEGIN
                 SELECT place FROM "stored_queue".scheduled_jobs_v1(p_scope, v_kind, p_now)
                 WHERE not_before < least(p_oldest, p_now) ORDER BY not_before LIMIT 1
             ))
-        ), false, p_now, p_oldest);
+        ), false, p_now, v_names_scope, p_oldest);
     END LOOP;
     IF cardinality(v_open_kinds) = 0 THEN
         RETURN p_oldest;
     END IF;
     v_floor := "stored_queue".oldest_due_v1(p_scope, ARRAY(
-        SELECT unnest(ARRAY[kind, kind || decode('00', 'hex')]) FROM unnest(v_open_kinds) kind ORDER BY 1
+        SELECT unnest("stored_queue".only_kind_v1(kind)) FROM unnest(v_open_kinds) kind ORDER BY 1
     ), p_now);
     IF p_oldest <= v_floor THEN
         RETURN p_oldest;
@@ -1953,7 +2018,7 @@ BEGIN
                 AND NOT "stored_queue".is_paused_v1(scope, kind)
         ) due GROUP BY kind
     LOOP
-        p_oldest := "stored_queue".oldest_among_v1(v_jobs, false, p_now, p_oldest);
+        p_oldest := "stored_queue".oldest_among_v1(v_jobs, false, p_now, v_names_scope, p_oldest);
     END LOOP;
     v_kind := NULL;
     FOREACH v_head IN ARRAY v_heads LOOP
@@ -1971,34 +2036,39 @@ BEGIN
                     WHERE j.place < v_place LIMIT 1
                 ) END AS first FROM unnest(v_lanes) l OFFSET 0
             ) lanes WHERE first < v_place ORDER BY first
-        ), true, p_now, p_oldest);
+        ), true, p_now, v_names_scope, p_oldest);
     END LOOP;
     RETURN p_oldest;
 END $$;
-CREATE FUNCTION stored_queue.oldest_among_v1(p_jobs stored_queue.lane_update[], p_and_later boolean, p_now bigint, p_oldest bigint) RETURNS bigint
+CREATE FUNCTION stored_queue.oldest_among_v1(p_jobs stored_queue.lane_update[], p_and_later boolean, p_now bigint, p_names_scope boolean, p_oldest bigint) RETURNS bigint
     LANGUAGE plpgsql STABLE
     AS $$
 DECLARE
-    v_kinds CONSTANT bytea[] := ARRAY[p_jobs[1].kind, p_jobs[1].kind || decode('00', 'hex')];
+    v_kinds CONSTANT bytea[] := "stored_queue".only_kind_v1(p_jobs[1].kind);
     v_has_order CONSTANT boolean := EXISTS (SELECT FROM "stored_queue".job_limit WHERE ordered);
     v_first "stored_queue".lane_update;
     v_job record;
     o "stored_queue".outlook_v1;
     v_levels integer[];
     v_closed_level integer;
-    v_closed_scopes bytea[] := '{}';
+    v_checked_scope bytea;
+    v_closed_scope bytea;
     v_closed_lane bytea;
     -- The last job that a budget had no room for. A later one in its key must leave at least as much room for others,
     -- unless it holds an ordered key.
     v_refused "stored_queue".candidate_v1;
     v_refused_level integer;
 BEGIN
-    FOREACH v_first IN ARRAY p_jobs LOOP
-        IF "stored_queue".created_at_v1(v_first.place) >= p_oldest THEN
-            EXIT WHEN p_and_later;
+    FOR v_first IN
+        SELECT scope, kind, job_group, place FROM unnest(p_jobs) WITH ORDINALITY
+        ORDER BY min(ordinality) OVER (PARTITION BY scope), ordinality
+    LOOP
+        CONTINUE WHEN "stored_queue".created_at_v1(v_first.place) >= p_oldest;
+        CONTINUE WHEN v_first.scope = v_closed_scope OR v_first.scope || v_first.job_group = v_closed_lane;
+        IF "stored_queue".is_lane_full_v1((v_first.scope, v_first.kind, v_first.job_group, ''), p_now) THEN
+            v_closed_lane := v_first.scope || v_first.job_group;
             CONTINUE;
         END IF;
-        CONTINUE WHEN v_first.scope = ANY (v_closed_scopes) OR v_first.scope || v_first.job_group = v_closed_lane;
         v_closed_level := NULL;
         FOR v_job IN
             SELECT due.place, j.* FROM (
@@ -2019,18 +2089,21 @@ BEGIN
                 AND (v_refused_level < 1 OR v_first.scope = v_refused.scope)
                 AND (v_refused_level < 2 OR v_first.job_group = v_refused.job_group)
                 AND NOT (v_has_order AND v_job.requeued);
-            o := "stored_queue".job_outlook_v1(v_job.place, v_first.scope, v_kinds, p_now, false);
+            o := "stored_queue".job_outlook_v1(v_job.place, v_first.scope, v_kinds, p_now, p_names_scope, false);
             v_closed_level := o.blocked_level;
             v_levels := ARRAY(
                 SELECT level FROM "stored_queue".lane_budgets_v1(v_first.scope, v_first.kind, v_first.job_group)
                 WHERE o.place IS NOT NULL
             );
-            IF 1 = ANY (v_levels)
-                AND ("stored_queue".next_in_line_v1(v_first.scope, v_first.kind, p_now)).refused_level = 1
-            THEN
-                v_closed_level := least(v_closed_level, 1);
-            ELSIF 2 = ANY (v_levels) AND o.blocked_level IS NULL AND (
-                "stored_queue".lane_outlook_v1((v_first.scope, v_first.kind, v_first.job_group, ''), p_now)
+            IF 1 = ANY (v_levels) AND v_first.scope IS DISTINCT FROM v_checked_scope THEN
+                v_checked_scope := v_first.scope;
+                IF ("stored_queue".next_in_line_v1(v_first.scope, v_first.kind, p_now, p_names_scope)).refused_level = 1 THEN
+                    v_closed_level := least(v_closed_level, 1);
+                    EXIT;
+                END IF;
+            END IF;
+            IF 2 = ANY (v_levels) AND o.blocked_level IS NULL AND (
+                "stored_queue".lane_outlook_v1((v_first.scope, v_first.kind, v_first.job_group, ''), p_now, p_names_scope)
             ).refused_level = 2 THEN
                 v_closed_level := 2;
             ELSIF o.ready_since IS NOT NULL THEN
@@ -2046,7 +2119,7 @@ BEGIN
         END LOOP;
         EXIT WHEN v_closed_level = 0;
         IF v_closed_level = 1 THEN
-            v_closed_scopes := v_closed_scopes || v_first.scope;
+            v_closed_scope := v_first.scope;
         ELSIF v_closed_level = 2 THEN
             v_closed_lane := v_first.scope || v_first.job_group;
         END IF;
@@ -2123,6 +2196,9 @@ BEGIN
         ) edges WHERE is_edge ORDER BY bound
     ), p_now));
 END $$;
+CREATE FUNCTION stored_queue.only_kind_v1(p_kind bytea) RETURNS bytea[]
+    LANGUAGE sql IMMUTABLE
+    RETURN ARRAY[p_kind, (p_kind || decode('00'::text, 'hex'::text))];
 CREATE FUNCTION stored_queue.open_lanes_v1(p_scope bytea, p_kind bytea, p_now bigint, p_n integer) RETURNS SETOF stored_queue.lane_update
     LANGUAGE plpgsql STABLE
     AS $$
@@ -3579,52 +3655,52 @@ CREATE TABLE stored_queue.worker (
     details bytea NOT NULL
 )
 WITH (fillfactor='50', vacuum_truncate='false');
-INSERT INTO stored_queue.access_tokens VALUES (true, '\x7b0a202276657273696f6e223a20312c0a2022746f6b656e73223a205b0a20207b0a20202022746f6b656e5f6964223a20226633366436346232222c0a202020226e616d65223a2022726561646572222c0a20202022736861323536223a202239336132363863333763383663363962393164656439623465653334643232373863633961376263646466636633393435643534396266663666346536323537222c0a2020202273636f706573223a205b0a202020202261636d65220a2020205d2c0a202020227065726d697373696f6e73223a205b0a2020202022726561643a776f726b5f6974656d220a2020205d2c0a20202022637265617465645f6174223a20313739383335363138313537393136372c0a20202022657870697265735f6174223a206e756c6c0a20207d0a205d0a7d', '\xa376a8eb741848c3855079d419ed21d6', '\x0000000000000000000000000000000000000000000000000000000000000000');
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (726, 1, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x800006379da05b600001977420dc007000a19c55094c869af9', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (992, 2, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x800006379da05b600101977420dc007001922326b5e480c28e', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (995, 3, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x800006379da05b600201977420dc007002b00f458326e3823b', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (998, 4, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x800006379da05b600301977420dc007003b077988ea779e391', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1001, 5, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x800006379da05b600401977420dc0070048eb7e36611de83c3', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1006, 6, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x800006379da05b600601977420dc00700680beee0e7f997832', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1008, 7, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x800006379da05b600701977420dc007007946ed1876bd71680', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1009, 8, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x800006379da05b600801977420dc007008ba9e38e319c8ca02', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1011, 9, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x800006379da05b600901977420dc007009b84ca91d5228de2c', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1014, 10, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', NULL, 1750000012000000);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1020, 11, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x800006379da079e48001977420e3d070009aa56e0f1b96c780', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1024, 12, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', '\x800006379da079e48101977420e3d0700182d796f82c14f62f', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1028, 13, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x800006379da079e48201977420e3d070028307d1f91be655ae', NULL);
+INSERT INTO stored_queue.access_tokens VALUES (true, '\x7b0a202276657273696f6e223a20312c0a2022746f6b656e73223a205b0a20207b0a20202022746f6b656e5f6964223a20223231393765353235222c0a202020226e616d65223a2022726561646572222c0a20202022736861323536223a202262663131666533653733303561383330613964396464393863303333323364643234316161623333613964323734636336333961663032316430653131336164222c0a2020202273636f706573223a205b0a202020202261636d65220a2020205d2c0a202020227065726d697373696f6e73223a205b0a2020202022726561643a776f726b5f6974656d220a2020205d2c0a20202022637265617465645f6174223a20313739383335373737333634323232332c0a20202022657870697265735f6174223a206e756c6c0a20207d0a205d0a7d', '\x15716e610af84df7b3c84f517791d57e', '\x0000000000000000000000000000000000000000000000000000000000000000');
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (726, 1, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x800006379da05b600001977420dc007000970582bfb6fb024d', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (991, 2, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x800006379da05b600101977420dc00700189957ecbc10b75c4', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (995, 3, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x800006379da05b600201977420dc0070028e6ff74f099387fe', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (998, 4, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x800006379da05b600301977420dc007003896b386e18d08b18', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1001, 5, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x800006379da05b600401977420dc0070048d2273851196ce37', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1006, 6, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x800006379da05b600601977420dc007006b935bdf86e88be2f', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1008, 7, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x800006379da05b600701977420dc007007a481dd7155274d57', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1009, 8, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x800006379da05b600801977420dc007008bae1b63b76ac5b1f', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1011, 9, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x800006379da05b600901977420dc007009bfc4a458ce7da266', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1015, 10, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', NULL, 1750000012000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1020, 11, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x800006379da079e48001977420e3d070009e3e086347026dbe', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1024, 12, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', '\x800006379da079e48101977420e3d07001aa94a48953a5aa52', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1028, 13, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x800006379da079e48201977420e3d07002b7ef28a5936110e4', NULL);
 INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1030, 14, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', NULL, 1750003602000000);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1031, 15, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x800006379da079e48401977420e3d07004b70927faba10a4c3', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1032, 16, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x800006379da079e48501977420e3d070059d87d0f5d46d2344', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1034, 17, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x800006379da079e48601977420e3d070069135a2c5b19609d9', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1036, 18, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x800006379da079e48701977420e3d07007891aa9549a3b2c0c', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1038, 19, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x800006379da079e48801977420e3d07008b86f5015104d55fb', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1039, 20, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x030006379da079e48801977420e3d07008b86f5015104d55fb', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1040, 21, '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\xff0006379da079e48901977420e3d07009a06848e146022779', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1042, 22, '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x800006379da079e48a01977420e3d0700ab06a2c06113ecbce', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1048, 23, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700ba517f8eee4ced98f', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1051, 24, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700ba517f8eee4ced98f', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1052, 25, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x800006379da079e48c01977420e3d0700c94c74e3bbb93d29e', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1069, 26, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4201977420ef887002aceb5c8e8fa67468', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1074, 27, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef8870088cc39d67a5773bee', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1076, 28, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', NULL, 1750000125000000);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1077, 29, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700a9231a8d9bba0e901', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1079, 30, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4d01977420ef88700daf7404cb61ac467f', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1083, 31, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4e01977420ef88700eaab644d499067ff9', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1086, 32, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4f01977420ef88700f888ed0645f438a2c', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1090, 33, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', '\x800006379da0a7ab5101977420ef8870119045eeb37fd2c7f1', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1093, 34, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x800006379da0a7ab5201977420ef887012afdf8fe647458b6b', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1031, 15, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x800006379da079e48401977420e3d070049664fee369367149', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1032, 16, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x800006379da079e48501977420e3d0700590b14c99c8157699', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1034, 17, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x800006379da079e48601977420e3d07006bd13955101d5676c', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1036, 18, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x800006379da079e48701977420e3d070079e6504904c641142', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1038, 19, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x800006379da079e48801977420e3d0700881300d3f420ebf7a', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1040, 20, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x030006379da079e48801977420e3d0700881300d3f420ebf7a', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1041, 21, '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\xff0006379da079e48901977420e3d0700999bf590fe326bbe9', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1043, 22, '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x800006379da079e48a01977420e3d0700a8bb512ce22c491c7', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1048, 23, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700b9f070e4bcfc09cff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1051, 24, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700b9f070e4bcfc09cff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1052, 25, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x800006379da079e48c01977420e3d0700c9154b74ef9249e34', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1069, 26, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4201977420ef887002a1f4f14b9fa6af90', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1074, 27, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef8870089ef4583aa4493adb', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1077, 28, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', NULL, 1750000125000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1078, 29, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700abf24b1398b5610e2', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1080, 30, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4d01977420ef88700db0894b4ee62e48f6', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1084, 31, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4e01977420ef88700e8ee2a5b0798ccaf9', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1087, 32, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4f01977420ef88700f9edb41753e021f00', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1090, 33, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', '\x800006379da0a7ab5101977420ef8870119bdd542b9c2cc8cd', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1093, 34, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x800006379da0a7ab5201977420ef8870129c097a8cefc0e671', NULL);
 INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1095, 35, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', NULL, 1750000015000000);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1096, 36, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x800006379da0a7ab5301977420ef887013a2ca845d0cd2a581', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1096, 36, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x800006379da0a7ab5301977420ef887013882ed0c16109ee8a', NULL);
 INSERT INTO stored_queue.backlog_lock VALUES (48176);
-INSERT INTO stored_queue.blob VALUES ('\x01977420dc007001922326b5e480c28e', true, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
-INSERT INTO stored_queue.blob VALUES ('\x01977420e3d070009aa56e0f1b96c780', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
-INSERT INTO stored_queue.blob VALUES ('\x01977420e3d070028307d1f91be655ae', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (1, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012afdf8fe647458b6b', '\x696e206261636b6f6666', 0, 1750000005000000, 'enqueued');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (2, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012afdf8fe647458b6b', '\x696e206261636b6f6666', 1, 1750000005000000, 'leased');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (3, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012afdf8fe647458b6b', '\x696e206261636b6f6666', 0, 1750000005000000, 'failed');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (4, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887013a2ca845d0cd2a581', '\x6a757374206c6561736564', 0, 1750000005000000, 'enqueued');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (5, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887013a2ca845d0cd2a581', '\x6a757374206c6561736564', 1, 1750000005000000, 'leased');
+INSERT INTO stored_queue.blob VALUES ('\x01977420dc00700189957ecbc10b75c4', true, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
+INSERT INTO stored_queue.blob VALUES ('\x01977420e3d070009e3e086347026dbe', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
+INSERT INTO stored_queue.blob VALUES ('\x01977420e3d07002b7ef28a5936110e4', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (1, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef8870129c097a8cefc0e671', '\x696e206261636b6f6666', 0, 1750000005000000, 'enqueued');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (2, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef8870129c097a8cefc0e671', '\x696e206261636b6f6666', 1, 1750000005000000, 'leased');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (3, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef8870129c097a8cefc0e671', '\x696e206261636b6f6666', 0, 1750000005000000, 'failed');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (4, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887013882ed0c16109ee8a', '\x6a757374206c6561736564', 0, 1750000005000000, 'enqueued');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (5, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887013882ed0c16109ee8a', '\x6a757374206c6561736564', 1, 1750000005000000, 'leased');
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', 2, 1, 1750000000000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', -1, 1, 1750000000000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', 2, 1, 1750000000000000);
@@ -3716,448 +3792,448 @@ INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', 0, -1, 1750000005000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', 1, 1, 1750000005000000);
 INSERT INTO stored_queue.data VALUES ('\x086163636f756e747337', '\x62616c616e6365');
-INSERT INTO stored_queue.feed VALUES (true, 1750004125387140, 1750004125387140);
-INSERT INTO stored_queue.job VALUES (-6826704744689620626, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 8986039218614217937, 2, false, false, false, false, '\x01977420dc007000a19c55094c869af9', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x', '\x800006379da05b600001977420dc007000a19c55094c869af9', NULL, '\x01dc001cc41001977420dc007000a19c55094c869af9ac736d616c6c20726573756c74c400cc80cf0006379da05b6000020001c0c0c0c0c0c0dc010193cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a57374617473a13593cf0006379da05b6000a57374617473a13693cf0006379da05b6000a57374617473a13793cf0006379da05b6000a57374617473a13893cf0006379da05b6000a57374617473a13993cf0006379da05b6000a57374617473a2313093cf0006379da05b6000a57374617473a2313193cf0006379da05b6000a57374617473a2313293cf0006379da05b6000a57374617473a2313393cf0006379da05b6000a57374617473a2313493cf0006379da05b6000a57374617473a2313593cf0006379da05b6000a57374617473a2313693cf0006379da05b6000a57374617473a2313793cf0006379da05b6000a57374617473a2313893cf0006379da05b6000a57374617473a2313993cf0006379da05b6000a57374617473a2323093cf0006379da05b6000a57374617473a2323193cf0006379da05b6000a57374617473a2323293cf0006379da05b6000a57374617473a2323393cf0006379da05b6000a57374617473a2323493cf0006379da05b6000a57374617473a2323593cf0006379da05b6000a57374617473a2323693cf0006379da05b6000a57374617473a2323793cf0006379da05b6000a57374617473a2323893cf0006379da05b6000a57374617473a2323993cf0006379da05b6000a57374617473a2333093cf0006379da05b6000a57374617473a2333193cf0006379da05b6000a57374617473a2333293cf0006379da05b6000a57374617473a2333393cf0006379da05b6000a57374617473a2333493cf0006379da05b6000a57374617473a2333593cf0006379da05b6000a57374617473a2333693cf0006379da05b6000a57374617473a2333793cf0006379da05b6000a57374617473a2333893cf0006379da05b6000a57374617473a2333993cf0006379da05b6000a57374617473a2343093cf0006379da05b6000a57374617473a2343193cf0006379da05b6000a57374617473a2343293cf0006379da05b6000a57374617473a2343393cf0006379da05b6000a57374617473a2343493cf0006379da05b6000a57374617473a2343593cf0006379da05b6000a57374617473a2343693cf0006379da05b6000a57374617473a2343793cf0006379da05b6000a57374617473a2343893cf0006379da05b6000a57374617473a2343993cf0006379da05b6000a57374617473a2353093cf0006379da05b6000a57374617473a2353193cf0006379da05b6000a57374617473a2353293cf0006379da05b6000a57374617473a2353393cf0006379da05b6000a57374617473a2353493cf0006379da05b6000a57374617473a2353593cf0006379da05b6000a57374617473a2353693cf0006379da05b6000a57374617473a2353793cf0006379da05b6000a57374617473a2353893cf0006379da05b6000a57374617473a2353993cf0006379da05b6000a57374617473a2363093cf0006379da05b6000a57374617473a2363193cf0006379da05b6000a57374617473a2363293cf0006379da05b6000a57374617473a2363393cf0006379da05b6000a57374617473a2363493cf0006379da05b6000a57374617473a2363593cf0006379da05b6000a57374617473a2363693cf0006379da05b6000a57374617473a2363793cf0006379da05b6000a57374617473a2363893cf0006379da05b6000a57374617473a2363993cf0006379da05b6000a57374617473a2373093cf0006379da05b6000a57374617473a2373193cf0006379da05b6000a57374617473a2373293cf0006379da05b6000a57374617473a2373393cf0006379da05b6000a57374617473a2373493cf0006379da05b6000a57374617473a2373593cf0006379da05b6000a57374617473a2373693cf0006379da05b6000a57374617473a2373793cf0006379da05b6000a57374617473a2373893cf0006379da05b6000a57374617473a2373993cf0006379da05b6000a57374617473a2383093cf0006379da05b6000a57374617473a2383193cf0006379da05b6000a57374617473a2383293cf0006379da05b6000a57374617473a2383393cf0006379da05b6000a57374617473a2383493cf0006379da05b6000a57374617473a2383593cf0006379da05b6000a57374617473a2383693cf0006379da05b6000a57374617473a2383793cf0006379da05b6000a57374617473a2383893cf0006379da05b6000a57374617473a2383993cf0006379da05b6000a57374617473a2393093cf0006379da05b6000a57374617473a2393193cf0006379da05b6000a57374617473a2393293cf0006379da05b6000a57374617473a2393393cf0006379da05b6000a57374617473a2393493cf0006379da05b6000a57374617473a2393593cf0006379da05b6000a57374617473a2393693cf0006379da05b6000a57374617473a2393793cf0006379da05b6000a57374617473a2393893cf0006379da05b6000a57374617473a2393993cf0006379da05b6000a57374617473a331303093cf0006379da05b6000a57374617473a331303193cf0006379da05b6000a57374617473a331303293cf0006379da05b6000a57374617473a331303393cf0006379da05b6000a57374617473a331303493cf0006379da05b6000a57374617473a331303593cf0006379da05b6000a57374617473a331303693cf0006379da05b6000a57374617473a331303793cf0006379da05b6000a57374617473a331303893cf0006379da05b6000a57374617473a331303993cf0006379da05b6000a57374617473a331313093cf0006379da05b6000a57374617473a331313193cf0006379da05b6000a57374617473a331313293cf0006379da05b6000a57374617473a331313393cf0006379da05b6000a57374617473a331313493cf0006379da05b6000a57374617473a331313593cf0006379da05b6000a57374617473a331313693cf0006379da05b6000a57374617473a331313793cf0006379da05b6000a57374617473a331313893cf0006379da05b6000a57374617473a331313993cf0006379da05b6000a57374617473a331323093cf0006379da05b6000a57374617473a331323193cf0006379da05b6000a57374617473a331323293cf0006379da05b6000a57374617473a331323393cf0006379da05b6000a57374617473a331323493cf0006379da05b6000a57374617473a331323593cf0006379da05b6000a57374617473a331323693cf0006379da05b6000a57374617473a331323793cf0006379da05b6000a57374617473a331323893cf0006379da05b6000a57374617473a331323993cf0006379da05b6000a57374617473a331333093cf0006379da05b6000a57374617473a331333193cf0006379da05b6000a57374617473a331333293cf0006379da05b6000a57374617473a331333393cf0006379da05b6000a57374617473a331333493cf0006379da05b6000a57374617473a331333593cf0006379da05b6000a57374617473a331333693cf0006379da05b6000a57374617473a331333793cf0006379da05b6000a57374617473a331333893cf0006379da05b6000a57374617473a331333993cf0006379da05b6000a57374617473a331343093cf0006379da05b6000a57374617473a331343193cf0006379da05b6000a57374617473a331343293cf0006379da05b6000a57374617473a331343393cf0006379da05b6000a57374617473a331343493cf0006379da05b6000a57374617473a331343593cf0006379da05b6000a57374617473a331343693cf0006379da05b6000a57374617473a331343793cf0006379da05b6000a57374617473a331343893cf0006379da05b6000a57374617473a331343993cf0006379da05b6000a57374617473a331353093cf0006379da05b6000a57374617473a331353193cf0006379da05b6000a57374617473a331353293cf0006379da05b6000a57374617473a331353393cf0006379da05b6000a57374617473a331353493cf0006379da05b6000a57374617473a331353593cf0006379da05b6000a57374617473a331353693cf0006379da05b6000a57374617473a331353793cf0006379da05b6000a57374617473a331353893cf0006379da05b6000a57374617473a331353993cf0006379da05b6000a57374617473a331363093cf0006379da05b6000a57374617473a331363193cf0006379da05b6000a57374617473a331363293cf0006379da05b6000a57374617473a331363393cf0006379da05b6000a57374617473a331363493cf0006379da05b6000a57374617473a331363593cf0006379da05b6000a57374617473a331363693cf0006379da05b6000a57374617473a331363793cf0006379da05b6000a57374617473a331363893cf0006379da05b6000a57374617473a331363993cf0006379da05b6000a57374617473a331373093cf0006379da05b6000a57374617473a331373193cf0006379da05b6000a57374617473a331373293cf0006379da05b6000a57374617473a331373393cf0006379da05b6000a57374617473a331373493cf0006379da05b6000a57374617473a331373593cf0006379da05b6000a57374617473a331373693cf0006379da05b6000a57374617473a331373793cf0006379da05b6000a57374617473a331373893cf0006379da05b6000a57374617473a331373993cf0006379da05b6000a57374617473a331383093cf0006379da05b6000a57374617473a331383193cf0006379da05b6000a57374617473a331383293cf0006379da05b6000a57374617473a331383393cf0006379da05b6000a57374617473a331383493cf0006379da05b6000a57374617473a331383593cf0006379da05b6000a57374617473a331383693cf0006379da05b6000a57374617473a331383793cf0006379da05b6000a57374617473a331383893cf0006379da05b6000a57374617473a331383993cf0006379da05b6000a57374617473a331393093cf0006379da05b6000a57374617473a331393193cf0006379da05b6000a57374617473a331393293cf0006379da05b6000a57374617473a331393393cf0006379da05b6000a57374617473a331393493cf0006379da05b6000a57374617473a331393593cf0006379da05b6000a57374617473a331393693cf0006379da05b6000a57374617473a331393793cf0006379da05b6000a57374617473a331393893cf0006379da05b6000a57374617473a331393993cf0006379da05b6000a57374617473a332303093cf0006379da05b6000a57374617473a332303193cf0006379da05b6000a57374617473a332303293cf0006379da05b6000a57374617473a332303393cf0006379da05b6000a57374617473a332303493cf0006379da05b6000a57374617473a332303593cf0006379da05b6000a57374617473a332303693cf0006379da05b6000a57374617473a332303793cf0006379da05b6000a57374617473a332303893cf0006379da05b6000a57374617473a332303993cf0006379da05b6000a57374617473a332313093cf0006379da05b6000a57374617473a332313193cf0006379da05b6000a57374617473a332313293cf0006379da05b6000a57374617473a332313393cf0006379da05b6000a57374617473a332313493cf0006379da05b6000a57374617473a332313593cf0006379da05b6000a57374617473a332313693cf0006379da05b6000a57374617473a332313793cf0006379da05b6000a57374617473a332313893cf0006379da05b6000a57374617473a332313993cf0006379da05b6000a57374617473a332323093cf0006379da05b6000a57374617473a332323193cf0006379da05b6000a57374617473a332323293cf0006379da05b6000a57374617473a332323393cf0006379da05b6000a57374617473a332323493cf0006379da05b6000a57374617473a332323593cf0006379da05b6000a57374617473a332323693cf0006379da05b6000a57374617473a332323793cf0006379da05b6000a57374617473a332323893cf0006379da05b6000a57374617473a332323993cf0006379da05b6000a57374617473a332333093cf0006379da05b6000a57374617473a332333193cf0006379da05b6000a57374617473a332333293cf0006379da05b6000a57374617473a332333393cf0006379da05b6000a57374617473a332333493cf0006379da05b6000a57374617473a332333593cf0006379da05b6000a57374617473a332333693cf0006379da05b6000a57374617473a332333793cf0006379da05b6000a57374617473a332333893cf0006379da05b6000a57374617473a332333993cf0006379da05b6000a57374617473a332343093cf0006379da05b6000a57374617473a332343193cf0006379da05b6000a57374617473a332343293cf0006379da05b6000a57374617473a332343393cf0006379da05b6000a57374617473a332343493cf0006379da05b6000a57374617473a332343593cf0006379da05b6000a57374617473a332343693cf0006379da05b6000a57374617473a332343793cf0006379da05b6000a57374617473a332343893cf0006379da05b6000a57374617473a332343993cf0006379da05b6000a57374617473a332353093cf0006379da05b6000a57374617473a332353193cf0006379da05b6000a57374617473a332353293cf0006379da05b6000a57374617473a332353393cf0006379da05b6000a57374617473a332353493cf0006379da05b6000a57374617473a332353593cf0006379da05b6000a57374617473a332353693cf0006379da05b6000a57374617473a332353793cf0006379da05b6000a57374617473a332353893cf0006379da05b6000a57374617473a332353993cf0006379da05b6000a9636f6d706c65746564c000c0c00600c0c0c0c0c0c0c404646f6e6504');
-INSERT INTO stored_queue.job VALUES (-1872656627983066547, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 859635266016892382, 2, false, false, false, false, '\x01977420dc007001922326b5e480c28e', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x', '\x800006379da05b600101977420dc007001922326b5e480c28e', NULL, '\x01dc001cc41001977420dc007001922326b5e480c28eac6c6172676520726573756c74c400cc80cf0006379da05b6001020001c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0cd1400');
-INSERT INTO stored_queue.job VALUES (-713889588031953814, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 7039473833468480028, 4, false, false, false, false, '\x01977420dc007002b00f458326e3823b', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x', '\x800006379da05b600201977420dc007002b00f458326e3823b', NULL, '\x01dc0016c41001977420dc007002b00f458326e3823ba9657868617573746564c400cc80cf0006379da05b6002040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164b0636f6e6e656374696f6e20726573657400a8617474656d707473c00000c0c0');
-INSERT INTO stored_queue.job VALUES (2372101294641667430, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 7064080584924008, 4, false, false, false, false, '\x01977420dc007003b077988ea779e391', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x', '\x800006379da05b600301977420dc007003b077988ea779e391', NULL, '\x01dc0016c41001977420dc007003b077988ea779e391a974696d6564206f7574c400cc80cf0006379da05b6003040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a8746f6f20736c6f7700a774696d656f7574c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-5658495570095814984, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 3843960447515924829, 4, false, false, false, false, '\x01977420dc0070048eb7e36611de83c3', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x', '\x800006379da05b600401977420dc0070048eb7e36611de83c3', NULL, '\x01dc0023c41001977420dc0070048eb7e36611de83c3a872656a6563746564c400cc80cf0006379da05b6004040101c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a962616420696e70757400ad6e6f745f726574727961626c65c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c001');
-INSERT INTO stored_queue.job VALUES (-9205952818264090154, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc007005926bf18697db1bb0', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c656420646570656e64656e74', '\x', '\x800006379da05b600501977420dc007005926bf18697db1bb0', NULL, '\x01dc0021c41001977420dc007005926bf18697db1bb0b363616e63656c6c656420646570656e64656e74c400cc80cf0006379da05b6005040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a464656164d934646570656e64656e63792030313937373432302d646330302d373030342d386562372d653336363131646538336333206465616400aa646570656e64656e6379c00000c0c0c0c0c0c0c0c0c0c0c41001977420dc0070048eb7e36611de83c301c41001977420dc0070048eb7e36611de83c3');
-INSERT INTO stored_queue.job VALUES (5951492052713970201, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc00700680beee0e7f997832', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x', '\x800006379da05b600601977420dc00700680beee0e7f997832', NULL, '\x01dc0016c41001977420dc00700680beee0e7f997832a963616e63656c6c6564c400cc80cf0006379da05b6006040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a963616e63656c6c6564b76279206f70657261746f723a206e6f74206e656564656400a963616e63656c6c6564c00000c0c0');
-INSERT INTO stored_queue.job VALUES (2997905086050564016, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, -8767409975174499817, 4, false, false, false, false, '\x01977420dc007008ba9e38e319c8ca02', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x', '\x800006379da05b600801977420dc007008ba9e38e319c8ca02', NULL, '\x01dc0016c41001977420dc007008ba9e38e319c8ca02a6706f69736f6ec400cc80cf0006379da05b6008040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a464656164b76c65617365206f6620776f726b6572206578706972656400a6706f69736f6ea6776f726b65720001c0c0');
-INSERT INTO stored_queue.job VALUES (2997905086050564016, 1750000002000000, 0, 1750000012000000, NULL, NULL, NULL, NULL, -1645076620326161618, 0, false, false, true, false, '\x01977420dc007009b84ca91d5228de2c', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x', '\x800006379da05b600901977420dc007009b84ca91d5228de2c', NULL, '\x01dc0016c41001977420dc007009b84ca91d5228de2ca6726561706564c400cc80cf0006379da05b6009000101c0c0cf0006379da1127b00c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a6726561706564a6776f726b657200c0a6776f726b65720001c0c0');
-INSERT INTO stored_queue.job VALUES (-4843261962419419854, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc007007946ed1876bd71680', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x', '\x800006379da05b600701977420dc007007946ed1876bd71680', NULL, '\x01dc0017c41001977420dc007007946ed1876bd71680a765787069726564c400cc80cf0006379da05b6007040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da079e480a765787069726564c000a765787069726564c00000c0c0cf0006379da06aa240');
-INSERT INTO stored_queue.job VALUES (8109247253718803793, 1750000002000000, 5120, NULL, NULL, NULL, NULL, NULL, -4652574180786337460, 4, true, false, false, false, '\x01977420e3d070009aa56e0f1b96c780', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x', '\x800006379da079e48001977420e3d070009aa56e0f1b96c780', NULL, '\x01dc0016c41001977420e3d070009aa56e0f1b96c780a86172636869766564c0cc80cf0006379da079e480040101c0c0c0c0c0c09493cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a464656164a962616420696e70757493cf0006379da079e480a86172636869766564ab6279206f70657261746f72cd1400ad6e6f745f726574727961626c65c00000c0c0');
-INSERT INTO stored_queue.job VALUES (3594505616521556719, 1750000002000000, 5120, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d070028307d1f91be655ae', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x', '\x800006379da079e48201977420e3d070028307d1f91be655ae', NULL, '\x01dc0016c41001977420e3d070028307d1f91be655aeaa6964656d706f74656e74c0cc80cf0006379da079e482000000c0c0c0a76f726465722037c0c09193cf0006379da079e480a8656e717565756564c0cd1400c0c00000c092a463697479aa53c3a36f205061756c6f');
-INSERT INTO stored_queue.job VALUES (-1620909264382708529, 1750000002000000, 0, 1750003602000000, NULL, NULL, NULL, NULL, NULL, 0, false, false, false, false, '\x01977420e3d07003aa072c7aab90ed16', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', '\x', '\x000006379da079e48301977420e3d07003aa072c7aab90ed16', NULL, '\x01dc0016c41001977420e3d07003aa072c7aab90ed16a764656c61796564c40000cf0006379da079e483000000c0c0cf0006379e770d8880c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-5813808147598547549, 1750000002000000, 0, NULL, 1750003602000000, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07004b70927faba10a4c3', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x', '\x800006379da079e48401977420e3d07004b70927faba10a4c3', NULL, '\x01dc0017c41001977420e3d07004b70927faba10a4c3a86578706972696e67c400cc80cf0006379da079e484000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0cf0006379e770d8880');
-INSERT INTO stored_queue.job VALUES (7057117476059488002, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d070059d87d0f5d46d2344', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x', '\x800006379da079e48501977420e3d070059d87d0f5d46d2344', NULL, '\x01dc001ec41001977420e3d070059d87d0f5d46d2344ab756e6971756520646f6e65c400cc80cf0006379da079e485000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a4646f6e6502');
-INSERT INTO stored_queue.job VALUES (65282169770088800, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d070069135a2c5b19609d9', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x', '\x800006379da079e48601977420e3d070069135a2c5b19609d9', NULL, '\x01dc001ec41001977420e3d070069135a2c5b19609d9ad756e69717565206c6561736564c400cc80cf0006379da079e486000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a66c656173656401');
-INSERT INTO stored_queue.job VALUES (-8023878495127217831, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07007891aa9549a3b2c0c', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x', '\x800006379da079e48701977420e3d07007891aa9549a3b2c0c', NULL, '\x01dc001ec41001977420e3d07007891aa9549a3b2c0cab756e697175652033363030c400cc80cf0006379da079e487000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a433363030cf0006379e770d8880');
-INSERT INTO stored_queue.job VALUES (-7507004768988519072, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07008b86f5015104d55fb', '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x', '\x030006379da079e48801977420e3d07008b86f5015104d55fb', NULL, '\x01dc0016c41001977420e3d07008b86f5015104d55fbaa72656c6174c3b372696fc40003cf0006379da079e488000000c0c0c0c0c0c09293cf0006379da079e480a8656e717565756564c093cf0006379da079e480ab72657363686564756c6564aa7072696f72697479203300c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-4433530306113642129, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07009a06848e146022779', '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\x', '\xff0006379da079e48901977420e3d07009a06848e146022779', NULL, '\x01dc0016c41001977420e3d07009a06848e146022779a673797374656dc400ccffcf0006379da079e489000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (1768407353938747009, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d0700ab06a2c06113ecbce', '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x', '\x800006379da079e48a01977420e3d0700ab06a2c06113ecbce', NULL, '\x01dc0016c41001977420e3d0700ab06a2c06113ecbcea6706175736564c400cc80cf0006379da079e48a000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-245254446421947637, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, 3252760057097680152, 0, false, true, true, false, '\x01977420e3d0700ba517f8eee4ced98f', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x', '\x800006379da079e48b01977420e3d0700ba517f8eee4ced98f', NULL, '\x01dc0016c41001977420e3d0700ba517f8eee4ced98fa8726573746f726564c400cc80cf0006379da079e48b000001c0c0c0c0c0c09393cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a8726573746f726564a6776f726b657200c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (5059080012804666157, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -2593880688542081742, 2, false, false, false, true, '\x01977420ef887002aceb5c8e8fa67468', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4201977420ef887002aceb5c8e8fa67468', NULL, '\x01dc0024c41001977420ef887002aceb5c8e8fa67468a473656e64c400cc80cf0006379da0a7ab420200cf0006379e963fc984c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
-INSERT INTO stored_queue.job VALUES (5059080012804666157, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -2593880688542081742, 2, false, false, false, true, '\x01977420ef8870039ff72bd3935eae96', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4301977420ef8870039ff72bd3935eae96', NULL, '\x01dc0024c41001977420ef8870039ff72bd3935eae96a473656e64c400cc80cf0006379da0a7ab430200cf0006379e963fc984c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
-INSERT INTO stored_queue.job VALUES (5059080012804666157, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -2593880688542081742, 2, false, false, false, true, '\x01977420ef887004ae78f72f3a652c8b', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4401977420ef887004ae78f72f3a652c8b', NULL, '\x01dc0024c41001977420ef887004ae78f72f3a652c8ba473656e64c400cc80cf0006379da0a7ab440200cf0006379e963fc984c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
-INSERT INTO stored_queue.job VALUES (9200995873671542456, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, false, false, false, '\x01977420ef8870009896f602b0da4c48', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x646570656e64656e74', '\x', '\x800006379da0a7ab4001977420ef8870009896f602b0da4c48', NULL, '\x01dc0022c41001977420ef8870009896f602b0da4c48a9646570656e64656e74c400cc80cf0006379da0a7ab40000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700c94c74e3bbb93d29e00c41001977420e3d0700c94c74e3bbb93d29ecf0006379da0f3f680');
-INSERT INTO stored_queue.job VALUES (5234191579896748566, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, -415462235625207967, 1, false, false, false, false, '\x01977420e3d0700c94c74e3bbb93d29e', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x', '\x800006379da079e48c01977420e3d0700c94c74e3bbb93d29e', NULL, '\x01dc0023c41001977420e3d0700c94c74e3bbb93d29ea772756e6e696e67c400cc80cf0006379da079e48c0100cf0006379e963fc984a6776f726b6572cf0006379dc46af140c0c0c0c4067061676520389693cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657295cf0006379da08926c0a8657874656e646564c003cf0006379da0a7ab4093cf0006379da0a7ab40aa636865636b706f696e74b064757261626c652c203620627974657393cf0006379da0a7ab40aa636865636b706f696e74a73620627974657393cf0006379da0a7ab40a8657874656e646564c000c0c00000ce23c34600c0c0ce0007a120a468616c66c406706167652037c0c0c0c0c0c0c0c001');
-INSERT INTO stored_queue.job VALUES (5234191579896748566, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, false, false, false, '\x01977420ef8870018aada8b869383004', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x70726f63656564696e6720646570656e64656e74', '\x', '\x800006379da0a7ab4101977420ef8870018aada8b869383004', NULL, '\x01dc0021c41001977420ef8870018aada8b869383004b470726f63656564696e6720646570656e64656e74c400cc80cf0006379da0a7ab41000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700c94c74e3bbb93d29e02c41001977420e3d0700c94c74e3bbb93d29e');
-INSERT INTO stored_queue.job VALUES (-1010538680805531123, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, true, '\x01977420ef887007bcb6b9372306c4a2', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef887007bcb6b9372306c4a2', NULL, '\x01dc0024c41001977420ef887007bcb6b9372306c4a2a473656e64c400cc80cf0006379da0a7ab47000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
-INSERT INTO stored_queue.job VALUES (5059080012804666157, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -2593880688542081742, 2, false, false, false, true, '\x01977420ef887005a6f4c50b98700922', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4501977420ef887005a6f4c50b98700922', NULL, '\x01dc0024c41001977420ef887005a6f4c50b98700922a473656e64c400cc80cf0006379da0a7ab450200cf0006379e963fc984c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
-INSERT INTO stored_queue.job VALUES (5059080012804666157, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -2593880688542081742, 2, false, false, false, true, '\x01977420ef887006966df5a498e7e475', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4601977420ef887006966df5a498e7e475', NULL, '\x01dc0024c41001977420ef887006966df5a498e7e475a473656e64c400cc80cf0006379da0a7ab460200cf0006379e963fc984c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
-INSERT INTO stored_queue.job VALUES (1169779204133348991, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, true, '\x01977420ef887009a3d0449568bab029', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef887009a3d0449568bab029', NULL, '\x01dc0024c41001977420ef887009a3d0449568bab029a56f72646572c400cc80cf0006379da0a7ab49000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a67365636f6e64');
-INSERT INTO stored_queue.job VALUES (-7605038193951796609, 1750000005000000, 0, 1750000125000000, NULL, NULL, NULL, NULL, 7353034913729370817, 0, false, false, true, true, '\x01977420ef8870088cc39d67a5773bee', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef8870088cc39d67a5773bee', NULL, '\x01dc0024c41001977420ef8870088cc39d67a5773beea56f72646572c400cc80cf0006379da0a7ab480001cf0006379e963fc984c0c0cf0006379da7ceb940c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a56669727374');
-INSERT INTO stored_queue.job VALUES (-4048078413526569302, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420ef88700b8f7a3ca9d5685247', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4b01977420ef88700b8f7a3ca9d5685247', NULL, '\x01dc0016c41001977420ef88700b8f7a3ca9d5685247a873796e633a63726dc400cc80cf0006379da0a7ab4b000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-4048078413526569302, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420ef88700cb877be4d37ba3cdd', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4c01977420ef88700cb877be4d37ba3cdd', NULL, '\x01dc0016c41001977420ef88700cb877be4d37ba3cdda873796e633a63726dc400cc80cf0006379da0a7ab4c000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (4121869843076165748, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750004125387140, 4121869843076165748, 1, false, false, false, false, '\x01977420ef88700a9231a8d9bba0e901', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700a9231a8d9bba0e901', '\x776f726b6572', '\x01dc0016c41001977420ef88700a9231a8d9bba0e901a873796e633a63726dc400cc80cf0006379da0a7ab4a000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (521364790025829803, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, true, '\x01977420ef88700daf7404cb61ac467f', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700daf7404cb61ac467f', NULL, '\x01dc0024c41001977420ef88700daf7404cb61ac467fa473656e64c400cc80cf0006379da0a7ab4d000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
-INSERT INTO stored_queue.job VALUES (-2025597728986675471, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, true, '\x01977420ef8870109c576187808cf653', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab5001977420ef8870109c576187808cf653', NULL, '\x01dc0025c41001977420ef8870109c576187808cf653a5656d626564c400cc80cf0006379da0a7ab50000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a978');
-INSERT INTO stored_queue.job VALUES (-2025597728986675471, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, false, false, true, '\x01977420ef88700eaab644d499067ff9', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4e01977420ef88700eaab644d499067ff9', NULL, '\x01dc0025c41001977420ef88700eaab644d499067ff9a5656d626564c400cc80cf0006379da0a7ab4e000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9ccc9');
-INSERT INTO stored_queue.job VALUES (1275775980350520514, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, -1058088890157728886, 1, false, false, false, true, '\x01977420ef88700f888ed0645f438a2c', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4f01977420ef88700f888ed0645f438a2c', NULL, '\x01dc0025c41001977420ef88700f888ed0645f438a2ca5656d626564c400cc80cf0006379da0a7ab4f0100cf0006379e963fc985a6776f726b6572cf0006379dc46af140c0c0c0c09593cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a872656c6561736564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a57374617473a7636f737420373000c0c00000ce23c34600c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a932');
-INSERT INTO stored_queue.job VALUES (-6428944605950721484, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420ef8870119045eeb37fd2c7f1', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', '\x', '\x800006379da0a7ab5101977420ef8870119045eeb37fd2c7f1', NULL, '\x01dc0025c41001977420ef8870119045eeb37fd2c7f1a5696e646578c400cc80cf0006379da0a7ab51000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c000');
-INSERT INTO stored_queue.job VALUES (484668450569367393, 1750000005000000, 0, 1750000015000000, NULL, NULL, NULL, NULL, 4274849388812520742, 0, false, false, true, false, '\x01977420ef887012afdf8fe647458b6b', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x', '\x800006379da0a7ab5201977420ef887012afdf8fe647458b6b', NULL, '\x01dc0016c41001977420ef887012afdf8fe647458b6baa696e206261636b6f6666c400cc80cf0006379da0a7ab520001cf0006379e963fc984c0c0cf0006379da14041c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-4157061755701119571, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750004125387140, -4157061755701119571, 1, false, false, false, false, '\x01977420ef887013a2ca845d0cd2a581', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x', '\x800006379da0a7ab5301977420ef887013a2ca845d0cd2a581', '\x776f726b6572', '\x01dc0016c41001977420ef887013a2ca845d0cd2a581ab6a757374206c6561736564c400cc80cf0006379da0a7ab53000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88700eaab644d499067ff9', 201);
-INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88700f888ed0645f438a2c', 50);
-INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef8870109c576187808cf653', 120);
-INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef8870119045eeb37fd2c7f1', 0);
-INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', false, '\x6f726465722037', '\x01977420e3d070028307d1f91be655ae');
-INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x646f6e65', '\x01977420e3d070059d87d0f5d46d2344');
-INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x6c6561736564', '\x01977420e3d070069135a2c5b19609d9');
-INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x33363030', '\x01977420e3d07007891aa9549a3b2c0c');
+INSERT INTO stored_queue.feed VALUES (true, 1750004246978999, 1750004246978999);
+INSERT INTO stored_queue.job VALUES (4857072211788941025, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 6772662471587311845, 2, false, false, false, false, '\x01977420dc007000970582bfb6fb024d', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x', '\x800006379da05b600001977420dc007000970582bfb6fb024d', NULL, '\x01dc001cc41001977420dc007000970582bfb6fb024dac736d616c6c20726573756c74c400cc80cf0006379da05b6000020001c0c0c0c0c0c0dc010193cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a57374617473a13593cf0006379da05b6000a57374617473a13693cf0006379da05b6000a57374617473a13793cf0006379da05b6000a57374617473a13893cf0006379da05b6000a57374617473a13993cf0006379da05b6000a57374617473a2313093cf0006379da05b6000a57374617473a2313193cf0006379da05b6000a57374617473a2313293cf0006379da05b6000a57374617473a2313393cf0006379da05b6000a57374617473a2313493cf0006379da05b6000a57374617473a2313593cf0006379da05b6000a57374617473a2313693cf0006379da05b6000a57374617473a2313793cf0006379da05b6000a57374617473a2313893cf0006379da05b6000a57374617473a2313993cf0006379da05b6000a57374617473a2323093cf0006379da05b6000a57374617473a2323193cf0006379da05b6000a57374617473a2323293cf0006379da05b6000a57374617473a2323393cf0006379da05b6000a57374617473a2323493cf0006379da05b6000a57374617473a2323593cf0006379da05b6000a57374617473a2323693cf0006379da05b6000a57374617473a2323793cf0006379da05b6000a57374617473a2323893cf0006379da05b6000a57374617473a2323993cf0006379da05b6000a57374617473a2333093cf0006379da05b6000a57374617473a2333193cf0006379da05b6000a57374617473a2333293cf0006379da05b6000a57374617473a2333393cf0006379da05b6000a57374617473a2333493cf0006379da05b6000a57374617473a2333593cf0006379da05b6000a57374617473a2333693cf0006379da05b6000a57374617473a2333793cf0006379da05b6000a57374617473a2333893cf0006379da05b6000a57374617473a2333993cf0006379da05b6000a57374617473a2343093cf0006379da05b6000a57374617473a2343193cf0006379da05b6000a57374617473a2343293cf0006379da05b6000a57374617473a2343393cf0006379da05b6000a57374617473a2343493cf0006379da05b6000a57374617473a2343593cf0006379da05b6000a57374617473a2343693cf0006379da05b6000a57374617473a2343793cf0006379da05b6000a57374617473a2343893cf0006379da05b6000a57374617473a2343993cf0006379da05b6000a57374617473a2353093cf0006379da05b6000a57374617473a2353193cf0006379da05b6000a57374617473a2353293cf0006379da05b6000a57374617473a2353393cf0006379da05b6000a57374617473a2353493cf0006379da05b6000a57374617473a2353593cf0006379da05b6000a57374617473a2353693cf0006379da05b6000a57374617473a2353793cf0006379da05b6000a57374617473a2353893cf0006379da05b6000a57374617473a2353993cf0006379da05b6000a57374617473a2363093cf0006379da05b6000a57374617473a2363193cf0006379da05b6000a57374617473a2363293cf0006379da05b6000a57374617473a2363393cf0006379da05b6000a57374617473a2363493cf0006379da05b6000a57374617473a2363593cf0006379da05b6000a57374617473a2363693cf0006379da05b6000a57374617473a2363793cf0006379da05b6000a57374617473a2363893cf0006379da05b6000a57374617473a2363993cf0006379da05b6000a57374617473a2373093cf0006379da05b6000a57374617473a2373193cf0006379da05b6000a57374617473a2373293cf0006379da05b6000a57374617473a2373393cf0006379da05b6000a57374617473a2373493cf0006379da05b6000a57374617473a2373593cf0006379da05b6000a57374617473a2373693cf0006379da05b6000a57374617473a2373793cf0006379da05b6000a57374617473a2373893cf0006379da05b6000a57374617473a2373993cf0006379da05b6000a57374617473a2383093cf0006379da05b6000a57374617473a2383193cf0006379da05b6000a57374617473a2383293cf0006379da05b6000a57374617473a2383393cf0006379da05b6000a57374617473a2383493cf0006379da05b6000a57374617473a2383593cf0006379da05b6000a57374617473a2383693cf0006379da05b6000a57374617473a2383793cf0006379da05b6000a57374617473a2383893cf0006379da05b6000a57374617473a2383993cf0006379da05b6000a57374617473a2393093cf0006379da05b6000a57374617473a2393193cf0006379da05b6000a57374617473a2393293cf0006379da05b6000a57374617473a2393393cf0006379da05b6000a57374617473a2393493cf0006379da05b6000a57374617473a2393593cf0006379da05b6000a57374617473a2393693cf0006379da05b6000a57374617473a2393793cf0006379da05b6000a57374617473a2393893cf0006379da05b6000a57374617473a2393993cf0006379da05b6000a57374617473a331303093cf0006379da05b6000a57374617473a331303193cf0006379da05b6000a57374617473a331303293cf0006379da05b6000a57374617473a331303393cf0006379da05b6000a57374617473a331303493cf0006379da05b6000a57374617473a331303593cf0006379da05b6000a57374617473a331303693cf0006379da05b6000a57374617473a331303793cf0006379da05b6000a57374617473a331303893cf0006379da05b6000a57374617473a331303993cf0006379da05b6000a57374617473a331313093cf0006379da05b6000a57374617473a331313193cf0006379da05b6000a57374617473a331313293cf0006379da05b6000a57374617473a331313393cf0006379da05b6000a57374617473a331313493cf0006379da05b6000a57374617473a331313593cf0006379da05b6000a57374617473a331313693cf0006379da05b6000a57374617473a331313793cf0006379da05b6000a57374617473a331313893cf0006379da05b6000a57374617473a331313993cf0006379da05b6000a57374617473a331323093cf0006379da05b6000a57374617473a331323193cf0006379da05b6000a57374617473a331323293cf0006379da05b6000a57374617473a331323393cf0006379da05b6000a57374617473a331323493cf0006379da05b6000a57374617473a331323593cf0006379da05b6000a57374617473a331323693cf0006379da05b6000a57374617473a331323793cf0006379da05b6000a57374617473a331323893cf0006379da05b6000a57374617473a331323993cf0006379da05b6000a57374617473a331333093cf0006379da05b6000a57374617473a331333193cf0006379da05b6000a57374617473a331333293cf0006379da05b6000a57374617473a331333393cf0006379da05b6000a57374617473a331333493cf0006379da05b6000a57374617473a331333593cf0006379da05b6000a57374617473a331333693cf0006379da05b6000a57374617473a331333793cf0006379da05b6000a57374617473a331333893cf0006379da05b6000a57374617473a331333993cf0006379da05b6000a57374617473a331343093cf0006379da05b6000a57374617473a331343193cf0006379da05b6000a57374617473a331343293cf0006379da05b6000a57374617473a331343393cf0006379da05b6000a57374617473a331343493cf0006379da05b6000a57374617473a331343593cf0006379da05b6000a57374617473a331343693cf0006379da05b6000a57374617473a331343793cf0006379da05b6000a57374617473a331343893cf0006379da05b6000a57374617473a331343993cf0006379da05b6000a57374617473a331353093cf0006379da05b6000a57374617473a331353193cf0006379da05b6000a57374617473a331353293cf0006379da05b6000a57374617473a331353393cf0006379da05b6000a57374617473a331353493cf0006379da05b6000a57374617473a331353593cf0006379da05b6000a57374617473a331353693cf0006379da05b6000a57374617473a331353793cf0006379da05b6000a57374617473a331353893cf0006379da05b6000a57374617473a331353993cf0006379da05b6000a57374617473a331363093cf0006379da05b6000a57374617473a331363193cf0006379da05b6000a57374617473a331363293cf0006379da05b6000a57374617473a331363393cf0006379da05b6000a57374617473a331363493cf0006379da05b6000a57374617473a331363593cf0006379da05b6000a57374617473a331363693cf0006379da05b6000a57374617473a331363793cf0006379da05b6000a57374617473a331363893cf0006379da05b6000a57374617473a331363993cf0006379da05b6000a57374617473a331373093cf0006379da05b6000a57374617473a331373193cf0006379da05b6000a57374617473a331373293cf0006379da05b6000a57374617473a331373393cf0006379da05b6000a57374617473a331373493cf0006379da05b6000a57374617473a331373593cf0006379da05b6000a57374617473a331373693cf0006379da05b6000a57374617473a331373793cf0006379da05b6000a57374617473a331373893cf0006379da05b6000a57374617473a331373993cf0006379da05b6000a57374617473a331383093cf0006379da05b6000a57374617473a331383193cf0006379da05b6000a57374617473a331383293cf0006379da05b6000a57374617473a331383393cf0006379da05b6000a57374617473a331383493cf0006379da05b6000a57374617473a331383593cf0006379da05b6000a57374617473a331383693cf0006379da05b6000a57374617473a331383793cf0006379da05b6000a57374617473a331383893cf0006379da05b6000a57374617473a331383993cf0006379da05b6000a57374617473a331393093cf0006379da05b6000a57374617473a331393193cf0006379da05b6000a57374617473a331393293cf0006379da05b6000a57374617473a331393393cf0006379da05b6000a57374617473a331393493cf0006379da05b6000a57374617473a331393593cf0006379da05b6000a57374617473a331393693cf0006379da05b6000a57374617473a331393793cf0006379da05b6000a57374617473a331393893cf0006379da05b6000a57374617473a331393993cf0006379da05b6000a57374617473a332303093cf0006379da05b6000a57374617473a332303193cf0006379da05b6000a57374617473a332303293cf0006379da05b6000a57374617473a332303393cf0006379da05b6000a57374617473a332303493cf0006379da05b6000a57374617473a332303593cf0006379da05b6000a57374617473a332303693cf0006379da05b6000a57374617473a332303793cf0006379da05b6000a57374617473a332303893cf0006379da05b6000a57374617473a332303993cf0006379da05b6000a57374617473a332313093cf0006379da05b6000a57374617473a332313193cf0006379da05b6000a57374617473a332313293cf0006379da05b6000a57374617473a332313393cf0006379da05b6000a57374617473a332313493cf0006379da05b6000a57374617473a332313593cf0006379da05b6000a57374617473a332313693cf0006379da05b6000a57374617473a332313793cf0006379da05b6000a57374617473a332313893cf0006379da05b6000a57374617473a332313993cf0006379da05b6000a57374617473a332323093cf0006379da05b6000a57374617473a332323193cf0006379da05b6000a57374617473a332323293cf0006379da05b6000a57374617473a332323393cf0006379da05b6000a57374617473a332323493cf0006379da05b6000a57374617473a332323593cf0006379da05b6000a57374617473a332323693cf0006379da05b6000a57374617473a332323793cf0006379da05b6000a57374617473a332323893cf0006379da05b6000a57374617473a332323993cf0006379da05b6000a57374617473a332333093cf0006379da05b6000a57374617473a332333193cf0006379da05b6000a57374617473a332333293cf0006379da05b6000a57374617473a332333393cf0006379da05b6000a57374617473a332333493cf0006379da05b6000a57374617473a332333593cf0006379da05b6000a57374617473a332333693cf0006379da05b6000a57374617473a332333793cf0006379da05b6000a57374617473a332333893cf0006379da05b6000a57374617473a332333993cf0006379da05b6000a57374617473a332343093cf0006379da05b6000a57374617473a332343193cf0006379da05b6000a57374617473a332343293cf0006379da05b6000a57374617473a332343393cf0006379da05b6000a57374617473a332343493cf0006379da05b6000a57374617473a332343593cf0006379da05b6000a57374617473a332343693cf0006379da05b6000a57374617473a332343793cf0006379da05b6000a57374617473a332343893cf0006379da05b6000a57374617473a332343993cf0006379da05b6000a57374617473a332353093cf0006379da05b6000a57374617473a332353193cf0006379da05b6000a57374617473a332353293cf0006379da05b6000a57374617473a332353393cf0006379da05b6000a57374617473a332353493cf0006379da05b6000a57374617473a332353593cf0006379da05b6000a57374617473a332353693cf0006379da05b6000a57374617473a332353793cf0006379da05b6000a57374617473a332353893cf0006379da05b6000a57374617473a332353993cf0006379da05b6000a9636f6d706c65746564c000c0c00600c0c0c0c0c0c0c404646f6e6504');
+INSERT INTO stored_queue.job VALUES (5519735109433771821, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 1552306026524846188, 2, false, false, false, false, '\x01977420dc00700189957ecbc10b75c4', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x', '\x800006379da05b600101977420dc00700189957ecbc10b75c4', NULL, '\x01dc001cc41001977420dc00700189957ecbc10b75c4ac6c6172676520726573756c74c400cc80cf0006379da05b6001020001c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0cd1400');
+INSERT INTO stored_queue.job VALUES (1509414432488900918, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 661789798968963966, 4, false, false, false, false, '\x01977420dc0070028e6ff74f099387fe', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x', '\x800006379da05b600201977420dc0070028e6ff74f099387fe', NULL, '\x01dc0016c41001977420dc0070028e6ff74f099387fea9657868617573746564c400cc80cf0006379da05b6002040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164b0636f6e6e656374696f6e20726573657400a8617474656d707473c00000c0c0');
+INSERT INTO stored_queue.job VALUES (4382674454764505137, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -5955810321575847657, 4, false, false, false, false, '\x01977420dc007003896b386e18d08b18', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x', '\x800006379da05b600301977420dc007003896b386e18d08b18', NULL, '\x01dc0016c41001977420dc007003896b386e18d08b18a974696d6564206f7574c400cc80cf0006379da05b6003040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a8746f6f20736c6f7700a774696d656f7574c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-4858504270529319414, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -98391179404286736, 4, false, false, false, false, '\x01977420dc0070048d2273851196ce37', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x', '\x800006379da05b600401977420dc0070048d2273851196ce37', NULL, '\x01dc0023c41001977420dc0070048d2273851196ce37a872656a6563746564c400cc80cf0006379da05b6004040101c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a962616420696e70757400ad6e6f745f726574727961626c65c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c001');
+INSERT INTO stored_queue.job VALUES (-7472161012198273324, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc0070059f9aa698c4ed5f4b', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c656420646570656e64656e74', '\x', '\x800006379da05b600501977420dc0070059f9aa698c4ed5f4b', NULL, '\x01dc0021c41001977420dc0070059f9aa698c4ed5f4bb363616e63656c6c656420646570656e64656e74c400cc80cf0006379da05b6005040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a464656164d934646570656e64656e63792030313937373432302d646330302d373030342d386432322d373338353131393663653337206465616400aa646570656e64656e6379c00000c0c0c0c0c0c0c0c0c0c0c41001977420dc0070048d2273851196ce3701c41001977420dc0070048d2273851196ce37');
+INSERT INTO stored_queue.job VALUES (4126646221140624032, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc007006b935bdf86e88be2f', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x', '\x800006379da05b600601977420dc007006b935bdf86e88be2f', NULL, '\x01dc0016c41001977420dc007006b935bdf86e88be2fa963616e63656c6c6564c400cc80cf0006379da05b6006040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a963616e63656c6c6564b76279206f70657261746f723a206e6f74206e656564656400a963616e63656c6c6564c00000c0c0');
+INSERT INTO stored_queue.job VALUES (2056213099340469174, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, 8898706261208598454, 4, false, false, false, false, '\x01977420dc007008bae1b63b76ac5b1f', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x', '\x800006379da05b600801977420dc007008bae1b63b76ac5b1f', NULL, '\x01dc0016c41001977420dc007008bae1b63b76ac5b1fa6706f69736f6ec400cc80cf0006379da05b6008040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a464656164b76c65617365206f6620776f726b6572206578706972656400a6706f69736f6ea6776f726b65720001c0c0');
+INSERT INTO stored_queue.job VALUES (2056213099340469174, 1750000002000000, 0, 1750000012000000, NULL, NULL, NULL, NULL, -1673233326713788474, 0, false, false, true, false, '\x01977420dc007009bfc4a458ce7da266', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x', '\x800006379da05b600901977420dc007009bfc4a458ce7da266', NULL, '\x01dc0016c41001977420dc007009bfc4a458ce7da266a6726561706564c400cc80cf0006379da05b6009000101c0c0cf0006379da1127b00c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a6726561706564a6776f726b657200c0a6776f726b65720001c0c0');
+INSERT INTO stored_queue.job VALUES (-1257146332490882001, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc007007a481dd7155274d57', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x', '\x800006379da05b600701977420dc007007a481dd7155274d57', NULL, '\x01dc0017c41001977420dc007007a481dd7155274d57a765787069726564c400cc80cf0006379da05b6007040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da079e480a765787069726564c000a765787069726564c00000c0c0cf0006379da06aa240');
+INSERT INTO stored_queue.job VALUES (5169437199486116592, 1750000002000000, 5120, NULL, NULL, NULL, NULL, NULL, -2437779274506129749, 4, true, false, false, false, '\x01977420e3d070009e3e086347026dbe', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x', '\x800006379da079e48001977420e3d070009e3e086347026dbe', NULL, '\x01dc0016c41001977420e3d070009e3e086347026dbea86172636869766564c0cc80cf0006379da079e480040101c0c0c0c0c0c09493cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a464656164a962616420696e70757493cf0006379da079e480a86172636869766564ab6279206f70657261746f72cd1400ad6e6f745f726574727961626c65c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-3526588374436770743, 1750000002000000, 5120, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07002b7ef28a5936110e4', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x', '\x800006379da079e48201977420e3d07002b7ef28a5936110e4', NULL, '\x01dc0016c41001977420e3d07002b7ef28a5936110e4aa6964656d706f74656e74c0cc80cf0006379da079e482000000c0c0c0a76f726465722037c0c09193cf0006379da079e480a8656e717565756564c0cd1400c0c00000c092a463697479aa53c3a36f205061756c6f');
+INSERT INTO stored_queue.job VALUES (-2753751074616946459, 1750000002000000, 0, 1750003602000000, NULL, NULL, NULL, NULL, NULL, 0, false, false, false, false, '\x01977420e3d0700384c3d686d8d4c70a', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', '\x', '\x000006379da079e48301977420e3d0700384c3d686d8d4c70a', NULL, '\x01dc0016c41001977420e3d0700384c3d686d8d4c70aa764656c61796564c40000cf0006379da079e483000000c0c0cf0006379e770d8880c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (1404229989473932263, 1750000002000000, 0, NULL, 1750003602000000, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d070049664fee369367149', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x', '\x800006379da079e48401977420e3d070049664fee369367149', NULL, '\x01dc0017c41001977420e3d070049664fee369367149a86578706972696e67c400cc80cf0006379da079e484000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0cf0006379e770d8880');
+INSERT INTO stored_queue.job VALUES (4383589374154229193, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d0700590b14c99c8157699', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x', '\x800006379da079e48501977420e3d0700590b14c99c8157699', NULL, '\x01dc001ec41001977420e3d0700590b14c99c8157699ab756e6971756520646f6e65c400cc80cf0006379da079e485000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a4646f6e6502');
+INSERT INTO stored_queue.job VALUES (3388252611652032752, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07006bd13955101d5676c', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x', '\x800006379da079e48601977420e3d07006bd13955101d5676c', NULL, '\x01dc001ec41001977420e3d07006bd13955101d5676cad756e69717565206c6561736564c400cc80cf0006379da079e486000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a66c656173656401');
+INSERT INTO stored_queue.job VALUES (-7424734128844335576, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d070079e6504904c641142', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x', '\x800006379da079e48701977420e3d070079e6504904c641142', NULL, '\x01dc001ec41001977420e3d070079e6504904c641142ab756e697175652033363030c400cc80cf0006379da079e487000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a433363030cf0006379e770d8880');
+INSERT INTO stored_queue.job VALUES (7380829879705813519, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d0700881300d3f420ebf7a', '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x', '\x030006379da079e48801977420e3d0700881300d3f420ebf7a', NULL, '\x01dc0016c41001977420e3d0700881300d3f420ebf7aaa72656c6174c3b372696fc40003cf0006379da079e488000000c0c0c0c0c0c09293cf0006379da079e480a8656e717565756564c093cf0006379da079e480ab72657363686564756c6564aa7072696f72697479203300c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-7212192630869134893, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d0700999bf590fe326bbe9', '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\x', '\xff0006379da079e48901977420e3d0700999bf590fe326bbe9', NULL, '\x01dc0016c41001977420e3d0700999bf590fe326bbe9a673797374656dc400ccffcf0006379da079e489000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-8404324681233450489, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d0700a8bb512ce22c491c7', '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x', '\x800006379da079e48a01977420e3d0700a8bb512ce22c491c7', NULL, '\x01dc0016c41001977420e3d0700a8bb512ce22c491c7a6706175736564c400cc80cf0006379da079e48a000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (6386730406001247121, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, 3259805280040817792, 0, false, true, true, false, '\x01977420e3d0700b9f070e4bcfc09cff', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x', '\x800006379da079e48b01977420e3d0700b9f070e4bcfc09cff', NULL, '\x01dc0016c41001977420e3d0700b9f070e4bcfc09cffa8726573746f726564c400cc80cf0006379da079e48b000001c0c0c0c0c0c09393cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a8726573746f726564a6776f726b657200c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-2701804493760024318, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 4022203583253855464, 2, false, false, false, true, '\x01977420ef887002a1f4f14b9fa6af90', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4201977420ef887002a1f4f14b9fa6af90', NULL, '\x01dc0024c41001977420ef887002a1f4f14b9fa6af90a473656e64c400cc80cf0006379da0a7ab420200cf0006379e9d7f21b7c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
+INSERT INTO stored_queue.job VALUES (-2701804493760024318, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 4022203583253855464, 2, false, false, false, true, '\x01977420ef887003a1750e98960d89ec', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4301977420ef887003a1750e98960d89ec', NULL, '\x01dc0024c41001977420ef887003a1750e98960d89eca473656e64c400cc80cf0006379da0a7ab430200cf0006379e9d7f21b7c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
+INSERT INTO stored_queue.job VALUES (-2701804493760024318, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 4022203583253855464, 2, false, false, false, true, '\x01977420ef8870049d0b511e4c161751', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4401977420ef8870049d0b511e4c161751', NULL, '\x01dc0024c41001977420ef8870049d0b511e4c161751a473656e64c400cc80cf0006379da0a7ab440200cf0006379e9d7f21b7c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
+INSERT INTO stored_queue.job VALUES (3196403407386082058, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, false, false, false, '\x01977420ef887000a6e0443d22282e43', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x646570656e64656e74', '\x', '\x800006379da0a7ab4001977420ef887000a6e0443d22282e43', NULL, '\x01dc0022c41001977420ef887000a6e0443d22282e43a9646570656e64656e74c400cc80cf0006379da0a7ab40000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700c9154b74ef9249e3400c41001977420e3d0700c9154b74ef9249e34cf0006379da0f3f680');
+INSERT INTO stored_queue.job VALUES (-4495381676781243395, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, 3643796433253245975, 1, false, false, false, false, '\x01977420e3d0700c9154b74ef9249e34', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x', '\x800006379da079e48c01977420e3d0700c9154b74ef9249e34', NULL, '\x01dc0023c41001977420e3d0700c9154b74ef9249e34a772756e6e696e67c400cc80cf0006379da079e48c0100cf0006379e9d7f21b7a6776f726b6572cf0006379dc46af140c0c0c0c4067061676520389693cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657295cf0006379da08926c0a8657874656e646564c003cf0006379da0a7ab4093cf0006379da0a7ab40aa636865636b706f696e74b064757261626c652c203620627974657393cf0006379da0a7ab40aa636865636b706f696e74a73620627974657393cf0006379da0a7ab40a8657874656e646564c000c0c00000ce23c34600c0c0ce0007a120a468616c66c406706167652037c0c0c0c0c0c0c0c001');
+INSERT INTO stored_queue.job VALUES (-4495381676781243395, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, false, false, false, '\x01977420ef8870019d738b7b7d466c82', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x70726f63656564696e6720646570656e64656e74', '\x', '\x800006379da0a7ab4101977420ef8870019d738b7b7d466c82', NULL, '\x01dc0021c41001977420ef8870019d738b7b7d466c82b470726f63656564696e6720646570656e64656e74c400cc80cf0006379da0a7ab41000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700c9154b74ef9249e3402c41001977420e3d0700c9154b74ef9249e34');
+INSERT INTO stored_queue.job VALUES (-6195870726387601977, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, true, '\x01977420ef887007bafb4507205e3525', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef887007bafb4507205e3525', NULL, '\x01dc0024c41001977420ef887007bafb4507205e3525a473656e64c400cc80cf0006379da0a7ab47000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
+INSERT INTO stored_queue.job VALUES (-2701804493760024318, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 4022203583253855464, 2, false, false, false, true, '\x01977420ef887005a81dfa553eeb035a', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4501977420ef887005a81dfa553eeb035a', NULL, '\x01dc0024c41001977420ef887005a81dfa553eeb035aa473656e64c400cc80cf0006379da0a7ab450200cf0006379e9d7f21b7c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
+INSERT INTO stored_queue.job VALUES (-2701804493760024318, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 4022203583253855464, 2, false, false, false, true, '\x01977420ef8870068ba140923363a38d', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4601977420ef8870068ba140923363a38d', NULL, '\x01dc0024c41001977420ef8870068ba140923363a38da473656e64c400cc80cf0006379da0a7ab460200cf0006379e9d7f21b7c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
+INSERT INTO stored_queue.job VALUES (-4543879748581298621, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, true, '\x01977420ef887009be4c584725f4f155', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef887009be4c584725f4f155', NULL, '\x01dc0024c41001977420ef887009be4c584725f4f155a56f72646572c400cc80cf0006379da0a7ab49000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a67365636f6e64');
+INSERT INTO stored_queue.job VALUES (6482927672149530764, 1750000005000000, 0, 1750000125000000, NULL, NULL, NULL, NULL, -370219933853644342, 0, false, false, true, true, '\x01977420ef8870089ef4583aa4493adb', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef8870089ef4583aa4493adb', NULL, '\x01dc0024c41001977420ef8870089ef4583aa4493adba56f72646572c400cc80cf0006379da0a7ab480001cf0006379e9d7f21b7c0c0cf0006379da7ceb940c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a56669727374');
+INSERT INTO stored_queue.job VALUES (-1689643974191472552, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420ef88700ba00839d05b201414', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4b01977420ef88700ba00839d05b201414', NULL, '\x01dc0016c41001977420ef88700ba00839d05b201414a873796e633a63726dc400cc80cf0006379da0a7ab4b000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-1689643974191472552, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420ef88700c876e4ffd4350a562', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4c01977420ef88700c876e4ffd4350a562', NULL, '\x01dc0016c41001977420ef88700c876e4ffd4350a562a873796e633a63726dc400cc80cf0006379da0a7ab4c000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-1187336333813474874, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750004246978999, -1187336333813474874, 1, false, false, false, false, '\x01977420ef88700abf24b1398b5610e2', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700abf24b1398b5610e2', '\x776f726b6572', '\x01dc0016c41001977420ef88700abf24b1398b5610e2a873796e633a63726dc400cc80cf0006379da0a7ab4a000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-2918640348014997792, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, true, '\x01977420ef88700db0894b4ee62e48f6', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700db0894b4ee62e48f6', NULL, '\x01dc0024c41001977420ef88700db0894b4ee62e48f6a473656e64c400cc80cf0006379da0a7ab4d000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
+INSERT INTO stored_queue.job VALUES (-5589319542297207997, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, true, '\x01977420ef887010be16c7324eb89acc', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab5001977420ef887010be16c7324eb89acc', NULL, '\x01dc0025c41001977420ef887010be16c7324eb89acca5656d626564c400cc80cf0006379da0a7ab50000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a978');
+INSERT INTO stored_queue.job VALUES (-5589319542297207997, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, false, false, true, '\x01977420ef88700e8ee2a5b0798ccaf9', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4e01977420ef88700e8ee2a5b0798ccaf9', NULL, '\x01dc0025c41001977420ef88700e8ee2a5b0798ccaf9a5656d626564c400cc80cf0006379da0a7ab4e000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9ccc9');
+INSERT INTO stored_queue.job VALUES (106713920688753233, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, -1488720331554200476, 1, false, false, false, true, '\x01977420ef88700f9edb41753e021f00', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4f01977420ef88700f9edb41753e021f00', NULL, '\x01dc0025c41001977420ef88700f9edb41753e021f00a5656d626564c400cc80cf0006379da0a7ab4f0100cf0006379e9d7f21b8a6776f726b6572cf0006379dc46af140c0c0c0c09593cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a872656c6561736564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a57374617473a7636f737420373000c0c00000ce23c34600c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a932');
+INSERT INTO stored_queue.job VALUES (1708263550015321265, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420ef8870119bdd542b9c2cc8cd', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', '\x', '\x800006379da0a7ab5101977420ef8870119bdd542b9c2cc8cd', NULL, '\x01dc0025c41001977420ef8870119bdd542b9c2cc8cda5696e646578c400cc80cf0006379da0a7ab51000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c000');
+INSERT INTO stored_queue.job VALUES (5980216909654518947, 1750000005000000, 0, 1750000015000000, NULL, NULL, NULL, NULL, -7689437475362489619, 0, false, false, true, false, '\x01977420ef8870129c097a8cefc0e671', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x', '\x800006379da0a7ab5201977420ef8870129c097a8cefc0e671', NULL, '\x01dc0016c41001977420ef8870129c097a8cefc0e671aa696e206261636b6f6666c400cc80cf0006379da0a7ab520001cf0006379e9d7f21b7c0c0cf0006379da14041c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (2661525192214741756, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750004246978999, 2661525192214741756, 1, false, false, false, false, '\x01977420ef887013882ed0c16109ee8a', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x', '\x800006379da0a7ab5301977420ef887013882ed0c16109ee8a', '\x776f726b6572', '\x01dc0016c41001977420ef887013882ed0c16109ee8aab6a757374206c6561736564c400cc80cf0006379da0a7ab53000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88700e8ee2a5b0798ccaf9', 201);
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88700f9edb41753e021f00', 50);
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef887010be16c7324eb89acc', 120);
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef8870119bdd542b9c2cc8cd', 0);
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', false, '\x6f726465722037', '\x01977420e3d07002b7ef28a5936110e4');
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x646f6e65', '\x01977420e3d0700590b14c99c8157699');
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x6c6561736564', '\x01977420e3d07006bd13955101d5676c');
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x33363030', '\x01977420e3d070079e6504904c641142');
 INSERT INTO stored_queue.job_limit VALUES ('\x6261636b6c6f67', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', NULL, 'scope', NULL, NULL, NULL, false, 6, '{"\\x00","\\xff"}');
 INSERT INTO stored_queue.job_limit VALUES ('\x656e76c3ad6f', NULL, '{"\\x3d73656e64"}', 'group', NULL, 2, 60000000, false, NULL, '{"\\x73656e64","\\x73656e6400"}');
 INSERT INTO stored_queue.job_limit VALUES ('\x6c696d69743a73796e63', NULL, '{"\\x3d63c3b3706961","\\x5e73796e633a"}', 'kind', 1, NULL, NULL, false, NULL, '{"\\x63c3b3706961","\\x63c3b370696100","\\x73796e633a","\\x73796e633aff"}');
 INSERT INTO stored_queue.job_limit VALUES ('\x6f7264657273', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '{"\\x5e6f72646572"}', 'all', 1, NULL, NULL, true, NULL, '{"\\x6f72646572","\\x6f72646572ff"}');
 INSERT INTO stored_queue.job_limit VALUES ('\x746f6b656e73', NULL, '{"\\x3d656d626564"}', 'group', NULL, NULL, NULL, false, NULL, '{"\\x656d626564","\\x656d62656400"}');
 INSERT INTO stored_queue.key_setting VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 'group', NULL, NULL, NULL, 200, 30000000, NULL, NULL);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef8870088cc39d67a5773bee', NULL);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef887009a3d0449568bab029', NULL);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700a9231a8d9bba0e901', NULL);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef887007bcb6b9372306c4a2', NULL);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700daf7404cb61ac467f', NULL);
-INSERT INTO stored_queue.lane VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4f01977420ef88700f888ed0645f438a2c', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef8870089ef4583aa4493adb', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef887009be4c584725f4f155', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700abf24b1398b5610e2', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef887007bafb4507205e3525', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700db0894b4ee62e48f6', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4f01977420ef88700f9edb41753e021f00', NULL);
 INSERT INTO stored_queue.lane_update VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', NULL);
 INSERT INTO stored_queue.limit_budget VALUES ('\x746f6b656e73', NULL, 'group', '{"\\x656d626564","\\x656d62656400"}', 100, 60000000);
-INSERT INTO stored_queue.limit_spend OVERRIDING SYSTEM VALUE VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1750000005000000, 1, 50, '\x01977420ef88700f888ed0645f438a2c', NULL);
-INSERT INTO stored_queue.limit_spend OVERRIDING SYSTEM VALUE VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1750000005000000, 2, 70, '\x01977420ef88700f888ed0645f438a2c', NULL);
+INSERT INTO stored_queue.limit_spend OVERRIDING SYSTEM VALUE VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1750000005000000, 1, 50, '\x01977420ef88700f9edb41753e021f00', NULL);
+INSERT INTO stored_queue.limit_spend OVERRIDING SYSTEM VALUE VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1750000005000000, 2, 70, '\x01977420ef88700f9edb41753e021f00', NULL);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000c3a9', 1750000005000000, 0);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da0000000000000000000000000000000061', 1750000005000000, 0);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da0000000000000000000000000000000062', 1750000005000000, 0);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000c3a9', 1750000005000000, 1);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da0000000000000000000000000000000061', 1750000005000000, 1);
 INSERT INTO stored_queue.limit_total VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1749999975000000, 120);
-INSERT INTO stored_queue.link VALUES ('\x01977420dc0070048eb7e36611de83c3', '\x01977420dc007005926bf18697db1bb0');
-INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700c94c74e3bbb93d29e', '\x01977420ef8870009896f602b0da4c48');
-INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700c94c74e3bbb93d29e', '\x01977420ef8870018aada8b869383004');
-INSERT INTO stored_queue.meta VALUES (true, 1750004125387140, 1000000, '{"\\x63c3b3706961","\\x63c3b370696100","\\x656d626564","\\x656d62656400","\\x6f72646572","\\x6f72646572ff","\\x73656e64","\\x73656e6400","\\x73796e633a","\\x73796e633aff"}', true);
-INSERT INTO stored_queue.migration VALUES (1, '2026-12-27 07:23:01.237546+00');
-INSERT INTO stored_queue.migration VALUES (2, '2026-12-27 07:23:01.237546+00');
-INSERT INTO stored_queue.parked_job VALUES ('\x01977420ef88700eaab644d499067ff9', -2025597728986675471, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', NULL, 201);
+INSERT INTO stored_queue.link VALUES ('\x01977420dc0070048d2273851196ce37', '\x01977420dc0070059f9aa698c4ed5f4b');
+INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700c9154b74ef9249e34', '\x01977420ef887000a6e0443d22282e43');
+INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700c9154b74ef9249e34', '\x01977420ef8870019d738b7b7d466c82');
+INSERT INTO stored_queue.meta VALUES (true, 1750004246978999, 1000000, '{"\\x63c3b3706961","\\x63c3b370696100","\\x656d626564","\\x656d62656400","\\x6f72646572","\\x6f72646572ff","\\x73656e64","\\x73656e6400","\\x73796e633a","\\x73796e633aff"}', true);
+INSERT INTO stored_queue.migration VALUES (1, '2026-12-27 07:49:33.226184+00');
+INSERT INTO stored_queue.migration VALUES (2, '2026-12-27 07:49:33.226184+00');
+INSERT INTO stored_queue.parked_job VALUES ('\x01977420ef88700e8ee2a5b0798ccaf9', -5589319542297207997, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', NULL, 201);
 INSERT INTO stored_queue.pause VALUES ('\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x', 1750000002000000, '\x6f70657261746f72');
 INSERT INTO stored_queue.pause VALUES ('\x', '\x6d61696c', 1750000002000000, '\x');
 INSERT INTO stored_queue.pause VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706f7274', 1750000002000000, '\x');
 INSERT INTO stored_queue.pause VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', 1750000005000000, '\x6f70657261746f72');
 INSERT INTO stored_queue.pause_end VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', 1750000005000000, 1750000050000000);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892eb552abb6250975f4f18590eaf41ab', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892eb613fc4917cd0d75339173b4ee0d7', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892eba2280153362c9edc4ad59fbe7b1a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892eba5b93ecb94c1916e0ff669df10c6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892eba75a1215a50edc9989d8ce54f361', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892eba8cc0566e5976805937ee750bb32', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebaa1b5e3db4d41a44bacf1dfaad53', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebab57e6c8f536ec17998d807c2b7f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebac7b01a63eb19af5b974908ce519', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebada1dafd3c59d5e50591fe0bd070', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebaeb9b7b696a94dc58a89fe46bfe2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebafc98efe0c353acf8320f2bad045', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebb1230b84cc1e3b84039f14f9bc23', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebb23ba1d431476e7bdd1ba22760bd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebb34bc83bc2c759758e8b80cfed3d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebb4597ec099c5625422d1f27a548d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebb568291a57b4ec4221bf19357f39', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebb67851a6a8107c027becbac0c756', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebb78425bde9b4e40d3b79e8570ad1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebb88eed18cd94911be29ff040392b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebb9d96fd88ebe8ce024d3f745e029', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebbaf6f866846da068a5bf2d1dd6e3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebbc0309b4163f346418394eab3769', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebbd0f4a3afef7e3d9ce2101c0aa0b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebbe1a85e46560c3edaac211385ce3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebbf233f41a030b672cadbc0ce2a4a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebc0803b39340546f57ac8325d0787', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebc18d1dd5fdbbc798259ed1c561c9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebc295cabd2f944c8ce720bab2c1c1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebc39c2ef7a5457b14d9b04af1e926', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebc4a4c92da34066732b7d4a484f54', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebc5acd9ae94a40f905923a274ec86', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebc6bfce88578245de070503b41805', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebc7c9c33da4d46e8fcc0b9ade8411', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebc8d23fa0c48bae5246ea713327f2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebc9f9dc159a9df871163b27c77059', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebcb075d076f0f4fa25c8fce04d8ab', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebcc1823a708bdc1236dfad6a2ed86', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebcd317ed9f67b65a775497f5f53c5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebce41418b6e6a3356d0fa59b72c3f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebcf8d2e25b4d38fc0cc8777fd2f8e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebd0afe0e42da8d444e7cd011aa986', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebd1b8861872f86a55e73ccde54e75', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebd2bf42fd0dc39077e0d61c13254b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebd3c545406b5c8e8d0ff90f642deb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebd4cc50498e34efd2783a18a14bf6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebd5d36d10da599a5517e46ae8f5d3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebd6d7cfc3dca1d9fb51860a463abb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebd7e90018b3795f599ff4b0d27ec0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebd907414e02500134c32e7fabc6d1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebda70046b18d5c6084c639e902b08', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebdbd8974bb9e978afd170b92d226b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebdd573429188f5918a2cfd5229d91', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebde953db8f0700523d0fee879c69c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebe07d711f0f51a04cd320297115f3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebe1def397f2482c8b8785b899c879', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebe2f2fcce752fe988a344bccddf1c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebe40ae09c3f8aff2410e930beef90', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebe517399b7bc11f3ae81ab953ced5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebe62634d332e5b508a235b709c350', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebe731615ffc848ed07e19bc11fd6f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebe83d7a4f94c359e2fcf38c7de531', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebe949a166f50cac718fd8abf88954', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebea547ea0ac5f2cc4372d7eba7800', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebeb633f070574170fef0903e1b27a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebec71962ed0367593a8f16288baca', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebed8a93030a4a3aa6afd6365b0717', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebeec0fa49265473291ddd43969510', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebefdc131016a447ddd4d7f4903d98', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebf12c8ebadded361b47c9b3bffe35', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebf23e6a76ee494582247e0bc9fcc5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebf34897d56e957fdd6b720ba50ca4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebf454bc66798d9f4a4f16dedd297c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebf57cb99830fd55371254d7271f4e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebf68ac5ce1fada7223fc63feadb82', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebf798a9f239ebbe59d9a051d0db54', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebf8a2c8b7a69aae5001014b9a5bdf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebf9b026ef901e1a4e69f7aa2b920e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebfabb66cc5a0ca8bbae2322d4e7bc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebfbc67b74d9cb1388671ea2d43493', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebfcd0a4f170c0a455bcd3faa836a2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebfddc57170d19d9b9be48fc91fb8d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ebff2de82614e0ba2a228cd990d58e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec0071b33c169d24f7e8e61e61efa1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec022548d683e56a79b840384eecbe', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec038ea6d145f4d2fe0dc544ba59a8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec04b485d6e3c6ca47b8f3397a2fd3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec05eec43174132cb6dbc8fbee8f0d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec0888a2327c59fe6aee6744e0dd5f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec09abcfe6e878282f94e6217780b4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec0abe4992696209bc69549c4614b0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec0bcf466d8d6e7da70e5f894403f3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec0cdebcafe39cb5f1c49846ab8aa0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec0e201067221951923b48c25248b1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec0f4e96a2f09c4125843104eeccf7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec10736a153b5b78cb19741598a6f8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec11b6add4cefc92b022cd4f95e6b1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec12d657559fc8ab88b2406acc2adf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec13fdf7e3d20f6d6f940eb39e47bb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec15210563bb05a01522018b5a666f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec163f11a616b519a0c2a8355fa5f6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec175c69db0179890617e146eb116e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec187c049756536b27db4654fb6147', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec199d4a86422fca27c602b4061458', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec1abb3996b123497919ab734e9c1c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec1bda7d0b3b3323d5554089442a5b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec1cf9ecef4429a086156df086f5b0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec1e506e8288b725561029c790866a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec1f72864fccca8bb1b91f2fb8aec8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec2092ce6cc1e3131646e49340eca0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec21d194fd676846379d2c30c0d227', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec22f546b05ac986cbe329d465e6fc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec2416b1e00858d6022179ccb9c322', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec253ab6812f890e040f91fdaa5bf0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec265c0566de5a8b9765a554ebe95e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec277ea2b0379ac1fe92ed358333ac', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec289eda53c4cb6e143a6f0965f923', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec29bbe5a50defb5ec98de9677da5c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec2b34279c6f80551c05d7bb91d89c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec2c5806717e745b77306be5c5f65e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec2dae17c391b83825710b28a62c16', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec2f189e860ca4646ee6e7e0d78cfb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec304f3db222abc6025412e12cface', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec31795014b17cc5ec530f78d2660d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec329d9c48d7e245cabba5eb4ca2ff', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec341f23f4965df94f939d516b91cc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec354b74deefb4d1f75154261ae08f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec36706840e3f3f8a87a65ae091c7b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec37952b94d0d3b25d036cb0533a4f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec38bc2f54683b14ca8f124d159be2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec39de6db3c040278cb2d96385cd17', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec3b04b0ed44dd13a6459848b93c60', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec3c287c90b1af82f26f59339cd76a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec3d814563378568c2986963d46a28', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec3ea857d34416177952313229039b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec3fcb6dbeace0c0f37449a5f54d5a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec40ed174dc3c2d8a293912c0cfb7c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec4211d2caab519be552868edfc79b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec4331fd8f9eb0f1858faac21f5908', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec445312eb63178365f66fffa19c20', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec45861f03590df4676f46c2c232a3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec46a92639c25359374fdd697ab94e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec47cc94ec2f5da195b7a1e1876f63', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec48ef390add551a7af751c65aedda', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec4a1569e820c3e54f3647a6c9badf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec4b38672c6380be3c82dc71575042', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec4c8862c84d4ca6da060dc4b926d0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec4db7bcf0e1e731e1023e4babc793', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec4edda852ee9bd7898c6f4b943b56', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec50002ce9af2eb3ece7b82fe720f6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec5124d30d6e032b7f5b42cd3da52f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec5246b94c3471a4ab32fb06b0cf24', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec536d56239fa5684ceff31796b38e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec54909e24bcab6a882d2f47de0183', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec55b49148e38cc4a27714cb7742de', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec5734a2ad6c420e0c219a7c0968c9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec585ff12335816db4296e90224f68', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec5a57c8ce721a461072e9f8df578f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec5b882d245158e74c3defcf33657e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec5ced858956bb5cfa5a91ddce4dc4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec5e1560cd26549bb18704575f1122', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec5f3b87d0c8bcf56070f9f14d0b4d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec6065a57403dd59280dad744c3c82', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec618f9a9c98fd4933417cf9bd86b7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec62c25cace12b1696a5837536a181', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec63eb88db2bb098ac91dc04b85437', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec6515da5ded0e0f85a188b56ed097', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec663d17e7d222098084146160a0e7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec6769b2e1e39a8f7ce4c0c4414e4f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec68924a6c67e05b7c4d97c2d1391c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec69b98dcef41e6825714c46dfb6a9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec6ae12b34886785a81e36eb00505b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec6c402431761e957542ad385669fa', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec6d6f2c8844d9ea15332f70905cab', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec6e9862e2caefd3925c0307a70774', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec6fc37c6662d577397d1f4462639e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec711d6a629a1277a2a5251ff899f9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec724b6ef4ce862f522f85fbb5f38c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec7384757166478e851cabedd5aeac', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec74b224e06e429e9f4db31869a821', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec75e116208b8f87e5c0f125cc0e3a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec770a54a5acf33f5b0be2f21d9813', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec7836b5a3cfd9629e44f4a53d973b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec796295f6e220c74dd1af0416d7c0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec7a8c627399776829e054b4a78f2b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec7bf016b6cefa09a5f62d56409a01', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec7d6dfc4c7e6b10ab25664dc086c8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec7eae11fec3f06b838f1906ef18bf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec7fe98eafefb5f9085aa1e58bb8bd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec8197987683e60021ae2211164b29', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec8375fef53697b658ac8d752ee7e4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec84ddf1e42eed52babc7352140a52', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec8691aebae3c27843db3785d42bca', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec87d03b2238550b0691eada3e774c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec89009cc75ac3d4b4c1a64d7822f0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec8a38849cf99c2416c409c2566538', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec8ba0a49f01418ae74726e58380c7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec8cd2a00656f0ae9e2d8f4e2abda7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec8e237dfb4105b9a4c2b2a2da0a14', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec8f55c001d57828d6bdeac9a28df1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec9085e0faa9db6e3178e130c18738', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec91b58c0870adbb8652b188211858', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec92e3649d539f5f8082c0680b5b06', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec9413df0319748b6c8a5b164f2b1c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec953e870b6a71d468313cbb902e31', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec966ba30adea9bbf8d363441db8d1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec979a184a75150ed89671db9ef68a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec98cab3694ca7ec7de773456b2323', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec9a199ec6eb56caaba0a9cbc2c531', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec9b80489419d7a64a5263c7dc9f84', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec9cb9985226e8f8c9400d1d6f8185', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec9ded74dec10393d15fdd220e7723', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ec9f1eb0e4b1b7574cc5004ffc31da', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892eca0acb17b0f19c71d30ccde62ffa1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892eca1e7ae00163a477f7375c4020ebc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892eca357a3ba4dfeb42d8eafcd51a6f4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892eca510d00ab324b98dfc8bcca1285d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892eca64e73f393a904a4e7a6b9d55f41', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892eca78429c26aa4eefa3ff9da70e868', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892eca8b81fcfeabea64934a8f42af62e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecaa14d02ea172aae712c13ca4119b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecab5bf8dcb3b29d514e0342bcad0f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecac9380c16329cdcae0eacfccf2d5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecadc72b846177e01db3db391670fd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecaefb4d54f74e55aca1d5cd2a810b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecb0426fa3beaaf8c188303eea2465', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecb1787319f9391d80cadd06ee627e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecb3303417473ec1e6b43c0215faa5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecb4706c6f351494d12cd169288a1d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecb5afc6f0930a923fa03b19627030', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecb6e96a2e6a78957e9cb0bbfd67d3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecb81eb47f0c1b2b8ccb19f0e361a3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecb95bfcb0516c43dbd7bb5594cbf9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecbacbd2d64a837534a47b8e5843df', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecbc28b0b6230c14f3e21b229c44a2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecbd7243b2cfe6d03daf44c0c9f9a1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecbeab4aa44c285864739872d794b5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecbfebc13d10064dbc116bd08588a6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecc131ca57ead9b739a39f363c3575', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecc2711f2498c1bea2f7617728bb04', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecc3ac3eb5aefe05483167d0172668', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecc4e82e1a4768399b8c0191e0b4a9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecc62cf38676344cdb9fb01b50fd74', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecc76825c160e930d988cf8c8887f1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecc8a798f5cc8d04f20b6b26fa6ccf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecca2a4940e36efe4073371d9f6741', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892eccbe9409022228b7780a80c242c1c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892eccdb9ff349541149994ed9a4d4574', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892eccf571c6718d1496db5d29f40b4f3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecd0e888a10e4677b1ee98fa102310', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecd264c9f432d05c2a942b92f54f6c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecd3e47230caf941d623d6a70d06eb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecd525eeb4238a4cdedff8d725a9d5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecd664e01bf5b21559febf54b95999', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecd7a903a4b484b006d5032a0207b8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecd915108ca543db44e57f2b2d19d7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecda82efb5de8cb9520ee7779cf458', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecdbcdbd7517d828fe4943ce674dce', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecdd198a8be1db17e044327df7fddd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecdeacb5e8fb90af93cfdbba6fc095', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecdffbaaec1abc971ddacb6e07b0ee', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ece13ead3c84e3539dc31876f9a09b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ece295e6eb573b561c0e0e47dbe614', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ece4c8215583eb910811592c530cac', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ece765ff80d7cb9696a0d0c0121dce', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecf33c6f8c6385bee1149ba12a7553', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecf92a08b0704ed2ed7a4c0f859225', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecfba0363aa239539f74983a184a79', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecfdffb8a6129ee84dd0099bf26ca3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ecff863a4cd9834272ae535c2400cf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed00d5af56e4c2f536053d4d9ef7a1', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed02e3e0251e72cb89019b7d5ec6e8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed04361f2299d77617efcec63a5c6a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed05723b7ffea6e29dbcf64bd0aa0a', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed0d9838fbf814b2a0365d67695793', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed142ae062f2d60e6da12bfd3b3807', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed1bdb0b10a5de7448cf098cf3db46', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed1f8ad8161184c7ac7fa54abc40ab', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed228a67e2753b6cb3f142cd2637ed', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed2416bfcedc884621a3ecdec82641', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed25ab8afd38864a519cd5ec6f96dd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed27128bb79d0359f6cd78b0e05487', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed29219e29aa45b865531961032b14', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed2a56bc9061e882c4a49c73de653e', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed330e648eb189d465d0e2687c49db', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed3ae0cc6304e1c11adfa03256a203', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed4fed11c6c31e85bec9fe4a007ad2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed52010bcb98c9402fb0be181329a0', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed5455059c9a38374ede7a7e54b1eb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed576efbf20f47bd708dc3a3f7dd72', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed58d9a118e1fac224c2697f7b164b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed5a12503d2929f6c744a60692a8a0', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed5bdcf2a3db96ac2435b7dd9b666b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed5e544b6bbed73077c9fce659636f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed65dc223bd905968eb337b375996b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed69af3e33ffe5444fc1588dc0db6b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed6b0442a4a21b870e75ad1ec28bdd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed6da37fe798ba80188361361d6ad4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed709fea2fe5079b8b022c1cf23eca', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed737214246108f8cc6c83ebf88432', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed75ce27b299424627161fcc033dd0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed78df02ddda71aca4374e8c9db4b1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed7ad357e010ec40e7ffd9c10c5fb2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed801ea6ec90ef70d6e3688f94d86b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed94aa750a8e3669c5c9a23e55b9a6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed96f66f4789c36b976449672dca5f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ed988cdfc9a472a1c4b61b028cc1cd', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892eda74b5810e175ef0122d7808096f1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892edaa0f43d5bb77ec2cb1e1c5b4713a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892edab57ae9194a3aba24751b3e03eb7', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892edade1db64523ba275e2cb33dbb5db', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892edaf632e6c41bb2de2bc0a6bf89e9d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892edb1140d338fb100f1e140ea82969a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892edb30399e13aa1f6502f6210f91d5b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892edb5c4a93d915bfd7bed8224d09def', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892edb7141b5fb3754f62cb8eecc051cf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892edba233593e5953c421ddd9a7d3f70', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892edbdaed0fbc9a6828d61ccd3201c00', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892edf877f916da4fc61f067aa3b9bf66', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ee04a3ad201eaa9f6f5a5e5746abbf', 5);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ee3899ef8ae7b410547e477b1cab85', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ee3e9b48abcca4a6eb851cc3a0e808', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ee42dd223fe0d622aa61f7d886dd1f', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ee547433bf1abdd7f9772e2fee69bf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ee573fa922dfb00331ee1dab98b2c7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ee5a3f84991df3d2aa7020617ef4f0', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ee658ff2a5f5dbf6b527f0cc44301f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ee885a3e7a28d2d32ebe54b5580d11', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892ee904551503ed4425ff3bac77881d8', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892eebd9d2da72da2788351567767b729', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892eec124496210443e349598e10eb605', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892eecd9489b94237cbc3a585363af83c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892eed56c61f2866c0199078e831b85db', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892eee654586cfb52b4ce2d3aff527eec', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892eeea80d393b7edad4c6856dbbc4763', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892eeef02f622cff5028160a0e0281625', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892eef17b8633c2e1541d8d5176b2a905', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x0006639892eef399ad4e2cb6d3c6d2dfc27ff8f3', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cf51fa46c3abf38930f04e71804ed7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cf5d2f48167332c9add52285f3dce4', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cf9cc79b126aeeb65da517ff204b1a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cf9feb55718523b68c76c8ceef085d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfa137971d0089154daef69e2aeb80', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfa281aa967819381d1da729908eb0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfa3ad3f070f355567ffd6fe59f2b3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfa4de731d8cbd50225da4df1202d3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfa601ee5c3447f50da2b7143f4475', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfa724c7fca95652f5c68d1b1337bd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfa839e970e815572a5a31d174ed59', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfa94d3992640b26921d2e80ac0e27', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfab36963ca8ffd58ef6902b3be85b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfacbc6b05b37a7d4002221a1f7a41', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfae5366a7238d814d4e5dcb888d42', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfafb6acbb3edc2c1d98dd73e46f29', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfb0c7440ac4b78355d9845249f895', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfb1d65c471cfaa40fe8b36f403c36', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfb2e330378de2386849968430c4d4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfb3ee5f522a7cc6570355bf574398', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfb5593214caccade61bb4f6037c18', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfb77b636d2d7407c8205303ab5647', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfbef8137464406fc2c4011a84ef60', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfc027d4a051a527e25a31048c5643', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfc13e521f2099c204061e25c74d4c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfc24a7f77974501ebd3ca8c921f7e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfc3aa124c4ab2f737b91837ecb65d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfc5e47cd2271ba9d8cb8333ae36f8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfc85ab7972092705b5efd9cb38e14', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfc9d79d207e9edf3a76f46973c617', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfcb8d34fe58317f0d24b022d71569', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfce8fcebbdee0383e7d64bcd13ae2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfcfb13eef4a1ac1a168cd9617850a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfd6cd55d613cb16f24080562a903f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfd80124813ef5df92f0575ea57529', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfd91bb05f204a41f37dd38b237c1d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfda3c57ffd68e1371a3be876a639c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfdb5118223acce66821a385fea2cf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfdca4bdd466e798a5986d85afc954', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfe3c75c48c9dfbce46c5fec1e4eaf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfe4ea4a12a6ea3a73e3b08adc2415', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfe5ffa8a3745772542679a4121266', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfe71bf29f8db2ec1d02bbeb477bad', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfe896371aa79cd0350d7f487cefec', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfebb2bd5624a11e4a4df5bd8bbd8e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfed0b04870012484c79fb47ebdce4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfee2531d0dc50d161cd7b9e107d4d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfef5defe283595af6d01747e8dfae', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cff08d29cb560a1ee16c1dc309bd4d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cff19f76a001e77879279d86ee8809', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cff2ffae12346324653872e68752d6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cff4180263a08a8e93c38a58ce58db', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cff5338e704ce222650feea9f57419', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cff645b6d6a0f33a3fa960278116f5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cff7507a0ccc01e10a86dc1e51c4ba', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cff8a7004cceb0915c4ee4633c461b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cff9c366d6e3e761e27f67a025825d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cffaddeb91e1ee8993d0c64cad913c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cffbead1940a0e6932889369815075', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cffd2ac701f8541228c39111ba5c04', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cffea07337fa729f533ac5c572030f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1cfffaeb6b974de24c0446d7736df0b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d000c488a624c599b1084f9250f906', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d001d343cbc1aaebb1e65681daf411', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d00cad05756f76306ced1f6c6120e4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d00df5981382555492931f03078f20', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d00f2c6d1e332696f47473cebd4652', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d010414748126bcebc73f4d14b141b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d011543175aec40b98a5976f09f307', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0125ec617d2c375b4a058780d231e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d01379b421db4eba6a3241869835d1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d01488b84b5b20ebdd45d847dc0cc3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d015d9cbc01f7f398148c17e174224', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0280633eef411816766907b95b67c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0297f6458c37d08be46c8fd91de52', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d02bc52e918eebd6b77a5290992fc2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d02d87fc56000671eb1dc28134f700', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d02eab10ab798a8942a7d01101b65d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d02fd549d9d566868f053339505d44', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d030ef67ae327d7ab021c5d18e8b1e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0320ad78137597718ce953ee13997', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d033220b4dc7c55276572d2220767d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d034443fc9f03cec7b0214d20d7f0b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d035e5017d35144ad3102193f576c1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d037338637150e2ffbbe20136bc23c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0386d125299cfea6c7c12b8cd6705', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d039955b800c95b92d772aaa8f49a8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d03b0a1079c2f4e3da65f6bfef7be9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d03e4472b34e9fc7662ca4f7205ad7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0400ce7fc0d703517e5592463c214', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0419a6a4f1b8cf5a73bcb98f51ade', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d043433bac4cd6acd87c768d7ec510', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0450610b59c15e9e781f9c74cf8bd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0465276d8f60ff808c0eb9cabe449', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d04787b04d000f0c87fc89e25aa4a1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d048b114b0ece7f06281b5235a4935', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d049dc46be5c09cd1fdf30fe4c695d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d04b95fe62cbf4d54b8cb52c685eda', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d051660934f3c9ce1f389f83ea66b8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d052a5280687c0e3401424d8f838f6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d054bac1c6c5204e4ef704e329bb08', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d056e0595bdbf2b3c097ebf8937ce3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d05881e42c48abd2d011504efb6cf4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d05b890c49d2781a9f675d3c1aa137', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d05e0f642b57593428ddbfe813600b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d05f60c6743aeb7af140ec8c81d9b2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0608dc796588483710fd4d1230aaa', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0622347418ca33522b5409e53a227', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d06389fbe611bf41e34158c6a48f9c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d064b388a3cb82cdcac688bae1933c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0667d880ba3cb31762a4cf9e0073b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d067b92dd6e5ea91e3e4d177dc4c53', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d068e58c8f6df83c65c885b45cd824', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d06b8fcf423b1e8c40e5a5bcc9717c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d06df4c1a71a77a772f9ea5ff97a46', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d070641c4a18bd574f699e6e0a6fd6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d07233c7a617890c23b815ae61f6ae', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d074a56cb67dcf5ee10e2561955595', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0776b23b085c6510f77ff8ccbc669', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d07f2c1ff0648f15be36a5add0725f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d080682f6c2bf4f3767062430d1b84', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d08199a092e87ad1934542b2f309bc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d082c7d083860730920141b6127812', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d083f60eb377a31254870af5a36481', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0859477788c7b052cbda792ba6fc7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d08718e973aa131a10ecc709fee039', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d08c2694174b0256b75c8c749e3d88', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d08d568dd855be41b3c3623a3edde7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d08eeeb4f9eb4767c51f56993f1825', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0905c44df394c22d844d04de41680', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d09241117d0a4505e9eeef9e889521', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d093d75eaa795bdf769f1abe05a265', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0950ee3670856949453754a81bfd2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d09639b44cf1d99a2520ce23e02b64', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d09762c1e673c970ee5ad91bf09169', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0a88d90248a52c0adc87211261591', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0aa8ed22f2932e7372b4d8e59991a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0ac31368b230bdd41269d39de6852', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0adbf7b0ee114fed4e75953e5d4f3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0aef986137e0e46ec6f65cf3ee03a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0b02e8657cba790797e3b19201d93', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0b176f341621a40d9a811bab3ed6f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0b2d31b9b582e6e9171f6f5910dcd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0b42b9acf6f87dacf8d192af6672a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0b593acadcff5db7cbe2019ca5013', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0b71b56801a9e870d3d766b60a913', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0b90953e4a78701232f5c3163f62a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0ba48846fb1bed0da0af940fa4fed', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0c7b4ff55326a2a56fad85d7c2ccf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0c92d673779f0b447b68681ba12ae', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0ca70fda1592c7ac0bc99a6b75f1d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0cba9f9131b359a370078b150e758', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0cce3df322db25bb552250604ad29', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0cea75bc193c4be21fc5698e1f4a6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0cfef30f4a9dc132effbd0be61e67', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0d1303096e19f605bacf82a61afaa', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0d2b6f5f164f3491448cb2ef7ef94', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0dac668c77fc0e614c67c442bf804', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0dc0f63608f0f9d21490f2fd2d7be', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0dd5c63fa5b08c13a868047f43379', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0de97df2a7914f599ab33fb2f4e57', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0dfcbf1b82fb42388e50be0fa7605', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0e10350965600f567122f7b500b3e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0e235a8bf5c31ac732bf443a364f6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0e3760e0074852ea56ffdf58fc04f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0e8d324ac020985568e1f756e7eaa', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0ea0cc4fca1f0961d16d85b12fd3e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0eb3e9fbda8a1766893155bed18cc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0ec6e0d62546f4271dcde055bb06e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0edfe9cec5034188cd52c13d076b7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0f2e47ba06f9ff9c28c6f4d0cc7d6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0f43ae795308f3c4c0797bb8eaef2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0f57724fa29366944afa562907a64', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0f6eb31fa014a3cfaccf5c1d52606', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0f8359487e0279f6df06e1b8a55fa', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0f96fc292379cdabddb17369b2edd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0fad14bbbdc20c02caf380244b047', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0fc043c7f9f9632e7da825c85b0ea', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0fd39e3c2d586ba51a70c399ee69b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d0fe6daa59c2be1c6f6458fd93f89f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d10062f6adff4f9d2570c4cdccb7fd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d101a97133215c37aeb3f2b0c7988f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d102de00bfa50b404b823ab60a284c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d104cb0a4e9b907cb939748a5663de', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d1065611fea33ecc117b07879d2b4f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d1079b32eeb4d5feaffea12df97aa5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d109c17e1bf4487e4f7e3d0dac39d5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d10afcddc79d6e311219d22d4439ae', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d10c367773769752517207cefbdb8b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d10d76bc57f6369493d1892ac25bcf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d10eadd3d19d7e495e88b043634952', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d1100515f46157c8a13e7ade8da5c4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d111585b094fb2613b5e5da174ee59', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d1129a48432cde3fea793a5ea68b9c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d113e824c30c8832008c32612d2fad', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d1158a795626518638f46c8b82ae92', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d11ae38add93448bd8abede62d7ac5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d11c3f0544bc1c79f1d8b937a82d37', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d11d812b2041fb4873e94658d6eeb0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d11ee79ed295aec0e1f1a24a1906fd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d12024401bb5724a76a8919b68a68c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d1215d7c5f3cdc6033291be0ada550', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d122967a6e93e8b29978c26355c343', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d123d6fd88314eb5d78bce33cc8f3a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d1254ec1f32f836b5b532add6f7008', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d126930dc442f2063ad0ce6c1fef25', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d128e937ae25cde1917ebcf125421c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d12a341dd8241a2bdd54f54f33d413', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d12b7ae08bf920c1717c9b4e8cbcfb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d12cb5148da75fb9681dba0db1367c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d12f3906fc3dde69e37cef1b3e0847', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d1307e8771fdb39a0a653eaf9e6b33', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d131cd0a1255db219cef875c5eb6e1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d1333d260197fdc13957de99b85a40', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d134ce4566d777fb80928b588590a9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d137e5e8ea39c3585cb6524a2e134d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d1393c1e034345e4471446c069ab2f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d13a8858bb4f487375b995b543d535', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d13c127d69bfc8f98041fd7cd86d52', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d13dfb13de887eb2c6d40893ec3d65', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d13f40cb69cdd635c39d69be15a24f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d14080bd62600b7e5ce52a87875224', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d141ce1e9c2858ab996b3bc84e834e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d1430cf5914eb5df10c5ae9013e414', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d14475485ba0a06ed9108a1d73f8a6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d145be1357abd4156d0d474647291d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d14702e2a69b393e428c22d3dac2d1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d148a8a0e122f4810b0b30c46b0618', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d149ebc3b41f09b74e4e3dc73770cf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d14b4e6f4f6032c5ca4660b2394c02', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d14ca059cb3ed3a6174c8e2182fe40', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d14e369d6df687cc08060c1805d1d7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d14ff2f450e5f93ff55e45ead264fe', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d151457bdc733095823963aec5b60a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d152a09b8550c6bae29704c00f0be9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d15426ca783b48b1769b11f437b721', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d155705070fd4c7c40235094fbae7a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d156b479223ee5d56ae7c072e2a908', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d157f463464c3c8acaf11bc97aeec1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d15a85cf1356575d9a110a16794ff9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d15c1bba91f0fb37eb051976424f40', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d15d69885c1595ca11585b9b98c986', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d15f001e1243bc8f9862790bf2f153', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d160dff2c79187e3500916fea7ee27', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d162f55672cecfa72fdfb66f82f2fe', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d164b98f127ce7ea22f79f67ee1417', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d16672c382acb10935aa62beb6a85d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d168717e54ad76bfac156f5de67c62', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d169cf851299960e8ee920ad7a0f72', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d16b13e547391a30f9496113b9150b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d16c5134f52d97336f3a468a5c34aa', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d16d9324430421c3ca3afc7eae9610', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d16f58525200fdab1a70030d4854c4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d170a7b769099c13f3ed0b13ca232d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d172950007be7c9f7a36e225b93a01', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d176b847d8b58c63cf4554df01bb41', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d17810c4695fbd8d449f516d492fbb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d1795c09b8209a57576e0c98da49c1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d17a9e7be8a47a7f022f4494122bfe', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d17c187fc78efcd9adde43996853d5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d17d743c2faa28fa4599595a339ebd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d17eea972fe853be928fe2cfb37c79', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d18274a0746d805df8544079e5d666', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d184bdf319d79187b9bc56fe56677f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d186606d42cf07b2d5b883ab0c5ac5', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d19039ab954c06c15b2bedcfe31187', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d195dc784832550724aa7c419d1812', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d198d353157ec49db745418a16026b', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d19cabfc36d4c02e5d4826ec49dd0e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d19e49a2d0884ca5a565fb10c5c06c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d19fb31091bd6c879cc166c8770a24', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d1a23c1d710f8883b154eb3c9bae9b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d1a445ca612713e4cc504f4271e31d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d1a6812eb61a59168292362dddbcac', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d1b10472cc08f8efa6ec097f3c4083', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d1b8a33e2d78af5e783806571d3e11', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d1c2c892ee14ba4d66a92935cc3e97', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d1c711e076d3aae165d79379bf1202', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d1cb253481e172b11584bd35b70327', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d1cd3e53e8f476a66ae9c68e30005e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d1cfb3ea725dec5cbde17e412fd7cd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d1d11ab39a4625ddc7a2bef89c2984', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d1d405fe4ce73bf2aacc03bf6b4aed', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d1d5f82fea431b5ce1ffb47a1224de', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d1e58789c4bd0c809b6936f146e568', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d1ee9e01116dd9265c27719a8a8065', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d20ba2284cb8c43d1a4fe01df32f80', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d20dcea8bec8291ff93a4815199c49', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d210a5b7748c3daf6648a7cbd99baa', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d2160f729e2405abb8b72db73ff521', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d217948ea5d7ad6ac8ff43eb738236', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d218f2108a707bbe4c52ed1201ed22', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d21ab636760908083b406eef0c19a1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d21d2280590eb71c429a5c2504d7ae', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d2241f733069eb5056e390aa8f1a74', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d227aba28c97c3b92839b6500fbe14', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d228e9c2ff4c0f05f5ca7b5ae4106f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d22b5d20f447c8fe94291d4520b31a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d22de96f6f83b5f0dfb615be7239e8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d230cc59963935a3eefceb9873fb11', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d2325ea7c786f6690c86fb3214aa8d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d235a7a56e0b2f4e4596e49c7fecfd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d236febfdb60b2224a386d87d8f6fa', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d23bc6f9d274fead78032e81b32c4d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d24eed3d6597d575a0a9729ffe9805', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d2510cc6106cd7c599b12b789c8147', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d2526faf09361e4034e33cf35fd4e7', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d261a42e966ed7fc939df00a433159', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d2658a2707c906710dd3e9b4c032c2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d2679b34554aa18b36eb9bb9616cf1', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d269fc89bd001111986d8e5e021d4d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d26c0cb76b6a3171295ec2e266d366', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d27e785702a42b1abf2a0539fa639a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d28027ff25353a6a10bf23ef87bfd9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d2819eb55f2e3cca0e9983dfce2ce2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d283305677bf5ef488d2d3c9b1fad0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d286b973a9077f61b155e0b1edef15', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d28a63fb12d1b74efa3f2743842e45', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d2e0cba297c066657a85337c5b1a3b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d2ee02b6647d48c9fdd23d880617bc', 5);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d32f4b05da15dafe6009b54adcd75f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d33249d8a665087eeca8e1d9efc540', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d335200661b9f453ff4b8df0a43abe', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d3416435ad766f033f05636fb27af9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d344650aff35efe8c2aa1d90d84120', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d34701aeaecccba9afe313c6b32017', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d34f60be1d0fd596ab2af474555988', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d37dc314aa96ca4fe986a882026f34', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d384474e44214030ba366fcd5d1589', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d3b7a984846e7d7918bfeb976bb3cd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d3ba82a794240580810ddb80974372', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d3c344e3a50fc8685474cd09003e7e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d3c833e5cafb5798b910486d5361fc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d3dc572be619fe2b92c69da8445f1d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d3dfd1e0e209f7848c10ccf645a7a8', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d3e43650c4ba881568ed674d3d724a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d3e635fcac3e4a2f15faa6e70dabfc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066398f1d3e8f9cab42a1e115a06189e48e196', 1);
 INSERT INTO stored_queue.scope VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x61636d65');
 INSERT INTO stored_queue.scope VALUES ('\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564');
 INSERT INTO stored_queue.scope VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6c696d69746564');
 INSERT INTO stored_queue.scope VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x6d657465726564');
-INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700a9231a8d9bba0e901', NULL);
-INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef8870088cc39d67a5773bee', NULL);
-INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4701977420ef887007bcb6b9372306c4a2', NULL);
-INSERT INTO stored_queue.scope_head VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4f01977420ef88700f888ed0645f438a2c', NULL);
-INSERT INTO stored_queue.setting_request VALUES ('\x617263686976655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798356241357924);
-INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f73656373', '\x4a44dc15364204a80fe80e9039455cc1608281820fe2b24f1e5233ade6af1dd5', '\x3130', 1798356241357924);
-INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f736563735f62795f6b696e64', '\x44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a', '\x7b7d', 1798356241357924);
-INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f6361705f73656373', '\x8b34042b7a96b3ba94b27ad723ca8f57787eefbab2083b3098173c444aefbfdf', '\x33363030', 1798356241357924);
-INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f666163746f72', '\x4b227777d4dd1fc61c6f884f48641d02b4d121d3fd328cb08b5531fcacdabf8a', '\x34', 1798356241357924);
-INSERT INTO stored_queue.setting_request VALUES ('\x666169726e657373', '\x360c05205088fe390b52b275662ac6ba2fe1be3f77a7a17abf7299c23309fb3a', '\x227072696f7269747922', 1798356241357924);
-INSERT INTO stored_queue.setting_request VALUES ('\x6964656d706f74656e63795f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798356241357924);
-INSERT INTO stored_queue.setting_request VALUES ('\x6c656173655f67726163655f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798356948357924);
-INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f617474656d707473', '\xef2d127de37b942baad06145e54b0c619a1f22327b2ebbcfbec78f5564afe39d', '\x35', 1798356948357924);
-INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f63726173686573', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798356948357924);
-INSERT INTO stored_queue.setting_request VALUES ('\x70757267655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798356241357924);
+INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700abf24b1398b5610e2', NULL);
+INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef8870089ef4583aa4493adb', NULL);
+INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4701977420ef887007bafb4507205e3525', NULL);
+INSERT INTO stored_queue.scope_head VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4f01977420ef88700f9edb41753e021f00', NULL);
+INSERT INTO stored_queue.setting_request VALUES ('\x617263686976655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798357833356950);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f73656373', '\x4a44dc15364204a80fe80e9039455cc1608281820fe2b24f1e5233ade6af1dd5', '\x3130', 1798357833356950);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f736563735f62795f6b696e64', '\x44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a', '\x7b7d', 1798357833356950);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f6361705f73656373', '\x8b34042b7a96b3ba94b27ad723ca8f57787eefbab2083b3098173c444aefbfdf', '\x33363030', 1798357833356950);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f666163746f72', '\x4b227777d4dd1fc61c6f884f48641d02b4d121d3fd328cb08b5531fcacdabf8a', '\x34', 1798357833356950);
+INSERT INTO stored_queue.setting_request VALUES ('\x666169726e657373', '\x360c05205088fe390b52b275662ac6ba2fe1be3f77a7a17abf7299c23309fb3a', '\x227072696f7269747922', 1798357833356950);
+INSERT INTO stored_queue.setting_request VALUES ('\x6964656d706f74656e63795f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798357833356950);
+INSERT INTO stored_queue.setting_request VALUES ('\x6c656173655f67726163655f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798358540356950);
+INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f617474656d707473', '\xef2d127de37b942baad06145e54b0c619a1f22327b2ebbcfbec78f5564afe39d', '\x35', 1798358540356950);
+INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f63726173686573', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798358540356950);
+INSERT INTO stored_queue.setting_request VALUES ('\x70757267655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798357833356950);
 INSERT INTO stored_queue.weight VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', 300);
 INSERT INTO stored_queue.worker VALUES ('\x776f726b6572', 1750000000000000, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', 1750000005000000, '\x7b2273636f7065223a205b2230386130343763323564623135313136613533303138306630643836393939653030303030303030303030303030303030303030303030303030303030303030222c202261636d65225d2c20226b696e6473223a205b5b2272656c61745c753030663372696f222c20747275655d2c205b2273796e633a222c2066616c73655d5d2c2022636f6e63757272656e6379223a20342c202272756e6e696e67223a20312c20227363686564756c6573223a205b5b2272656c61745c753030663372696f222c205b2230386130343763323564623135313136613533303138306630643836393939653030303030303030303030303030303030303030303030303030303030303030222c202261636d65225d2c2022302033202a202a202a20555443222c205b313735303030303030303030303030305d5d5d7d');
 SELECT pg_catalog.setval('stored_queue.arrival_number_seq', 36, true);

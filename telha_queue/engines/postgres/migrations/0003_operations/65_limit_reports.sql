@@ -1,5 +1,9 @@
 -- What limits allow now and when that changes, without the scheduler lock. Unless they have their own, these functions
--- require the settings of schedule_v1.
+-- require the settings of schedule_v1. Levels are those of level_of_v1: 0 is the queue, 1 a scope and 2 a group.
+
+-- Returns the bounds of a filter that matches one kind.
+CREATE FUNCTION {schema}.only_kind_v1(p_kind bytea) RETURNS bytea[] LANGUAGE sql IMMUTABLE
+RETURN ARRAY[p_kind, p_kind || decode('00', 'hex')];
 
 -- Returns every rule that forbids leasing a job, in the order of Engine.blocking_limits. `other` is a place. With
 -- p_max_rows, the time of a budget may be early; see fits_at_v1.
@@ -89,10 +93,10 @@ CREATE TYPE {schema}.outlook_v1 AS (
 );
 
 -- Summarizes the blocks of a job that a filter matches. If it must wait for the holder of an ordered key, and the
--- filter matches that, all but `blocked_level` describes the holder. `opens_at` is of use only with p_is_waiter, which
--- also counts the room that a call with this scope keeps.
+-- filter matches that, all but `blocked_level` describes the holder. `opens_at` is of use only with p_is_waiter. With
+-- p_names_scope, budgets keep the room that a lease of one scope must leave for the others.
 CREATE FUNCTION {schema}.job_outlook_v1(
-    p_place bytea, p_scope bytea, p_kinds bytea[], p_now bigint, p_is_waiter boolean
+    p_place bytea, p_scope bytea, p_kinds bytea[], p_now bigint, p_names_scope boolean, p_is_waiter boolean
 ) RETURNS {schema}.outlook_v1 LANGUAGE plpgsql STABLE AS $$
 DECLARE
     v_max_rows CONSTANT integer := CASE WHEN p_is_waiter THEN 256 ELSE 1 END;
@@ -112,7 +116,7 @@ BEGIN
             max(limit_level) FILTER (WHERE reason = 'cost') AS refused_level,
             count(*) FILTER (WHERE reason <> 'cost') = 0 AS is_in_line,
             (array_agg(other ORDER BY limit_level) FILTER (WHERE reason = 'ordered'))[1] AS holder
-        INTO v_blocks FROM {schema}.job_blocks_v1(p_place, p_is_waiter AND p_scope IS NOT NULL, p_now, v_max_rows);
+        INTO v_blocks FROM {schema}.job_blocks_v1(p_place, p_names_scope, p_now, v_max_rows);
         o.ready_since := CASE WHEN v_blocks.blocks = 0 THEN v_since END;
         o.opens_at := CASE WHEN v_blocks.timed = v_blocks.blocks THEN v_blocks.until END;
         o.blocked_level := coalesce(o.blocked_level, v_blocks.blocked_level);
@@ -212,27 +216,94 @@ BEGIN
     ), p_now));
 END $$;
 
--- Returns the outlook of the job that a lease would try first in a lane.
-CREATE FUNCTION {schema}.lane_outlook_v1(p_lane {schema}.lane_update, p_now bigint) RETURNS {schema}.outlook_v1
+-- As lane_front_v1, but includes the jobs that have become due since the last lease. No index has just those of one
+-- lane, so it reads the lane's delayed jobs if they are few, and otherwise the newly due jobs of all lanes.
+CREATE FUNCTION {schema}.lane_next_v1(p_lane {schema}.lane_update, p_now bigint) RETURNS bytea
 LANGUAGE plpgsql STABLE AS $$
 DECLARE
-    v_kinds CONSTANT bytea[] := ARRAY[p_lane.kind, p_lane.kind || decode('00', 'hex')];
+    v_few CONSTANT integer := 64;
+    v_has_all boolean := false;
+    v_places bytea[];
+    v_place bytea;
 BEGIN
-    RETURN {schema}.job_outlook_v1(least({schema}.lane_front_v1(p_lane, p_now), (
-        SELECT place FROM (
-            SELECT place FROM {schema}.unmarked_jobs_v1(p_lane.scope, v_kinds, p_now)
-            WHERE job_group = p_lane.job_group ORDER BY place OFFSET 0
-        ) due WHERE NOT {schema}.is_oversized_v1(place) LIMIT 1
-    )), p_lane.scope, v_kinds, p_now, false);
+    IF p_lane.job_group <> '' THEN
+        SELECT count(*) < v_few, array_agg(place) FILTER (WHERE is_due) INTO v_has_all, v_places FROM (
+            SELECT place, not_before <= p_now AND {schema}.is_due_v1(not_before, expires_at, moved_at, p_now) AS is_due
+            FROM {schema}.job
+            WHERE grouped AND state = 0 AND scope || job_group = p_lane.scope || p_lane.job_group
+                AND kind = p_lane.kind AND ready::integer = 0
+            ORDER BY place LIMIT v_few
+        ) delayed;
+    END IF;
+    IF NOT v_has_all THEN
+        SELECT array_agg(place) INTO v_places
+        FROM {schema}.unmarked_jobs_v1(p_lane.scope, {schema}.only_kind_v1(p_lane.kind), p_now)
+        WHERE job_group = p_lane.job_group;
+    END IF;
+    IF v_places IS NOT NULL THEN
+        SELECT place INTO v_place FROM (SELECT place FROM unnest(v_places) place ORDER BY place OFFSET 0) due
+        WHERE NOT {schema}.is_oversized_v1(place) LIMIT 1;
+    END IF;
+    RETURN least(v_place, {schema}.lane_front_v1(p_lane, p_now));
+END $$;
+
+-- Returns the outlook of the job that a lease would try first in a lane.
+CREATE FUNCTION {schema}.lane_outlook_v1(p_lane {schema}.lane_update, p_now bigint, p_names_scope boolean)
+RETURNS {schema}.outlook_v1 LANGUAGE plpgsql STABLE AS $$
+BEGIN
+    RETURN {schema}.job_outlook_v1(
+        {schema}.lane_next_v1(p_lane, p_now), p_lane.scope, {schema}.only_kind_v1(p_lane.kind), p_now, p_names_scope,
+        false
+    );
+END $$;
+
+-- A shortcut that reads only the rows of one group. If true, the group's own limits hold back every job of the lane.
+-- If false, they still may.
+CREATE FUNCTION {schema}.is_lane_full_v1(p_lane {schema}.lane_update, p_now bigint) RETURNS boolean
+LANGUAGE plpgsql STABLE AS $$
+DECLARE
+    v_key CONSTANT bytea := p_lane.scope || p_lane.job_group;
+    l {schema}.job_limit;
+    u {schema}.usage_v1;
+    v_may_have_holder boolean := false;
+    v_room bigint;
+    v_place bytea;
+BEGIN
+    IF p_lane.job_group = '' THEN
+        RETURN false;
+    END IF;
+    FOR l IN
+        SELECT * FROM {schema}.lease_limits_v1() spec
+        WHERE {schema}.limit_matches_v1(spec, p_lane.scope, p_lane.kind, true)
+    LOOP
+        v_may_have_holder := v_may_have_holder OR l.ordered;
+        CONTINUE WHEN l.per <> 'group';
+        u := {schema}.key_usage_v1(l, v_key, p_now);
+        IF u.running >= l.running OR u.full_until IS NOT NULL THEN
+            RETURN true;
+        END IF;
+    END LOOP;
+    IF v_may_have_holder THEN  -- which goes first, wherever it is in the lane
+        IF EXISTS (SELECT FROM {schema}.job WHERE requeued AND scope || job_group = v_key) THEN
+            RETURN false;
+        END IF;
+    END IF;
+    SELECT min(cost_count - {schema}.spent_v1(name, key, p_now - cost_us)) INTO v_room
+    FROM {schema}.lane_budgets_v1(p_lane.scope, p_lane.kind, p_lane.job_group) WHERE level = 2;
+    IF v_room IS NULL THEN
+        RETURN false;
+    END IF;
+    v_place := {schema}.lane_next_v1(p_lane, p_now);
+    RETURN coalesce((SELECT cost FROM {schema}.job_cost WHERE id = substr(v_place, 10)), 1) > v_room;
 END $$;
 
 -- Returns the outlook of the first job of a kind that a lease would check against the budgets of a scope or, without
 -- one, of the queue. If these refuse it, the lease skips the kind there.
-CREATE FUNCTION {schema}.next_in_line_v1(p_scope bytea, p_kind bytea, p_now bigint) RETURNS {schema}.outlook_v1
-LANGUAGE plpgsql STABLE AS $$
+CREATE FUNCTION {schema}.next_in_line_v1(p_scope bytea, p_kind bytea, p_now bigint, p_names_scope boolean)
+RETURNS {schema}.outlook_v1 LANGUAGE plpgsql STABLE AS $$
 DECLARE
     v_head_size CONSTANT integer := 32;
-    v_kinds CONSTANT bytea[] := ARRAY[p_kind, p_kind || decode('00', 'hex')];
+    v_kinds CONSTANT bytea[] := {schema}.only_kind_v1(p_kind);
     v_level CONSTANT integer := num_nonnulls(p_scope);
     v_place bytea;
     v_lane {schema}.lane_update;
@@ -244,7 +315,7 @@ BEGIN
         UNION ALL SELECT place FROM {schema}.unmarked_jobs_v1(p_scope, v_kinds, p_now) ORDER BY 1 LIMIT v_head_size
     LOOP
         EXIT WHEN {schema}.is_oversized_v1(v_place);
-        o := {schema}.job_outlook_v1(v_place, p_scope, v_kinds, p_now, false);
+        o := {schema}.job_outlook_v1(v_place, p_scope, v_kinds, p_now, p_names_scope, false);
         EXIT WHEN o.refused_level > v_level;
         IF o.place = v_place OR o.blocked_level <= v_level THEN
             RETURN o;
@@ -258,8 +329,9 @@ BEGIN
         ) parts ORDER BY place
     LOOP
         EXIT WHEN v_lane.place >= v_next.place;
-        o := CASE v_level WHEN 0 THEN {schema}.next_in_line_v1(v_lane.scope, p_kind, p_now)
-            ELSE {schema}.lane_outlook_v1(v_lane, p_now) END;
+        CONTINUE WHEN v_level = 1 AND {schema}.is_lane_full_v1(v_lane, p_now);
+        o := CASE v_level WHEN 0 THEN {schema}.next_in_line_v1(v_lane.scope, p_kind, p_now, p_names_scope)
+            ELSE {schema}.lane_outlook_v1(v_lane, p_now, p_names_scope) END;
         IF coalesce(o.refused_level, 0) <= v_level AND o.place = least(o.place, v_next.place) THEN
             v_next := o;
         END IF;
@@ -272,13 +344,15 @@ END $$;
 CREATE FUNCTION {schema}.place_at_v1(p_place bytea, p_at bigint) RETURNS bytea LANGUAGE sql IMMUTABLE
 RETURN substr(p_place, 1, 1) || int8send(coalesce(p_at, 9223372036854775807));
 
--- Lowers p_oldest by the jobs of the kinds that have lanes. The oldest job of a kind is usually the first of a priority
--- or the first by due time. The open lanes are searched only if an older one may remain.
+-- Returns the earlier of p_oldest and the result of oldest_ready_v1 for the kinds that have lanes. The oldest job of a
+-- kind is usually the first of a priority or the first by due time. The open lanes are searched only if an older one
+-- may remain.
 CREATE FUNCTION {schema}.oldest_allowed_v1(p_scope bytea, p_kinds bytea[], p_now bigint, p_oldest bigint)
 RETURNS bigint LANGUAGE plpgsql STABLE SET plan_cache_mode = force_generic_plan SET enable_seqscan = off
 SET enable_bitmapscan = off SET enable_sort = off SET enable_incremental_sort = off SET jit = off AS $$
 DECLARE
     v_limited CONSTANT bytea[] := (SELECT limited_kinds FROM {schema}.meta);
+    v_names_scope CONSTANT boolean := p_scope IS NOT NULL;
     v_kind bytea;
     v_open_kinds bytea[] := '{}';
     v_place bytea;
@@ -286,7 +360,7 @@ DECLARE
     v_heads {schema}.lane_update[] := '{}';  -- the first job of each open kind and priority
     v_head {schema}.lane_update;
     v_lanes {schema}.lane_update[];
-    v_floor bigint;
+    v_floor bigint;  -- the result for the open kinds without limits, and so a lower bound
     o {schema}.outlook_v1;
 BEGIN
     FOR v_kind IN
@@ -299,13 +373,13 @@ BEGIN
             SELECT FROM {schema}.limit_budget
             WHERE {schema}.level_of_v1(per, scope) = 0 AND width_bucket(v_kind, kind_bounds) % 2 = 1
         ) THEN
-            o := {schema}.next_in_line_v1(p_scope, v_kind, p_now);
+            o := {schema}.next_in_line_v1(p_scope, v_kind, p_now, v_names_scope);
             CONTINUE WHEN o.ready_since IS NULL;
             p_oldest := least(p_oldest, o.ready_since);
         ELSE
             o := {schema}.job_outlook_v1(
                 ({schema}.candidates_v1(p_scope, ARRAY[v_kind], '', 1, p_now))[1], p_scope,
-                ARRAY[v_kind, v_kind || decode('00', 'hex')], p_now, false
+                {schema}.only_kind_v1(v_kind), p_now, v_names_scope, false
             );
         END IF;
         IF o.blocked_level <= num_nonnulls(p_scope) THEN  -- at most the holder of an ordered key is free
@@ -328,13 +402,13 @@ BEGIN
                 SELECT place FROM {schema}.scheduled_jobs_v1(p_scope, v_kind, p_now)
                 WHERE not_before < least(p_oldest, p_now) ORDER BY not_before LIMIT 1
             ))
-        ), false, p_now, p_oldest);
+        ), false, p_now, v_names_scope, p_oldest);
     END LOOP;
     IF cardinality(v_open_kinds) = 0 THEN
         RETURN p_oldest;
     END IF;
     v_floor := {schema}.oldest_due_v1(p_scope, ARRAY(
-        SELECT unnest(ARRAY[kind, kind || decode('00', 'hex')]) FROM unnest(v_open_kinds) kind ORDER BY 1
+        SELECT unnest({schema}.only_kind_v1(kind)) FROM unnest(v_open_kinds) kind ORDER BY 1
     ), p_now);
     IF p_oldest <= v_floor THEN
         RETURN p_oldest;
@@ -350,7 +424,7 @@ BEGIN
                 AND NOT {schema}.is_paused_v1(scope, kind)
         ) due GROUP BY kind
     LOOP
-        p_oldest := {schema}.oldest_among_v1(v_jobs, false, p_now, p_oldest);
+        p_oldest := {schema}.oldest_among_v1(v_jobs, false, p_now, v_names_scope, p_oldest);
     END LOOP;
     v_kind := NULL;
     FOREACH v_head IN ARRAY v_heads LOOP
@@ -368,37 +442,43 @@ BEGIN
                     WHERE j.place < v_place LIMIT 1
                 ) END AS first FROM unnest(v_lanes) l OFFSET 0
             ) lanes WHERE first < v_place ORDER BY first
-        ), true, p_now, p_oldest);
+        ), true, p_now, v_names_scope, p_oldest);
     END LOOP;
     RETURN p_oldest;
 END $$;
 
--- Lowers p_oldest by some jobs of one kind. With p_and_later, they are sorted places of one priority, and each stands
--- for the jobs of its lane and priority from there on. The queue's budgets must admit the next job of the kind.
+-- Returns the earlier of p_oldest and the result of oldest_ready_v1 for some jobs of one kind. With p_and_later, each
+-- stands for the jobs of its lane and priority from there on. The queue's budgets must admit the next job of the kind.
+-- It takes one scope at a time, so that it checks a scope's budgets only once.
 CREATE FUNCTION {schema}.oldest_among_v1(
-    p_jobs {schema}.lane_update[], p_and_later boolean, p_now bigint, p_oldest bigint
+    p_jobs {schema}.lane_update[], p_and_later boolean, p_now bigint, p_names_scope boolean, p_oldest bigint
 ) RETURNS bigint LANGUAGE plpgsql STABLE AS $$
 DECLARE
-    v_kinds CONSTANT bytea[] := ARRAY[p_jobs[1].kind, p_jobs[1].kind || decode('00', 'hex')];
+    v_kinds CONSTANT bytea[] := {schema}.only_kind_v1(p_jobs[1].kind);
     v_has_order CONSTANT boolean := EXISTS (SELECT FROM {schema}.job_limit WHERE ordered);
     v_first {schema}.lane_update;
     v_job record;
     o {schema}.outlook_v1;
     v_levels integer[];
     v_closed_level integer;
-    v_closed_scopes bytea[] := '{}';
+    v_checked_scope bytea;
+    v_closed_scope bytea;
     v_closed_lane bytea;
     -- The last job that a budget had no room for. A later one in its key must leave at least as much room for others,
     -- unless it holds an ordered key.
     v_refused {schema}.candidate_v1;
     v_refused_level integer;
 BEGIN
-    FOREACH v_first IN ARRAY p_jobs LOOP
-        IF {schema}.created_at_v1(v_first.place) >= p_oldest THEN
-            EXIT WHEN p_and_later;
+    FOR v_first IN
+        SELECT scope, kind, job_group, place FROM unnest(p_jobs) WITH ORDINALITY
+        ORDER BY min(ordinality) OVER (PARTITION BY scope), ordinality
+    LOOP
+        CONTINUE WHEN {schema}.created_at_v1(v_first.place) >= p_oldest;
+        CONTINUE WHEN v_first.scope = v_closed_scope OR v_first.scope || v_first.job_group = v_closed_lane;
+        IF {schema}.is_lane_full_v1((v_first.scope, v_first.kind, v_first.job_group, ''), p_now) THEN
+            v_closed_lane := v_first.scope || v_first.job_group;
             CONTINUE;
         END IF;
-        CONTINUE WHEN v_first.scope = ANY (v_closed_scopes) OR v_first.scope || v_first.job_group = v_closed_lane;
         v_closed_level := NULL;
         FOR v_job IN
             SELECT due.place, j.* FROM (
@@ -419,18 +499,21 @@ BEGIN
                 AND (v_refused_level < 1 OR v_first.scope = v_refused.scope)
                 AND (v_refused_level < 2 OR v_first.job_group = v_refused.job_group)
                 AND NOT (v_has_order AND v_job.requeued);
-            o := {schema}.job_outlook_v1(v_job.place, v_first.scope, v_kinds, p_now, false);
+            o := {schema}.job_outlook_v1(v_job.place, v_first.scope, v_kinds, p_now, p_names_scope, false);
             v_closed_level := o.blocked_level;
             v_levels := ARRAY(
                 SELECT level FROM {schema}.lane_budgets_v1(v_first.scope, v_first.kind, v_first.job_group)
                 WHERE o.place IS NOT NULL
             );
-            IF 1 = ANY (v_levels)
-                AND ({schema}.next_in_line_v1(v_first.scope, v_first.kind, p_now)).refused_level = 1
-            THEN
-                v_closed_level := least(v_closed_level, 1);
-            ELSIF 2 = ANY (v_levels) AND o.blocked_level IS NULL AND (
-                {schema}.lane_outlook_v1((v_first.scope, v_first.kind, v_first.job_group, ''), p_now)
+            IF 1 = ANY (v_levels) AND v_first.scope IS DISTINCT FROM v_checked_scope THEN
+                v_checked_scope := v_first.scope;
+                IF ({schema}.next_in_line_v1(v_first.scope, v_first.kind, p_now, p_names_scope)).refused_level = 1 THEN
+                    v_closed_level := least(v_closed_level, 1);
+                    EXIT;
+                END IF;
+            END IF;
+            IF 2 = ANY (v_levels) AND o.blocked_level IS NULL AND (
+                {schema}.lane_outlook_v1((v_first.scope, v_first.kind, v_first.job_group, ''), p_now, p_names_scope)
             ).refused_level = 2 THEN
                 v_closed_level := 2;
             ELSIF o.ready_since IS NOT NULL THEN
@@ -446,7 +529,7 @@ BEGIN
         END LOOP;
         EXIT WHEN v_closed_level = 0;
         IF v_closed_level = 1 THEN
-            v_closed_scopes := v_closed_scopes || v_first.scope;
+            v_closed_scope := v_first.scope;
         ELSIF v_closed_level = 2 THEN
             v_closed_lane := v_first.scope || v_first.job_group;
         END IF;
@@ -489,7 +572,7 @@ BEGIN
             ) first
         ) END;
         SELECT least(v_at, min(opens_at)), count(ready_since) > 0 INTO v_at, v_has_ready
-        FROM unnest(v_places) place, {schema}.job_outlook_v1(place, p_scope, p_kinds, p_now, true);
+        FROM unnest(v_places) place, {schema}.job_outlook_v1(place, p_scope, p_kinds, p_now, p_scope IS NOT NULL, true);
         -- A job outside the sample may fit whenever a cost leaves a window. So may one for which a fair lease, which
         -- keeps more room, has found none.
         IF cardinality(v_places) = v_sample OR (v_has_ready AND p_scope IS NULL AND EXISTS (SELECT FROM {schema}.turn))
