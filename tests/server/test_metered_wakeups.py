@@ -86,8 +86,8 @@ def test_scoped_waiter_is_woken_for_a_job_that_only_a_scoped_lease_admits(jobs: 
     jobs.enqueue_many(GLOBEX, [JobSpec("embed", cost=20), JobSpec("unserved", cost=90)])  # room is kept for only one
     wakeups = WakeupQueue(jobs)
     ticket = wakeups.ticket(ACME)
-    jobs.enqueue(ACME, "embed", cost=50)
-    assert jobs.oldest_ready(ACME) is None
+    job = jobs.enqueue(ACME, "embed", cost=50)
+    assert jobs.oldest_ready(ACME) == job.created_at
     assert wakeups.wait(ACME, None, ticket, TIMEOUT_SECS)
     assert jobs.lease_next(ACME, worker_id="w")
 
