@@ -214,12 +214,12 @@ class WakeupQueue:
         return False
 
     def _may_lease_blocked_job(self, scope: Scope | None, kinds: KindArgument) -> bool:
-        """Of a budget that scopes share, a fair or scoped lease may keep less room than `oldest_ready` assumes."""
+        """Of a budget that scopes share, a fair lease may keep less room than `oldest_ready` assumes."""
         queue = self._queue
-        if scope is None and queue.config.fairness != "fair":
+        if scope is not None or queue.config.fairness != "fair":
             return False
         is_shared = any(each.cost_count and level_of(each) == Level.QUEUE for each in queue._engine.limits())
-        return is_shared and queue.counts(scope, kinds)[JobState.PENDING] > 0
+        return is_shared and queue.counts(None, kinds)[JobState.PENDING] > 0
 
     def _adjust_for_limits(
         self, group: _WaitGroup, leader: Waiter, scope: Scope | None, kinds: KindArgument, since_us: int
