@@ -164,24 +164,26 @@ class Selection:
         if self._id_prefix is not None:
             return _by_id(partial(engine.list_by_id_prefix, self.scope, self._id_prefix), before, page_jobs)
         start = min(before or _LAST_POSITION, position_at(self._until_us))
+        states = [state for state in self.states if state in (FINISHED_STATES if self.archived else _STATES)]
+        if JobState.PENDING in states and JobState.LEASED in states:
+            states.insert(0, JobState.LEASED)  # jobs move both ways, so either order of two reads could miss one
         streams = [
             _pages(partial(engine.list_newest, self.scope, state, self.archived, self._since_us), start, page_jobs)
-            for state in self.states
-            if state in (FINISHED_STATES if self.archived else _STATES)
+            for state in states
         ]
         return _distinct(merge(*streams, key=itemgetter(0), reverse=True))
 
     def page(self, engine: Engine, limit: int, before: bytes | None, max_scanned: float) -> SearchPage:
         """Collect up to `limit` matches among at most `max_scanned` candidates."""
-        jobs: JobRecords = []
+        jobs: dict[bytes, JobRecord] = {}
         scanned, last = 0, b""
         for position, job in self.candidates(engine, before, limit + 1):
             if len(jobs) == limit or scanned == max_scanned:
-                return SearchPage(jobs, last.hex(), scanned)
+                return SearchPage([*jobs.values()], last.hex(), scanned)
             scanned, last = scanned + 1, position
             if self.matches(job):
-                jobs.append(job)
-        return SearchPage(jobs, None, scanned)
+                jobs.setdefault(job.key[-ID_BYTES:], job)  # one that ends between two reads has two positions
+        return SearchPage([*jobs.values()], None, scanned)
 
 
 def read_cursor(after: str | None) -> bytes | None:
@@ -260,7 +262,7 @@ def _by_id(read: Callable[[bytes, int], JobRecords], before: bytes | None, page_
 
 
 def _distinct(candidates: Candidates) -> Candidates:
-    """Drop the second copy of a job that was leased or released between the reads of two states."""
+    """Drop the further copies of an unfinished job that several reads returned."""
     last = None
     for position, job in candidates:
         if position != last:

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+from itertools import count
 from random import Random
+from types import SimpleNamespace
 
 import pytest
 from finished_jobs import ACME, OTHER, completed, dead
@@ -11,7 +13,7 @@ from telha_queue import Exact, JobSpec, JobState
 from telha_queue import queue as queue_module
 from telha_queue.causes import cause_of
 from telha_queue.errors import InvalidArgument
-from telha_queue.search import JobFilter
+from telha_queue.search import JobFilter, Selection
 from tests.seed import SEED
 
 
@@ -53,6 +55,31 @@ def test_pages_merge_all_states_scopes_and_priorities(queue, clock):
         while page := queue.list(scope, state=state, newest=True, limit=4, after=listed[-1] if listed else None):
             listed += page
         assert listed == expected
+
+
+@pytest.mark.parametrize("move", ["lease", "release", "complete", "fail"])
+@pytest.mark.parametrize("after_read", range(3))
+def test_job_that_moves_during_a_search_is_found_once(queue, clock, move, after_read):
+    job = queue.enqueue(ACME, "embed")
+    lease = None if move == "lease" else queue.lease_next(ACME, worker_id="w")
+    moves = {
+        "lease": lambda: queue.lease_next(ACME, worker_id="w"),
+        "release": lambda: queue.release(lease),
+        "complete": lambda: queue.complete(lease),
+        "fail": lambda: queue.fail(lease, "boom", retryable=False),
+    }
+    clock.advance(secs=1)
+    reads = count()
+
+    def list_newest(*args):
+        page = queue._engine.list_newest(*args)
+        if next(reads) == after_read:
+            moves.pop(move)()
+        return page
+
+    page = Selection(JobFilter(), queue.now_us()).page(SimpleNamespace(list_newest=list_newest), 10, None, 10)
+    assert ids(page.jobs) == [job.job_id]
+    assert move not in moves
 
 
 def test_since_is_inclusive_and_until_is_exclusive(queue, clock):
