@@ -52,21 +52,18 @@ def expected_oldest_ready(queue: Queue, scope: Scope | None = None, kinds: Any =
 
 def _unblocked(queue: Queue, jobs: list[JobRecord]) -> list[JobRecord]:
     """Return the jobs that have no reason to wait, and are not behind a refusal; see `Engine.oldest_ready`."""
-    depths = {
-        limit.name: 3 if limit.by == "group" else 2 if limit.by == "scope" or limit.scope else 1
-        for limit in queue._engine.limits()
-    }
+    levels = {limit.name: level_of(limit) for limit in queue._engine.limits()}
     reasons = {job.job_id: queue.why_waiting(job) for job in jobs}
     line = [job for job in jobs if all(each.reason == "cost" for each in reasons[job.job_id])]
     line.sort(key=lambda job: (job.priority, job.created_at, job.job_id))
-    for depth in 3, 2, 1:
+    for level, depth in (Level.GROUP, 3), (Level.SCOPE, 2), (Level.QUEUE, 1):
         parts: dict[object, list[JobRecord]] = {}
         for job in line:
             parts.setdefault((job.kind, job.scope, job.group)[:depth], []).append(job)
         stalled = {
             job.job_id
             for part in parts.values()
-            if any(depths[each.limit] == depth for each in reasons[part[0].job_id])
+            if any(levels[each.limit] == level for each in reasons[part[0].job_id])
             for job in part
         }
         line = [job for job in line if job.job_id not in stalled]
