@@ -28,6 +28,7 @@ cdef extern from *:
     int64_t PyLong_AsLongLongAndOverflow(object number, int* overflow) except? -1
 
 cdef extern from "cache/clock.hpp" namespace "telha" nogil:
+    int64_t wall_clock_us() noexcept
     void read_system_clocks(int64_t* wall_us, int64_t* monotonic_ns) noexcept
 
     cdef cppclass MonotonicTime:
@@ -93,18 +94,11 @@ cdef class GuardedClock:
     def lead_us(self):
         """Return how far this clock is ahead of the system clock. Unaffected by a mock of the `time` module."""
         cdef int64_t now_us = self.read_us()
-        return max(now_us - _wall_us(), 0)
+        return max(now_us - wall_clock_us(), 0)
 
     def advance_to_lead(self, lead_us):
         """Advance the clock to at least `lead_us` ahead of the system clock."""
-        self.advance_to(min(_wall_us() + lead_us, INT64_MAX))
-
-
-cdef int64_t _wall_us() noexcept:
-    cdef int64_t wall_us = 0
-    cdef int64_t monotonic_ns = 0
-    read_system_clocks(&wall_us, &monotonic_ns)
-    return wall_us
+        self.advance_to(min(wall_clock_us() + lead_us, INT64_MAX))
 
 
 @cython.final
@@ -114,7 +108,8 @@ cdef class NewJob:
 
     def __init__(self, str kind not None, bytes payload not None, uint8_t priority, not_before, str idempotency_key,
                  max_attempts, tuple headers=None, expires_at=None, tuple unique=None, bytes depends_on=None,
-                 uint8_t dependency_policy=0, str group=None, int64_t cost=1, int64_t max_wait_us=0):
+                 uint8_t dependency_policy=0, str group=None, int64_t cost=1, int64_t max_wait_us=0,
+                 tuple timing=None):
         cdef string value
         if self.kind is not None:
             raise TypeError("NewJob is already initialized")
@@ -134,9 +129,26 @@ cdef class NewJob:
         self.group = group
         self.cost = cost
         self.max_wait_us = max_wait_us
+        self.timing = timing
         if headers is not None:
             append_value(&value, headers, 1)
             self.headers_value = PyBytes_FromStringAndSize(value.data(), <Py_ssize_t>value.size())
+
+    def count_from(self, now_us):
+        """Derive the job's times from its `timing`, for an enqueue at `now_us`."""
+        if self.timing is None:
+            return
+        not_before, delay_us, expires_us, unique_us = self.timing
+        if delay_us is not None:
+            not_before = now_us + delay_us
+        if not_before is not None:
+            if self.max_wait_us:
+                not_before = min(not_before, now_us + self.max_wait_us)
+            self.not_before_us = min(not_before, INT64_MAX)
+        if expires_us is not None:
+            self.expires_at_us = min(now_us + expires_us, INT64_MAX)
+        if unique_us is not None:
+            self.unique_until = min(now_us + unique_us, INT64_MAX)
 
     @property
     def not_before(self):
@@ -346,7 +358,6 @@ cdef class QueueBase:
     # The methods read these without a lock. While other threads use the queue, a replaced value must stay alive.
     cdef public object _engine
     cdef public object _now_us
-    cdef public object _sync_clock  # None unless `_now_us` follows another process
     cdef public object _lease_ttl_us
     cdef public int64_t _max_payload_bytes
     cdef public set _named_scopes
@@ -406,7 +417,7 @@ cdef class QueueBase:
         """
         cdef bint needs_fsync = durability is not None and _checks().requires_sync(durability)
         key = scope_key(scope)
-        now_us = self._time_us() if delay_secs is None and expires_secs is None else self._synced_now_us()
+        now_us = self._time_us()
         job = new_job(
             kind, payload, priority, not_before, delay_secs, idempotency_key, max_attempts, headers, expires_at,
             expires_secs, unique, depends_on, dependency_policy, group, cost, self._max_payload_bytes, now_us
@@ -562,12 +573,6 @@ cdef class QueueBase:
         if self._refresh_time != 0 and <double>monotonic() >= self._refresh_time:
             self._refresh_settings()
         return 0
-
-    cpdef object _synced_now_us(self):
-        """Return the current time, as the base of a duration. An idle client may have missed a step of the clock."""
-        if self._sync_clock is not None:
-            self._sync_clock()
-        return self._time_us()
 
     cdef object _time_us(self):
         """Return the current time. In a forked child, the clock raises StoreForked."""

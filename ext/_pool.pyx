@@ -8,7 +8,6 @@ telha_queue/client/channel_pool.py uses only the server that it has greeted.
 cimport cython
 from libc.errno cimport EPIPE
 from libc.stdint cimport int64_t
-from posix.time cimport CLOCK_REALTIME, clock_gettime, timespec
 from posix.unistd cimport getpid
 
 from telha_queue._internal._channel cimport Channel
@@ -21,6 +20,9 @@ from contextlib import suppress
 
 from telha_queue._internal.green import yielding_library
 from telha_queue.errors import InvalidPath, PayloadTooLarge, StorageError, StoreClosed, UnsupportedByEngine
+
+cdef extern from "cache/clock.hpp" namespace "telha" nogil:
+    int64_t wall_clock_us() noexcept
 
 cdef enum:
     MAX_IDLE = 32  # a burst of threads must not keep its descriptors
@@ -59,7 +61,7 @@ cdef class Connection:
 cdef class PoolBase:
     """Gives each call a connection to itself. A subclass supplies `_connect` and `_prepare_resend`.
 
-    With `clock_sync_us`, the subclass's `clock` is advanced to the owner's time at that interval while calls are made.
+    While calls are made, the subclass's `clock` is advanced to the owner's time every `clock_sync_us`.
     """
 
     cdef readonly object _idle  # a deque, because a list reallocates whenever it becomes empty
@@ -69,7 +71,7 @@ cdef class PoolBase:
     cdef object _pop_idle, _push_idle
     cdef int64_t _clock_sync_us, _clock_synced_at
 
-    def __init__(self, int64_t clock_sync_us=0):
+    def __init__(self, int64_t clock_sync_us):
         self._idle, self._green_limits = deque(), {}
         self._pop_idle, self._push_idle = self._idle.pop, self._idle.append
         self._clock_sync_us = clock_sync_us
@@ -77,11 +79,6 @@ cdef class PoolBase:
     def call(self, str method, tuple args=(), bint writes=False, source=None):
         """Run a method exactly once, even if owners die meanwhile. Returned records load their data from `source`."""
         return _call_when_admitted(self, method, args, writes, source)
-
-    def sync_clock(self):
-        """Bring `clock` up to date now, if the next call would."""
-        if _is_clock_stale(self, _wall_us()):
-            self.call("now_us")
 
     def _call(self, str method, tuple args, bint writes, source, bint is_final=False):
         return _call(self, method, args, writes, source, is_final)
@@ -128,7 +125,7 @@ cdef object _call_when_admitted(PoolBase pool, str method, tuple args, bint writ
 
 cdef object _call(PoolBase pool, str method, tuple args, bint writes, source, bint is_final):
     cdef Connection connection = _acquire(pool)
-    cdef int64_t wall_us = _wall_us()
+    cdef int64_t wall_us = wall_clock_us()
     cdef int sends = 0
     cdef bint may_have_run = False
     cdef bint is_sent
@@ -144,7 +141,7 @@ cdef object _call(PoolBase pool, str method, tuple args, bint writes, source, bi
                 channel = pool._connect(connection, may_have_run and writes)
             is_sent = False
             try:
-                if _is_clock_stale(pool, wall_us):
+                if not 0 <= wall_us - pool._clock_synced_at < pool._clock_sync_us:
                     pool.clock.advance_to(channel.call("now_us", ()))
                     pool._clock_synced_at = wall_us
                 is_sent = True
@@ -217,13 +214,3 @@ cdef _release(PoolBase pool, Connection connection):
             pool._discard_idle()
     else:  # an interrupted call may still be running, so its slot cannot be reused either
         connection.disconnect()
-
-
-cdef inline bint _is_clock_stale(PoolBase pool, int64_t wall_us) noexcept:
-    return pool._clock_sync_us != 0 and not 0 <= wall_us - pool._clock_synced_at < pool._clock_sync_us
-
-
-cdef inline int64_t _wall_us() noexcept:
-    cdef timespec now
-    clock_gettime(CLOCK_REALTIME, &now)
-    return now.tv_sec * 1_000_000 + now.tv_nsec // 1000

@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import os
 import threading
-import time
 from collections.abc import Callable, Iterable
 from heapq import nsmallest
 from typing import Any, Protocol
@@ -17,7 +16,7 @@ from typing import Any, Protocol
 from telha_queue._internal import arguments as check
 from telha_queue._internal._facade import tokens
 from telha_queue._internal._keeper import Keeper
-from telha_queue._internal.clock import Clock
+from telha_queue._internal.clock import Clock, monotonic_us
 from telha_queue._internal.green import OsCondition, OsThread, green_library, has_gevent_threads, poll, unpatched
 from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.engines.interface import Engine
@@ -425,8 +424,3 @@ class GeventKeeper(ThreadKeeper):
 def _is_completed(error: JobError) -> bool:
     """Whether the renewal was rejected because the lease's own holder completed the job."""
     return isinstance(error, LeaseConflict) and error.state == JobState.COMPLETED and error.held == error.presented
-
-
-def monotonic_us() -> int:
-    """Return the monotonic clock in microseconds."""
-    return time.monotonic_ns() // 1000

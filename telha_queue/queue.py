@@ -219,7 +219,7 @@ class Queue(QueueBase):
             engine.close()
             raise
         queue._is_shared = queue._survives_fork = True
-        queue._now_us, queue._sync_clock = engine.clock, engine.sync_clock
+        queue._now_us = engine.clock
         queue._settings.explicit = explicit
         engine.follow_config(queue._follow_owner)
         return queue
@@ -274,7 +274,7 @@ class Queue(QueueBase):
         """
         needs_sync = durability is not None and check.requires_sync(durability)
         key = scope_key(scope)
-        now_us = self._synced_now_us()
+        now_us = self._now_us()
         candidates = new_jobs(jobs, self._max_payload_bytes, now_us, check.flag("atomic", atomic))
         if candidates and key not in self._named_scopes and scope.name is not None:
             self._store_scope_name(key, scope.name)
@@ -501,7 +501,7 @@ class Queue(QueueBase):
         """
         self._now_us()  # raises StoreForked in a forked child
         needs_sync = durability is not None and check.requires_sync(durability)
-        return Transaction(lambda work: self._commit(work, needs_sync), self._synced_now_us, self._max_payload_bytes)
+        return Transaction(lambda work: self._commit(work, needs_sync), self._now_us, self._max_payload_bytes)
 
     def using(self, connection: object, *, notify: bool = False) -> Queue:
         """Return a view of a PostgreSQL queue that writes inside the application's own transaction.
@@ -723,7 +723,7 @@ class Queue(QueueBase):
         self._engine.wake()
 
     def now_us(self) -> int:
-        """Return the queue's current time in microseconds. It never goes backwards."""
+        """Return the queue's current time in microseconds. It never goes backwards. A client estimates it."""
         return self._now_us()
 
     def last_seen_us(self) -> int:
@@ -770,7 +770,9 @@ class Queue(QueueBase):
 
         `delay_secs=0` makes the job due now. Within its new priority, the job is ordered by its original `created_at`.
         """
-        now_us = self._synced_now_us()
+        now_us = self._now_us()
+        if check.not_before_us(not_before, delay_secs, now_us):
+            now_us = self._exact_now_us()
         due_us = check.not_before_us(not_before, delay_secs, now_us)
         if due_us is None and priority is None:
             raise InvalidArgument("nothing to change: specify priority, not_before or delay_secs")
@@ -847,7 +849,7 @@ class Queue(QueueBase):
         """
         key = check.pause_target(scope, kind)
         actor = actor if type(actor) is str and not actor else check.name("actor", actor, MAX_ACTOR_BYTES)
-        now_us = self._synced_now_us()
+        now_us = self._exact_now_us()
         until_us = None if duration_secs is None else _end_us("duration_secs", duration_secs, now_us)
         if until_us == now_us:
             raise InvalidArgument(f"a pause's duration must be positive, not {duration_secs}; resume to end a pause")
@@ -961,7 +963,7 @@ class Queue(QueueBase):
 
         The key is named as for `set_limit_override`. Raises InvalidArgument if the limit only has `waiting`.
         """
-        now_us, limit = self._synced_now_us(), self._stored_limit(name)
+        now_us, limit = self._exact_now_us(), self._stored_limit(name)
         key, until_us = check_limit.limit_key(limit, scope, group, kind), _end_us("secs", secs, now_us)
         if not limit.restricts_leases:
             raise InvalidArgument(
@@ -1127,6 +1129,13 @@ class Queue(QueueBase):
             self._read_settings()  # never purge by an outdated value
         return self._engine.reap_expired(at_us)
 
+    def _exact_now_us(self) -> int:
+        """Return the time to count a duration from. A client asks for it, because its own may have missed a step."""
+        self._now_us()  # raises StoreForked in a forked child
+        if sync_clock := getattr(self._engine, "sync_clock", None):
+            sync_clock()
+        return self._now_us()
+
     def _advance_clock(self, at_us: int) -> int:
         """Step queue time forward to `at_us` if that is in the future, and return the current time."""
         now_us = self._now_us()
@@ -1269,7 +1278,8 @@ class Queue(QueueBase):
         self, lease: JobRecord | Lease, delay_us: int, limit: str | None, may_hold: MayHold | None
     ) -> JobRecord:
         name = None if limit is None else check_limit.limit_name(limit)
-        return throttle(self._engine, token(lease), delay_us, name, may_hold, self._now_us())
+        now_us = self._now_us() if self._engine.capabilities.throttles else self._exact_now_us()
+        return throttle(self._engine, token(lease), delay_us, name, may_hold, now_us)
 
     def _limit_specs(self) -> builtins.list[LimitSpec]:
         self._now_us()  # raises StoreForked in a forked child
@@ -1297,7 +1307,11 @@ class Queue(QueueBase):
         for scope in work.groups:
             if scope.key not in self._named_scopes and scope.name is not None:
                 self._store_scope_name(scope.key, scope.name)
-        result = self._engine.transact(work.changes, work.engine_groups(), work.puts, self._now_us())
+        groups, now_us = work.engine_groups(), self._now_us()
+        for group in groups:
+            for job in group.jobs:
+                job.count_from(now_us)
+        result = self._engine.transact(work.changes, groups, work.puts, now_us)
         if needs_sync:
             self._fsync()
         return result

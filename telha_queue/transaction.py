@@ -84,7 +84,8 @@ class Transaction:
     def enqueue(self, scope: Scope, kind: str, payload: bytes = b"", **options: Any) -> None:
         """Enqueue a job. `options` are the fields of `JobSpec`; duplicate keys work as in `Queue.enqueue`.
 
-        New jobs are applied after all operations on existing jobs, regardless of call order.
+        New jobs are applied after all operations on existing jobs, regardless of call order. Durations such as
+        `delay_secs` count from the commit.
         """
         spec = JobSpec(kind, payload, **options)
         self._add_jobs(scope, [new_job(*field_values(spec), self._max_payload_bytes, self._now_us())])

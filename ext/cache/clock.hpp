@@ -9,11 +9,17 @@
 
 namespace telha {
 
-// Reads the wall clock (since the Unix epoch) and the monotonic clock (since an arbitrary origin).
-inline void read_system_clocks(int64_t* wall_us, int64_t* monotonic_ns) noexcept {
+// Returns the time since the Unix epoch.
+inline int64_t wall_clock_us() noexcept {
   timespec now{};
   clock_gettime(CLOCK_REALTIME, &now);
-  *wall_us = int64_t{now.tv_sec} * 1'000'000 + now.tv_nsec / 1000;
+  return int64_t{now.tv_sec} * 1'000'000 + now.tv_nsec / 1000;
+}
+
+// Reads the wall clock and the monotonic clock (since an arbitrary origin).
+inline void read_system_clocks(int64_t* wall_us, int64_t* monotonic_ns) noexcept {
+  timespec now{};
+  *wall_us = wall_clock_us();
   clock_gettime(CLOCK_MONOTONIC, &now);
   *monotonic_ns = int64_t{now.tv_sec} * 1'000'000'000 + now.tv_nsec;
 }

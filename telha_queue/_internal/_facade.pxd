@@ -22,6 +22,7 @@ cdef class NewJob:
     cdef readonly str group
     cdef readonly int64_t cost
     cdef readonly int64_t max_wait_us  # 0 unless on_conflict is DEBOUNCE
+    cdef public tuple timing  # see _facade.pyi
 
 
 cdef class LeaseToken:

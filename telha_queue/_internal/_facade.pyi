@@ -1,7 +1,7 @@
 """Type stubs for ext/_facade.pyx: QueueBase, the clock, and fast paths for argument validation."""
 
 from collections.abc import Callable, Iterable, Mapping
-from typing import final
+from typing import TypeAlias, final
 from uuid import UUID
 
 from typing_extensions import disjoint_base
@@ -31,9 +31,17 @@ class GuardedClock:
     def lead_us(self) -> int: ...
     def advance_to_lead(self, lead_us: int) -> None: ...
 
+_Timing: TypeAlias = tuple[int | None, int | None, int | None, int | None]
+
 @final
 class NewJob:
     """A job to enqueue: a validated `JobSpec` with its defaults filled in."""
+
+    timing: _Timing | None
+    """The requested (not_before, delay_us, expires_us, unique_us), or None if no time depends on the clock.
+
+    A client sends these to the process that has the store, because its own copy of queue time may have missed a step.
+    """
 
     def __init__(
         self,
@@ -51,7 +59,11 @@ class NewJob:
         group: str | None = None,
         cost: int = 1,
         max_wait_us: int = 0,
+        timing: _Timing | None = None,
     ) -> None: ...
+    def count_from(self, now_us: int) -> None:
+        """Derive the job's times from its `timing`, for an enqueue at `now_us`."""
+
     @property
     def kind(self) -> str: ...
     @property
@@ -101,14 +113,12 @@ class QueueBase:
 
     _engine: Engine
     _now_us: GuardedClock | ForkedClock
-    _sync_clock: Callable[[], None] | None
     _lease_ttl_us: int
     _max_payload_bytes: int
     _named_scopes: set[bytes]
     _refresh_time: float
 
     def _refresh_settings_if_due(self) -> None: ...
-    def _synced_now_us(self) -> int: ...
     def enqueue(
         self,
         scope: Scope,

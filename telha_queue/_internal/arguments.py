@@ -466,11 +466,12 @@ def new_job(
     max_wait_us = 0
     if unique is not None and constraint and (constraint[2] == DEBOUNCE or unique.max_wait_secs is not None):
         max_wait_us = _max_wait_us(unique)
-    if max_wait_us and due_us:
-        due_us = min(due_us, now_us + max_wait_us)
-        if expires_us is not None and expires_us <= due_us:
-            raise InvalidArgument("a debounced job would expire before it is due; shorten its delay or expire it later")
-    return NewJob(
+    durations = (
+        due_us - now_us if due_us and delay_secs is not None else None,
+        expires_us - now_us if expires_us and expires_secs is not None else None,
+        constraint[1] - now_us if constraint and constraint[1] not in UNTIL.values() else None,
+    )
+    job = NewJob(
         name("kind", kind, MAX_KIND_BYTES),
         blob("payload", payload, max_payload_bytes),
         integer("priority", priority, 0, 255),
@@ -485,7 +486,13 @@ def new_job(
         None if group is None else group_name(group),
         integer("cost", cost, 0, MAX_COST),
         max_wait_us,
+        (not_before, *durations) if max_wait_us or any(durations) else None,
     )
+    if max_wait_us:
+        job.count_from(now_us)  # limits the delay
+        if expires_us is not None and expires_us <= (job.not_before or 0):
+            raise InvalidArgument("a debounced job would expire before it is due; shorten its delay or expire it later")
+    return job
 
 
 def new_jobs(

@@ -2,17 +2,23 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Callable
 
 from telha_queue._internal._facade import GuardedClock
 from telha_queue.errors import StoreForked
 
-__all__ = ["MAX_TIME_US", "Clock", "ForkedClock", "GuardedClock"]
+__all__ = ["MAX_TIME_US", "Clock", "ForkedClock", "GuardedClock", "monotonic_us"]
 
 Clock = Callable[[], int]
 """Returns microseconds since the Unix epoch."""
 
 MAX_TIME_US = 2**63 - 1
+
+
+def monotonic_us() -> int:
+    """Return the monotonic clock in microseconds."""
+    return time.monotonic_ns() // 1000
 
 
 class ForkedClock(GuardedClock):

@@ -15,7 +15,7 @@ from telha_queue._internal.green import green_library
 from telha_queue.client.local_transport import LocalTransport
 from telha_queue.errors import JobError, PayloadTooLarge, StorageError
 from telha_queue.shared.older_releases import adapted
-from telha_queue.shared.protocol import MAX_SENDS, METHODS, Channel, greet
+from telha_queue.shared.protocol import CLOCK_SYNC_US, MAX_SENDS, METHODS, Channel, greet
 
 NOT_SENT = object()
 """The result of a call that had no effect and must be made as an RPC instead."""
@@ -33,7 +33,8 @@ class ChannelPool(PoolBase):
     """Connects only to the service that the server announces. Never starts an owner. Thread-safe."""
 
     def __init__(self, transport: LocalTransport, source: Any) -> None:
-        super().__init__()
+        super().__init__(CLOCK_SYNC_US)
+        self.clock = transport.clock
         self._transport = transport
         self._source = source
         """Returned records load their details from it."""

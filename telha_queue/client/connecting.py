@@ -90,7 +90,7 @@ def _address_hint(address: object) -> str:
 def _open(transport_class: type[Transport], engine: type[ServerEngine], address: ServerAddress) -> Queue:
     reserve_standard_descriptors()
     transport = transport_class(address)
-    return RemoteQueue(engine(transport), _settings(transport.greeting.settings), transport.now_us)
+    return RemoteQueue(engine(transport), _settings(transport.greeting.settings), transport.clock)
 
 
 def _credentials(tls: bool | str) -> grpc.ChannelCredentials | None:

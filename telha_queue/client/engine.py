@@ -123,7 +123,7 @@ class ServerEngine:
         if job.group is not None:
             self._require_limits("groups")
         with self._sending_name(scope) as scope_message:
-            request = messages.EnqueueRequest(scope=scope_message, job=new_job_message(job, now_us))
+            request = messages.EnqueueRequest(scope=scope_message, job=new_job_message(job))
             record = self._write("Enqueue", request, metering_in([job]), self._job)
         if job.group is not None:
             self._verify_groups([job], [record])
@@ -137,7 +137,7 @@ class ServerEngine:
                 request.packed = packed
             else:
                 self._require_groups(jobs)
-                request.jobs.extend(new_job_message(job, now_us) for job in jobs)
+                request.jobs.extend(map(new_job_message, jobs))
             outcomes = self._write("EnqueueMany", request, metering_in(jobs), self._outcomes)
         if packed is None:
             self._verify_groups(jobs, outcomes)
@@ -153,13 +153,13 @@ class ServerEngine:
         self, scope: bytes | None, n: int, max_bytes: int, kinds: Kinds, worker_id: str, ttl_us: int, now_us: int
     ) -> JobRecords:
         request = messages.LeaseManyRequest(max_bytes=max_bytes, **_lease_fields(n, scope, kinds, worker_id, ttl_us))
-        return self._jobs("LeaseMany", request)
+        return self.leased_of(self.transport.call("LeaseMany", request))
 
     def complete_and_lease(self, token: LeaseToken, kinds: Kinds, ttl_us: int, now_us: int) -> JobRecord | None:
         request = messages.CompleteAndLeaseRequest(
             lease=lease_message(token), kinds=kinds_message(kinds), lease_ttl_us=ttl_us
         )
-        leased = self._jobs("CompleteAndLease", request)
+        leased = self.leased_of(self.transport.call("CompleteAndLease", request))
         return leased[0] if leased else None
 
     def extend(self, token: LeaseToken, ttl_us: int, now_us: int) -> JobRecord:
@@ -301,7 +301,7 @@ class ServerEngine:
         scopes = []
         for scope, jobs in groups:
             scopes.append(scope)
-            request.groups.add(scope=self._named_scope(scope), jobs=[new_job_message(job, now_us) for job in jobs])
+            request.groups.add(scope=self._named_scope(scope), jobs=map(new_job_message, jobs))
         for key, value in puts:
             family, row_key = split_key(key)
             request.puts.add(family=family, key=row_key, value=value)
@@ -618,11 +618,15 @@ class ServerEngine:
 
     def reap_expired(self, now_us: int) -> ReapReport:
         reply = self.transport.call("ReapExpired", messages.Moment(at=now_us))
+        self.transport.clock.advance_to(now_us)
         dead = tuple(
             DeadJob(scope_of(job.scope), UUID(bytes=job.job_id), job.kind, job.attempts, job.worker_id, job.dead_reason)
             for job in reply.dead_jobs
         )
         return ReapReport(reply.reclaimed, reply.dead, dead, reply.corrupt, reply.expired, reply.archived, reply.purged)
+
+    def sync_clock(self) -> None:
+        self.transport.clock.advance_to(self.transport.call("Greet", messages.Nothing()).now)
 
     def last_seen_us(self) -> int:
         return int(self.transport.call("Health", messages.Nothing()).last_seen)
@@ -748,11 +752,18 @@ class ServerEngine:
 
     def _finished(self, request: Any) -> FinishResult:
         reply = self.transport.call("FinishMany", request)
-        return outcomes_of(reply.outcomes, self), self.jobs_of(reply.leased)
+        return outcomes_of(reply.outcomes, self), self.leased_of(reply.leased)
 
     def jobs_of(self, reply: Any) -> JobRecords:
         """Decode a `JobList` reply."""
         return records_of(reply, self)
+
+    def leased_of(self, reply: Any) -> JobRecords:
+        """Decode a `JobList` of new leases, and catch up with their start, so that a keeper renews them in time."""
+        jobs = self.jobs_of(reply)
+        if jobs:
+            self.transport.clock.advance_to((jobs[0].lease_deadline or 0) - (jobs[0].lease_ttl_us or 0))
+        return jobs
 
     def _records(self, jobs: Iterable[Any]) -> JobRecords:
         return [record_of(job, self) for job in jobs]

@@ -75,7 +75,7 @@ class LeaseStream:
                 acks.close_send()
             try:
                 for reply in replies:
-                    jobs = self._engine.jobs_of(reply)
+                    jobs = self._engine.leased_of(reply)
                     transport.require_open()  # after close, buffered replies can no longer be acknowledged
                     if not acks.acknowledge(len(jobs)):
                         break

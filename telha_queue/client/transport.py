@@ -19,6 +19,7 @@ from weakref import WeakSet
 
 import grpc
 
+from telha_queue._internal.clock import monotonic_us
 from telha_queue._internal.green import grpc_blocks_green_threads, reject_green_threads
 from telha_queue._internal.unix_socket import ShortPath, grpc_target
 from telha_queue.client.address import UNIX, ServerAddress
@@ -51,6 +52,25 @@ class _Handshake(NamedTuple):
     greeting: Any
     at_ns: int
     """When the greeting arrived, by the monotonic clock."""
+
+
+class ServerClock:
+    """An estimate of the server's time. It lags by the transit time of a reply, so it is never ahead."""
+
+    _offset_us: int
+    """From the monotonic clock."""
+
+    def __call__(self) -> int:
+        """Return the time in microseconds."""
+        return monotonic_us() + self._offset_us
+
+    def reset(self, at_us: int) -> None:
+        """Start from the time in a greeting, which may be earlier if the server has restarted."""
+        self._offset_us = at_us - monotonic_us()
+
+    def advance_to(self, at_us: int) -> None:
+        """Catch up with a time that the server has reached."""
+        self._offset_us = max(self._offset_us, at_us - monotonic_us())
 
 
 class Transport:
@@ -98,6 +118,7 @@ class Transport:
         self.wake_count = 0
         self._handshake_lock = self._lock()
         self.reconnect_count = 0
+        self.clock = ServerClock()
         self._run_blocking(address.preflight)
         self._handshake = self._greet()
 
@@ -110,11 +131,6 @@ class Transport:
     def timeout_secs(self) -> float:
         """How long to wait for a connection or a reply."""
         return self._address.timeout_secs
-
-    def now_us(self) -> int:
-        """Estimate the server's clock. The estimate lags by the greeting's transit time, so it is never ahead."""
-        greeting, received_ns = self._handshake
-        return int(greeting.now + (time.monotonic_ns() - received_ns) // 1000)
 
     def call(self, name: str, request: Any) -> Any:
         """Make a call and return its reply. Retries after a connection failure, but never applies a write twice.
@@ -349,7 +365,9 @@ class Transport:
             try:
                 while True:
                     try:
-                        return _Handshake(greeting.result(_CLOSE_POLL_SECS), time.monotonic_ns())
+                        reply = greeting.result(_CLOSE_POLL_SECS)
+                        self.clock.reset(reply.now)
+                        return _Handshake(reply, time.monotonic_ns())
                     except grpc.FutureTimeoutError:
                         if self.is_closed:
                             raise StoreClosed from None

@@ -82,7 +82,7 @@ class SharedEngine:
         return from_resolved(self._pool.call("settings", (is_worker,)))
 
     def sync_clock(self) -> None:
-        self._pool.sync_clock()
+        self.clock.advance_to(self._pool.call("now_us"))
 
     def save_clock(self, at_us: int) -> None:
         with suppress(UnsupportedByEngine):  # an older owner takes the step in `reap_expired`

@@ -13,7 +13,7 @@ from typing import Any, cast
 from telha_queue.engines.interface import Engine, NewJob
 from telha_queue.errors import UnsupportedByEngine
 from telha_queue.reports import FindingKind, FsckReport
-from telha_queue.shared.protocol import REVISION, Channel
+from telha_queue.shared.protocol import NEW_JOBS, REVISION, Channel
 
 _NO_METERING = 0, 0, 0, None, None
 """The last fields of a row of `KeyUsages`."""
@@ -53,9 +53,6 @@ def metering_in(jobs: Iterable[NewJob]) -> str | None:
 
 
 _REFUSED: dict[str, Callable[..., str | None]] = {
-    "enqueue": lambda scope, job, _: metering_in([job]),
-    "enqueue_many": lambda scope, jobs, *_: metering_in(jobs),
-    "transact": lambda changes, groups, *_: metering_in(job for _, jobs in groups for job in jobs),
     "set_limit": lambda spec, _: None if spec.cost_count is None else "cost_rate",
     "pause.1": lambda *args: None if args[-1] is None else "timed pauses",
     "set_override": lambda *_: "limit overrides",
@@ -86,12 +83,18 @@ class _OlderOwner:
 
     def call(self, method: str, args: tuple[Any, ...], call_id: Any = None) -> Any:
         call, greeting = self._channel.call, self._channel.greeting
-        if method in _REFUSED and (what := _REFUSED[method](*args)):
+        jobs = NEW_JOBS[method](*args) if method in NEW_JOBS else ()
+        if what := _REFUSED[method](*args) if method in _REFUSED else metering_in(jobs):
             self._require_alive()
             raise UnsupportedByEngine(
                 f"the queue's owner (process {greeting.pid}, telha-queue {greeting.version}) does not support {what}; "
                 "upgrade it and restart the processes that use the queue"
             )
+        if timed := [job for job in jobs if job.timing is not None]:
+            now_us = max(call("now_us", ()), args[-1])
+            for job in timed:
+                job.count_from(now_us)
+                job.timing = None
         match method:
             case "pause.1":
                 return call("pause", args[:-1], call_id)

@@ -24,7 +24,7 @@ from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue.errors import InvalidPath, JobError, ServerUnreachable, StorageError, StoreClosed, StoreForked, TooBusy
 from telha_queue.shared.launch import Launcher
 from telha_queue.shared.older_releases import adapted
-from telha_queue.shared.protocol import MAX_SENDS, Channel
+from telha_queue.shared.protocol import CLOCK_SYNC_US, MAX_SENDS, Channel
 
 PROBE_SECS = 10.0
 """How long a reply may be overdue before the owner must show that it is alive. Slow calls have no time limit."""
@@ -35,7 +35,6 @@ MAX_GREEN_CALLS = 32
 _SIGNAL_POLL_MS = 50  # a signal that is delivered to another thread does not interrupt the main thread's poll()
 _IDLE_POLL_MS = 1000
 _PAUSE_SECS = 0.002
-_CLOCK_SYNC_US = 1_000_000
 _MAX_WAIT_US = 30_000_000
 _TICKET_MASK = 2**63 - 1
 
@@ -46,7 +45,7 @@ class ConnectionPool(PoolBase):
     """Runs calls in the current owner. Thread-safe, and usable in a forked child."""
 
     def __init__(self, launcher: Launcher) -> None:
-        super().__init__(_CLOCK_SYNC_US)
+        super().__init__(CLOCK_SYNC_US)
         self.clock = GuardedClock()
         """The system clock, advanced to the owner's time at most once a second while calls are made."""
         self.on_connect: Callable[[], object] = lambda: None

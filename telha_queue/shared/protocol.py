@@ -6,14 +6,14 @@ docs/internals/shared-protocol.md describes the protocol.
 from __future__ import annotations
 
 import socket
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from types import FunctionType
 from typing import Any, NamedTuple
 
 from telha_queue._internal._channel import Channel as Channel
 from telha_queue._internal._channel import decode as decode
 from telha_queue._internal._channel import encode as encode
-from telha_queue.engines.interface import Engine, LeaseTerms
+from telha_queue.engines.interface import Engine, LeaseTerms, NewJob
 from telha_queue.errors import ConfigError
 
 SOCKET_NAME = "shared.sock"
@@ -21,6 +21,8 @@ PROTOCOL = 3
 """Processes with different protocols refuse each other. Prefer a new revision, which they can bridge."""
 REVISION = 1
 """Increment when a method or a value changes, and extend older_releases.py. Revision 1 added metering."""
+CLOCK_SYNC_US = 1_000_000
+"""How often a client that makes calls reads the owner's time."""
 MAX_SENDS = 20
 """A call fails after losing this many owners, because it may be what crashes them."""
 
@@ -104,6 +106,12 @@ METHODS = {
     )
     for name, parameters in _PARAMETERS.items()
 }
+NEW_JOBS: dict[str, Callable[..., Sequence[NewJob]]] = {
+    "enqueue": lambda scope, job, _: [job],
+    "enqueue_many": lambda scope, jobs, *_: jobs,
+    "transact": lambda changes, groups, *_: [job for _, jobs in groups for job in jobs],
+}
+"""For each method that enqueues, a function that takes its arguments and returns the jobs among them."""
 
 
 _last_terms: tuple[LeaseTerms | None, bytes | None] = None, None

@@ -23,8 +23,7 @@ from typing import Any
 
 from telha_queue import __version__
 from telha_queue._internal._loop import Connection, Loop, Route
-from telha_queue._internal.arguments import blob, integer
-from telha_queue._internal.clock import MAX_TIME_US
+from telha_queue._internal.arguments import blob
 from telha_queue._internal.directory import DirectoryHandle
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue._internal.unix_socket import SocketFile
@@ -36,9 +35,9 @@ from telha_queue.queue import Queue
 from telha_queue.shared.election import require_files
 from telha_queue.shared.inheritance import allowances
 from telha_queue.shared.older_releases import older_functions
-from telha_queue.shared.protocol import METHODS, PROPERTIES, PROTOCOL, REVISION, SOCKET_NAME, Greeting, encode
+from telha_queue.shared.protocol import METHODS, NEW_JOBS, PROPERTIES, PROTOCOL, REVISION, SOCKET_NAME, Greeting, encode
 from telha_queue.shared.settings import to_settings
-from telha_queue.shared.validation import CALL_CHECKS, checks_by_method
+from telha_queue.shared.validation import CALL_CHECKS, check_time, checks_by_method
 from telha_queue.shared.waits import ClientWaits
 
 STALL_SECS = 60.0
@@ -269,7 +268,7 @@ class Service:
     def _routes(self) -> dict[str, Route]:
         functions: dict[str, Callable[..., object]] = {
             **{name: partial(_read_property, self._queue, name) for name in PROPERTIES},
-            **{name: partial(_call_if_valid, self._queue, name, rule) for name, rule in CALL_CHECKS.items()},
+            **{name: partial(_run, self._queue, name) for name in (*CALL_CHECKS, *NEW_JOBS)},
             "now_us": self._queue.now_us,
             "configure": self._queue._store_settings,
             "settings": lambda _: _resolved(self._queue),
@@ -293,7 +292,6 @@ class Service:
         routes["describe"] = Route("describe", (), lambda: describe_process(self._queue, self._addresses()), True)
         check_request = partial(blob, "the request", limit_bytes=MAX_BATCH_BYTES)
         routes["renew"] = Route("renew", (check_request,), partial(_renew, self._queue), True)
-        check_time = partial(integer, "a time in microseconds", low=0, high=MAX_TIME_US)
         routes["advance_clock"] = Route("advance_clock", (check_time,), self._queue._advance_clock, False)
         routes["advance_to_lead"] = Route("advance_to_lead", (check_time,), self._queue._now_us.advance_to_lead, True)
         return routes
@@ -313,8 +311,13 @@ def _resolved(queue: Queue) -> dict[str, tuple[Any, ...]]:
     return {name: tuple(setting) for name, setting in queue._settings.resolved.items()}
 
 
-def _call_if_valid(queue: Queue, name: str, check: Callable[..., object], *args: object) -> object:
-    check(*args)
+def _run(queue: Queue, name: str, *args: Any) -> object:
+    """Check a call as a whole, count the durations of its new jobs from the owner's time, and run it."""
+    if name in CALL_CHECKS:
+        CALL_CHECKS[name](*args)
+    if name in NEW_JOBS:
+        for job in NEW_JOBS[name](*args):
+            job.count_from(args[-1])
     return getattr(queue._engine, name)(*args)
 
 

@@ -98,14 +98,14 @@ def _checks(queue: Queue) -> dict[str, Check | None]:
     key_prefix = partial(check.blob, "key", limit_bytes=1 + MAX_FAMILY_BYTES + MAX_KEY_BYTES)
 
     def current_time(at_us: int) -> int:
-        return queue.now_us() if queue._clock is None else queue._now_us.advance_to(_time(at_us))
+        return queue.now_us() if queue._clock is None else queue._now_us.advance_to(check_time(at_us))
 
     return {
         # An injected clock may stand still in the owner, so it follows the clients.
         "now_us": None if queue._clock is None else current_time,
         "ready_at_us": _optional(current_time),
         "reap_expired.now_us": queue._advance_clock,
-        "next_due_us.now_us": _time,
+        "next_due_us.now_us": check_time,
         "scope": _optional(_scope),
         **{
             f"{name}.scope": _scope
@@ -137,8 +137,8 @@ def _checks(queue: Queue) -> dict[str, Check | None]:
         "continuation": partial(check.continuation, max_payload_bytes=limit_bytes),
         **dict.fromkeys(("ttl_us", "delay_us"), _duration),
         **{f"{name}.ttl_us": _lease_ttl for name in ("lease_next", "lease_many", "complete_and_lease")},
-        "timeout_us": lambda timeout_us: min(_time(timeout_us), _MAX_WAIT_US),
-        "not_before": _optional(_time),
+        "timeout_us": lambda timeout_us: min(check_time(timeout_us), _MAX_WAIT_US),
+        "not_before": _optional(check_time),
         "priority": _optional(_integer("priority", 0, 255)),
         "millionths": _integer("millionths", 0, PROGRESS_SCALE),
         "ticket": _integer("ticket", 0, 2**64 - 1),
@@ -148,7 +148,7 @@ def _checks(queue: Queue) -> dict[str, Check | None]:
         "max_bytes": _integer("max_bytes", 0, MAX_LEASE_BYTES),
         "kept": lambda kept: check.integer("kept", kept, MIN_KEPT_CHANGES if kept else 0, MAX_KEPT_CHANGES),
         "list.after": check.page_key,
-        "since_us": _time,
+        "since_us": check_time,
         "before": _job_id,
         "list_newest.before": _position,
         "id_prefix": check.id_prefix,
@@ -169,14 +169,14 @@ def _checks(queue: Queue) -> dict[str, Check | None]:
         "set_override.spec": _override,
         "overrides.after": _optional(_key_position),
         "cool_down.key": check.group_name,
-        "cool_down.until_us": _time,
+        "cool_down.until_us": check_time,
         "only_extends": partial(check.flag, "only_extends"),
-        "pause.until_us": _optional(_time),
+        "pause.until_us": _optional(check_time),
         "cost": limit_arguments.reported_cost,
         "max_keys": _integer("max_keys", 1, MAX_LIST),
         "weight": _integer("weight", 1, MAX_WEIGHT),
         "worker": _worker_info,
-        "started_at": _time,
+        "started_at": check_time,
         "values": validate_settings,
         "is_worker": partial(check.flag, "is_worker"),
     }
@@ -199,7 +199,7 @@ def _integer(label: str, low: int, high: int) -> Check:
     return _cached(partial(check.integer, label, low=low, high=high))
 
 
-_time = partial(check.integer, "a time in microseconds", low=0, high=MAX_TIME_US)
+check_time = partial(check.integer, "a time in microseconds", low=0, high=MAX_TIME_US)
 _duration = _integer("a duration in microseconds", 0, MAX_US)
 _lease_ttl = _integer("ttl_us", 1, MAX_US)
 _scope = _cached(lambda key: Scope(key).key)
@@ -318,10 +318,14 @@ def _job_with_options(limit_bytes: int, job: NewJob) -> NewJob:
         check.integer("on_conflict", on_conflict, 0, max(CONFLICTS.values()))
         if on_conflict == DEBOUNCE:
             max_wait_us = check.integer("max_wait_us", job.max_wait_us, 1, MAX_US)
+    timing = None
+    if job.timing is not None:
+        not_before, delay_us, expires_us, unique_us = (check_optional(check_time, each) for each in job.timing)
+        timing = not_before, delay_us, expires_us, unique_us
     return NewJob(
-        valid.kind, valid.payload, valid.priority, check_optional(_time, job.not_before), valid.idempotency_key,
-        valid.max_attempts, valid.headers, check_optional(_time, job.expires_at), job.unique, valid.depends_on,
-        valid.dependency_policy, valid.group, valid.cost, max_wait_us,
+        valid.kind, valid.payload, valid.priority, check_optional(check_time, job.not_before), valid.idempotency_key,
+        valid.max_attempts, valid.headers, check_optional(check_time, job.expires_at), job.unique, valid.depends_on,
+        valid.dependency_policy, valid.group, valid.cost, max_wait_us, timing,
     )  # fmt: skip
 
 

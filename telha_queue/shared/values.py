@@ -38,14 +38,14 @@ _FIELDS: dict[type, Callable[[Any], tuple[object, ...]]] = {
     Scope: attrgetter("key", "name"),
     NewJob: attrgetter(
         *("kind", "payload", "priority", "not_before", "idempotency_key", "max_attempts", "headers", "expires_at"),
-        *("unique", "depends_on", "dependency_policy", "group", "cost", "max_wait_us"),
+        *("unique", "depends_on", "dependency_policy", "group", "cost", "max_wait_us", "timing"),
     ),
 }
 """For each type, a function that returns the arguments of its constructor."""
 _ADDED_DEFAULTS: dict[type, tuple[object, ...]] = {
     Command: (None,),
     LimitSpec: (None, None),
-    NewJob: (1, 0),
+    NewJob: (1, 0, None),
     Pause: (None,),
 }
 """The defaults of the last fields, which revision 0 lacks. They are omitted, so that it can decode the value."""

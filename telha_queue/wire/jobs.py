@@ -140,16 +140,19 @@ def spec_of(job: Any, earlier: Sequence[JobSpec] = ()) -> JobSpec:
     return JobSpec(fields.pop("kind", ""), **fields)
 
 
-def new_job_message(job: NewJob, now_us: int) -> Any:
-    """Encode a validated new job."""
+def new_job_message(job: NewJob) -> Any:
+    """Encode a validated new job. The server counts its durations from its own time."""
+    not_before, delay_us, expires_us, unique_us = job.timing or (job.not_before, None, None, None)
     message = messages.NewJob(
         kind=job.kind,
         payload=job.payload,
         priority=job.priority,
-        not_before=job.not_before,
+        not_before=not_before,
+        delay_us=delay_us,
         idempotency_key=job.idempotency_key,
         max_attempts=job.max_attempts,
-        expires_at=job.expires_at,
+        expires_at=job.expires_at if expires_us is None else None,
+        expires_us=expires_us,
         group=job.group,
         cost=None if job.cost == 1 else job.cost,
     )
@@ -165,10 +168,10 @@ def new_job_message(job: NewJob, now_us: int) -> Any:
         message.unique.on_conflict = _CONFLICT_NAMES[on_conflict]
         if job.max_wait_us:
             message.unique.max_wait_us = job.max_wait_us
-        if until in _UNTIL_NAMES:
+        if unique_us is None:
             message.unique.until = _UNTIL_NAMES[until]
         else:
-            message.unique.until_us = until - now_us
+            message.unique.until_us = unique_us
     return message
 
 

@@ -3,7 +3,7 @@
 import json
 import subprocess
 import sys
-from contextlib import ExitStack, contextmanager, suppress
+from contextlib import ExitStack, closing, contextmanager, suppress
 
 import pytest
 
@@ -56,6 +56,14 @@ def metered_calls(queue, lease):
         yield lambda job=job: queue.enqueue(ACME, **job._asdict())
         yield lambda job=job: queue.enqueue_many(ACME, [JobSpec("x"), job])
         yield lambda job=job: queue.complete(lease, then=[job])
+
+
+def test_released_server_counts_durations_from_its_stepped_clock(tmpfs_path, new_client):
+    with released_server(tmpfs_path) as address, closing(new_client(address)) as queue:
+        with open_client("grpc", tmpfs_path, address) as other:
+            other.reap_expired(other.now_us() + 3600 * 10**6)
+        job = queue.enqueue(ACME, "x", delay_secs=60, expires_secs=120)
+        assert [(at - job.created_at) / 1e6 for at in (job.not_before, job.expires_at)] == pytest.approx([60, 120], 0.5)
 
 
 def test_released_server_refuses_only_metering(tmpfs_path, new_client):

@@ -249,3 +249,11 @@ def test_rejected_call_does_not_count_toward_transaction_size(queue):
                 tx.complete("no lease", result=bytes(1 << 20))
         tx.complete(lease, result=bytes(1 << 20))
     assert tx.jobs[0].result_bytes == 1 << 20
+
+
+def test_durations_count_from_the_commit(queue, clock):
+    with queue.transaction() as tx:
+        tx.enqueue(ACME, "embed", delay_secs=60, expires_secs=90)
+        clock.advance(secs=100)
+    [job] = tx.jobs
+    assert (job.not_before, job.expires_at) == (clock() + 60_000_000, clock() + 90_000_000)

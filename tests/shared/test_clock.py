@@ -1,8 +1,6 @@
 """Queue time that is ahead of the system clock, when the owner changes."""
 
-import pytest
-
-from telha_queue import JobSpec, Queue, Scope
+from telha_queue import Queue, Scope
 from telha_queue.shared.service import Service
 from tests.conftest import FAST_CONFIG
 from tests.owners import kill_owner
@@ -28,33 +26,6 @@ def test_new_owner_catches_up_with_its_client(shared_path):
         job = queue.enqueue(SCOPE, "mail", delay_secs=1)
         assert job.created_at > client_us - HOUR_US // 2  # the two clocks are not read at the same instant
         assert abs(job.not_before - job.created_at) < HOUR_US // 2
-
-
-def delay_in_a_transaction(queue, job):
-    with queue.transaction() as tx:
-        tx.enqueue(SCOPE, "later", delay_secs=60)
-    return queue.list(SCOPE, kinds="later")[0].not_before
-
-
-@pytest.mark.parametrize(
-    "due_us",
-    [
-        lambda queue, job: queue.enqueue(SCOPE, "mail", delay_secs=60).not_before,
-        lambda queue, job: queue.enqueue(SCOPE, "mail", expires_secs=60).expires_at,
-        lambda queue, job: queue.enqueue_many(SCOPE, [JobSpec("mail", delay_secs=60)])[0].not_before,
-        lambda queue, job: queue.reschedule(SCOPE, job.job_id, delay_secs=60).not_before,
-        lambda queue, job: queue.pause(SCOPE, duration_secs=60) or queue.paused()[0].until,
-        delay_in_a_transaction,
-    ],
-    ids=["delay", "expiry", "batch", "reschedule", "pause", "transaction"],
-)
-def test_idle_client_counts_a_duration_from_the_stepped_clock(shared_path, monkeypatch, due_us):
-    monkeypatch.setattr("telha_queue.shared.pool._CLOCK_SYNC_US", 1)
-    with Queue.open(shared_path, FAST_CONFIG, shared=True) as first, Queue.open(shared_path, shared=True) as idle:
-        job = first.enqueue(SCOPE, "mail")
-        stepped_us = first.now_us() + HOUR_US
-        first.reap_expired(stepped_us)
-        assert due_us(idle, job) > stepped_us
 
 
 def test_mocked_time_module_does_not_step_a_new_owner(shared_path, monkeypatch):

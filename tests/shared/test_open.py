@@ -51,7 +51,7 @@ def test_exclusive_open_succeeds_as_soon_as_the_last_client_is_dropped(shared_pa
 
 
 def test_second_opener_sees_settings_names_and_time_of_the_first(queue, shared_path, monkeypatch):
-    monkeypatch.setattr(pool, "_CLOCK_SYNC_US", 1)
+    monkeypatch.setattr(pool, "CLOCK_SYNC_US", 1)
     with Queue.open(shared_path, shared=True) as other:
         assert other.config == FAST_CONFIG
         assert other.known_scope(Scope(ACME.key)).name is None

@@ -1,0 +1,107 @@
+"""Clients whose copy of queue time has missed a step, on every transport."""
+
+from contextlib import ExitStack
+
+import pytest
+
+from telha_queue import JobSpec, Queue, Scope, Unique, connect, connect_async
+from tests.async_adapter import BlockingProxy, call_and_await, in_loop
+
+ACME = Scope.named("acme")
+MINUTE_US = 60_000_000
+HOUR_US = 60 * MINUTE_US
+
+
+@pytest.fixture(params=["shared", "shared socket", "local socket", "async"])
+def client(request, served):
+    if request.param == "local socket":
+        request.getfixturevalue("rpcs_only")
+    with ExitStack() as stack:
+        if request.param == "shared":
+            queue = Queue.open(served.directory, shared=True)
+        elif request.param == "async":
+            queue = BlockingProxy(in_loop(call_and_await(connect_async, served.address)))
+        else:
+            queue = connect(served.address)
+        stack.callback(queue.close)
+        for _ in range(2):  # the first call of a scope is always an RPC
+            queue.enqueue(ACME, "mail")
+        yield queue
+
+
+def step(queue):
+    stepped_us = queue.now_us() + HOUR_US
+    queue.reap_expired(stepped_us)
+    return stepped_us
+
+
+def lease(queue):
+    return queue.lease_next(ACME, worker_id="w")
+
+
+def debounced(queue):
+    unique = Unique.debounce("key", 60)
+    return queue.enqueue(ACME, "later", not_before=queue.now_us() + 2 * HOUR_US, unique=unique).not_before
+
+
+def chained(queue):
+    return queue.enqueue_chained(lease(queue), [JobSpec("later", delay_secs=60)])[0].not_before
+
+
+def cooled_down(queue):
+    queue.cool_down("api", 60, scope=ACME)
+    return queue.limit_usage("api")[0].cooldown_until
+
+
+def throttled(queue):
+    queue.throttle(lease(queue), 60, limit="api")
+    return queue.limit_usage("api")[0].cooldown_until
+
+
+ENDS_IN_A_MINUTE = {
+    "delay": lambda queue: queue.enqueue(ACME, "later", delay_secs=60).not_before,
+    "expiry": lambda queue: queue.enqueue(ACME, "later", expires_secs=60).expires_at,
+    "unique": lambda queue: queue.enqueue(ACME, "later", unique=Unique("key", 60)).unique_until,
+    "debounce": debounced,
+    "batch": lambda queue: queue.enqueue_many(ACME, [JobSpec("later", delay_secs=60)])[0].not_before,
+    "transaction": chained,
+    "reschedule": lambda queue: queue.reschedule(ACME, queue.list(ACME)[0].job_id, delay_secs=60).not_before,
+    "pause": lambda queue: queue.pause(ACME, duration_secs=60) or queue.paused()[0].until,
+    "cooldown": cooled_down,
+    "throttle": throttled,
+}
+
+
+@pytest.mark.parametrize("call", ENDS_IN_A_MINUTE)
+def test_duration_counts_from_the_stepped_clock(served, client, call):
+    served.queue.set_limit("api", by="scope", running=10)
+    stepped_us = step(served.queue)
+    end_us = ENDS_IN_A_MINUTE[call](client)
+    assert stepped_us <= end_us - MINUTE_US <= served.queue.now_us()
+
+
+def test_timestamps_are_not_shifted(served, client):
+    due_us = step(served.queue) + MINUTE_US
+    job = client.enqueue(ACME, "later", not_before=due_us, expires_at=due_us + 1, unique=Unique.debounce("key", 600))
+    assert (job.not_before, job.expires_at) == (due_us, due_us + 1)
+
+
+def test_estimate_catches_up_with_a_lease(served, connect, rpcs_only):
+    queue = connect()
+    queue.enqueue(ACME, "mail")
+    stepped_us = step(served.queue)
+    lease(queue)
+    assert stepped_us <= queue.now_us() <= served.queue.now_us()
+
+
+def test_estimate_catches_up_on_the_shared_socket(served, connect, monkeypatch):
+    monkeypatch.setattr("telha_queue.client.channel_pool.CLOCK_SYNC_US", 1)
+    queue = connect()
+    stepped_us = step(served.queue)
+    assert lease(queue) is None
+    assert stepped_us <= queue.now_us() <= served.queue.now_us()
+
+
+def test_clock_keeps_running_in_the_client_that_stepped_it(connect):
+    queue = connect()
+    assert step(queue) < queue.now_us()
