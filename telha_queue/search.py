@@ -10,6 +10,7 @@ import re
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from heapq import merge
+from itertools import islice
 from operator import itemgetter
 from typing import NamedTuple
 
@@ -165,12 +166,14 @@ class Selection:
             return _by_id(partial(engine.list_by_id_prefix, self.scope, self._id_prefix), before, page_jobs)
         start = min(before or _LAST_POSITION, position_at(self._until_us))
         states = [state for state in self.states if state in (FINISHED_STATES if self.archived else _STATES)]
-        if JobState.PENDING in states and JobState.LEASED in states:
-            states.insert(0, JobState.LEASED)  # jobs move both ways, so either order of two reads could miss one
-        streams = [
-            _pages(partial(engine.list_newest, self.scope, state, self.archived, self._since_us), start, page_jobs)
-            for state in states
-        ]
+
+        def read(state: JobState) -> Candidates:
+            page = partial(engine.list_newest, self.scope, state, self.archived, self._since_us)
+            return _pages(page, start, page_jobs)
+
+        streams = [*map(read, states)]
+        if JobState.PENDING in states and len(states) > 1:  # finds a job that was released or retried meanwhile
+            streams.append(islice(read(JobState.PENDING), page_jobs))
         return _distinct(merge(*streams, key=itemgetter(0), reverse=True))
 
     def page(self, engine: Engine, limit: int, before: bytes | None, max_scanned: float) -> SearchPage:

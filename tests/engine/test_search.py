@@ -57,8 +57,8 @@ def test_pages_merge_all_states_scopes_and_priorities(queue, clock):
         assert listed == expected
 
 
-@pytest.mark.parametrize("move", ["lease", "release", "complete", "fail"])
-@pytest.mark.parametrize("after_read", range(3))
+@pytest.mark.parametrize("move", ["lease", "release", "complete", "fail", "retry"])
+@pytest.mark.parametrize("after_read", range(4))
 def test_job_that_moves_during_a_search_is_found_once(queue, clock, move, after_read):
     job = queue.enqueue(ACME, "embed")
     lease = None if move == "lease" else queue.lease_next(ACME, worker_id="w")
@@ -67,7 +67,10 @@ def test_job_that_moves_during_a_search_is_found_once(queue, clock, move, after_
         "release": lambda: queue.release(lease),
         "complete": lambda: queue.complete(lease),
         "fail": lambda: queue.fail(lease, "boom", retryable=False),
+        "retry": lambda: queue.retry(ACME, job.job_id),
     }
+    if move == "retry":
+        moves["fail"]()
     clock.advance(secs=1)
     reads = count()
 
