@@ -207,7 +207,8 @@ class Hold:
         """Schedule the next renewal for when a third of the lease's TTL has elapsed."""
         if isinstance(lease, JobRecord):
             self.ttl_us = lease.lease_ttl_us or default_ttl_us
-            self.renew_at_us = (lease.lease_deadline or now_us) - self.ttl_us + self.ttl_us // 3
+            # As in the native keeper, heartbeats continue if the deadline is more than a TTL away.
+            self.renew_at_us = min((lease.lease_deadline or now_us) - self.ttl_us, now_us) + self.ttl_us // 3
         else:
             self.ttl_us = default_ttl_us
 
@@ -373,8 +374,6 @@ class ThreadKeeper:
                     continue
                 if isinstance(outcome, JobRecord):
                     hold.schedule(outcome, now_us, self._default_ttl_us)
-                    # As in the native keeper, heartbeats continue if the holder has set a later deadline.
-                    hold.renew_at_us = min(hold.renew_at_us, now_us + hold.ttl_us // 3)
                     # Measured from the start: a manual clock that moved during the call may not move again.
                     hold.renew_at_us = max(hold.renew_at_us, start_us + MIN_RENEWAL_INTERVAL_US)
                 elif isinstance(outcome, (LeaseConflict, JobNotFound)):

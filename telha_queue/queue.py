@@ -771,7 +771,7 @@ class Queue(QueueBase):
         `delay_secs=0` makes the job due now. Within its new priority, the job is ordered by its original `created_at`.
         """
         now_us = self._now_us()
-        if check.not_before_us(not_before, delay_secs, now_us):
+        if check.not_before_us(not_before, delay_secs, now_us):  # making a job due now needs no exact time
             now_us = self._exact_now_us()
         due_us = check.not_before_us(not_before, delay_secs, now_us)
         if due_us is None and priority is None:
@@ -816,7 +816,7 @@ class Queue(QueueBase):
         """
         self._now_us()  # raises StoreForked in a forked child
         check.flag("dry_run", dry_run)
-        bulk = Bulk(self._engine, self._now_us, action, which, after, through)
+        bulk = Bulk(self._engine, self._clock_for(which), action, which, after, through)
         return bulk.run(check.audit_detail(actor, reason), dry_run, limit, per_second)
 
     def operate_many(self, action: str, jobs: Iterable[JobRecord], *, actor: str = "", reason: str = "") -> JobRecords:
@@ -849,7 +849,7 @@ class Queue(QueueBase):
         """
         key = check.pause_target(scope, kind)
         actor = actor if type(actor) is str and not actor else check.name("actor", actor, MAX_ACTOR_BYTES)
-        now_us = self._exact_now_us()
+        now_us = self._now_us() if duration_secs is None else self._exact_now_us()
         until_us = None if duration_secs is None else _end_us("duration_secs", duration_secs, now_us)
         if until_us == now_us:
             raise InvalidArgument(f"a pause's duration must be positive, not {duration_secs}; resume to end a pause")
@@ -1136,6 +1136,10 @@ class Queue(QueueBase):
             sync_clock()
         return self._now_us()
 
+    def _clock_for(self, which: JobFilter) -> Clock:
+        """Return the clock to evaluate a filter with. The filter need not be valid."""
+        return self._now_us if getattr(which, "older_than_secs", None) is None else self._exact_now_us
+
     def _advance_clock(self, at_us: int) -> int:
         """Step queue time forward to `at_us` if that is in the future, and return the current time."""
         now_us = self._now_us()
@@ -1252,7 +1256,7 @@ class Queue(QueueBase):
         return tx.jobs
 
     def _search(self, which: JobFilter, limit: int, before: bytes | None, max_scanned: float) -> SearchPage:
-        selection = Selection(which, self._now_us())
+        selection = Selection(which, self._clock_for(which)())
         return selection.page(self._engine, check.integer("limit", limit, 1, MAX_LIST), before, max_scanned)
 
     def _fsync(self) -> None:
@@ -1278,6 +1282,7 @@ class Queue(QueueBase):
         self, lease: JobRecord | Lease, delay_us: int, limit: str | None, may_hold: MayHold | None
     ) -> JobRecord:
         name = None if limit is None else check_limit.limit_name(limit)
+        # An engine that throttles by itself also chooses the end of the cooldown.
         now_us = self._now_us() if self._engine.capabilities.throttles else self._exact_now_us()
         return throttle(self._engine, token(lease), delay_us, name, may_hold, now_us)
 

@@ -490,7 +490,9 @@ def new_job(
     )
     if max_wait_us:
         job.count_from(now_us)  # limits the delay
-        if expires_us is not None and expires_us <= (job.not_before or 0):
+        # A client that has missed a clock step would misjudge a timestamp against a duration.
+        is_comparable = not_before is None or expires_secs is None
+        if is_comparable and expires_us is not None and expires_us <= (job.not_before or 0):
             raise InvalidArgument("a debounced job would expire before it is due; shorten its delay or expire it later")
     return job
 

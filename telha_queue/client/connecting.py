@@ -11,6 +11,7 @@ from typing import Any
 
 import grpc
 
+from telha_queue._internal.arguments import timestamp_us
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue._internal.unix_socket import LENGTH_RULE, is_addressable
 from telha_queue.client.address import UNIX, ServerAddress
@@ -33,6 +34,11 @@ class RemoteQueue(Queue):
 
     is_reaped = True
     """The server runs the reaper."""
+
+    def _advance_clock(self, at_us: int) -> int:
+        """Only validate the step, which the server may refuse. The engine follows it afterwards."""
+        now_us = self._now_us()
+        return max(timestamp_us("now_us", at_us, now_us), now_us)
 
 
 def connect(address: str, *, token: str | None = None, tls: bool | str = False, patience_secs: float = 30) -> Queue:

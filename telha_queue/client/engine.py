@@ -759,8 +759,11 @@ class ServerEngine:
         return records_of(reply, self)
 
     def leased_of(self, reply: Any) -> JobRecords:
-        """Decode a `JobList` of new leases, and catch up with their start, so that a keeper renews them in time."""
-        jobs = self.jobs_of(reply)
+        """Decode a `JobList` of new leases."""
+        return self._receive_leases(self.jobs_of(reply))
+
+    def _receive_leases(self, jobs: JobRecords) -> JobRecords:
+        """Advance the clock to the start of new leases, so that handlers see no earlier time. Returns the jobs."""
         if jobs:
             self.transport.clock.advance_to((jobs[0].lease_deadline or 0) - (jobs[0].lease_ttl_us or 0))
         return jobs

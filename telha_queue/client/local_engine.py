@@ -75,17 +75,15 @@ class LocalEngine(ServerEngine):
     def lease_next(
         self, scope: bytes | None, kinds: Kinds, worker_id: str, ttl_us: int, now_us: int
     ) -> JobRecord | None:
-        return _with_payload(self._lease_next(scope, kinds, worker_id, ttl_us, now_us))
+        return self._receive_lease(self._lease_next(scope, kinds, worker_id, ttl_us, now_us))
 
     def lease_many(
         self, scope: bytes | None, n: int, max_bytes: int, kinds: Kinds, worker_id: str, ttl_us: int, now_us: int
     ) -> JobRecords:
-        jobs = self._lease_many(scope, n, max_bytes, kinds, worker_id, ttl_us, now_us)
-        _load_payloads(jobs)
-        return jobs
+        return self._receive_leases(self._lease_many(scope, n, max_bytes, kinds, worker_id, ttl_us, now_us))
 
     def complete_and_lease(self, token: LeaseToken, kinds: Kinds, ttl_us: int, now_us: int) -> JobRecord | None:
-        return _with_payload(self._complete_and_lease(token, kinds, ttl_us, now_us))
+        return self._receive_lease(self._complete_and_lease(token, kinds, ttl_us, now_us))
 
     def _finish_together(
         self,
@@ -102,7 +100,7 @@ class LocalEngine(ServerEngine):
         )
         if finished is NOT_SENT:
             return super()._finish_together(tokens, results, failures, accept_late, n, terms, now_us)
-        _load_payloads(finished[1])
+        self._receive_leases(finished[1])
         return finished
 
     def load_payload(self, job_id: bytes) -> bytes:
@@ -119,18 +117,16 @@ class LocalEngine(ServerEngine):
         super().close()
         self._channels.close()
 
+    def _receive_leases(self, jobs: JobRecords) -> JobRecords:
+        """Also load large payloads, as the RPCs do, so that a handler can read them while the server is down."""
+        super()._receive_leases(jobs)
+        try:
+            for job in jobs:
+                if job.payload_bytes > MAX_INLINE_BYTES:
+                    job.payload  # noqa: B018
+        except JobError:  # the lease succeeded, and reading the payload tries again
+            pass
+        return jobs
 
-def _load_payloads(jobs: JobRecords) -> None:
-    """Load large payloads with the lease, as the RPCs do, so that a handler can read them while the server is down."""
-    try:
-        for job in jobs:
-            if job.payload_bytes > MAX_INLINE_BYTES:
-                job.payload  # noqa: B018
-    except JobError:  # the lease succeeded, and reading the payload tries again
-        pass
-
-
-def _with_payload(job: JobRecord | None) -> JobRecord | None:
-    if job is not None:
-        _load_payloads([job])
-    return job
+    def _receive_lease(self, job: JobRecord | None) -> JobRecord | None:
+        return None if job is None else self._receive_leases([job])[0]

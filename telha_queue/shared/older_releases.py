@@ -7,7 +7,8 @@ decides for each connection, because a call can be resent to an owner of another
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager
 from typing import Any, cast
 
 from telha_queue.engines.interface import Engine, NewJob
@@ -84,17 +85,17 @@ class _OlderOwner:
     def call(self, method: str, args: tuple[Any, ...], call_id: Any = None) -> Any:
         call, greeting = self._channel.call, self._channel.greeting
         jobs = NEW_JOBS[method](*args) if method in NEW_JOBS else ()
-        if what := _REFUSED[method](*args) if method in _REFUSED else metering_in(jobs):
+        what = _REFUSED[method](*args) if method in _REFUSED else metering_in(jobs)
+        if what is not None:
             self._require_alive()
             raise UnsupportedByEngine(
                 f"the queue's owner (process {greeting.pid}, telha-queue {greeting.version}) does not support {what}; "
                 "upgrade it and restart the processes that use the queue"
             )
         if timed := [job for job in jobs if job.timing is not None]:
-            now_us = max(call("now_us", ()), args[-1])
-            for job in timed:
-                job.count_from(now_us)
-                job.timing = None
+            *_, now_us = args
+            with _as_timestamps(timed, max(now_us, call("now_us", ()))):
+                return call(method, args, call_id)
         match method:
             case "pause.1":
                 return call("pause", args[:-1], call_id)
@@ -114,6 +115,20 @@ class _OlderOwner:
     def _require_alive(self) -> None:
         """Raise ConnectionError if the owner has exited, so that the pool asks its successor."""
         self._channel.call("now_us", ())
+
+
+@contextmanager
+def _as_timestamps(jobs: list[NewJob], now_us: int) -> Iterator[None]:
+    """Replace the jobs' durations with timestamps while the block runs. A resend or an RPC needs them again."""
+    timings = [job.timing for job in jobs]
+    try:
+        for job in jobs:
+            job.count_from(now_us)
+            job.timing = None
+        yield
+    finally:
+        for job, timing in zip(jobs, timings, strict=True):
+            job.timing = timing
 
 
 def older_functions(

@@ -316,8 +316,9 @@ def _run(queue: Queue, name: str, *args: Any) -> object:
     if name in CALL_CHECKS:
         CALL_CHECKS[name](*args)
     if name in NEW_JOBS:
+        *_, now_us = args
         for job in NEW_JOBS[name](*args):
-            job.count_from(args[-1])
+            job.count_from(now_us)
     return getattr(queue._engine, name)(*args)
 
 

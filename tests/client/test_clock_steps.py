@@ -1,11 +1,15 @@
 """Clients whose copy of queue time has missed a step, on every transport."""
 
-from contextlib import ExitStack
+from contextlib import ExitStack, closing
+from unittest.mock import Mock
 
 import pytest
 
 from telha_queue import JobSpec, Queue, Scope, Unique, connect, connect_async
+from telha_queue.errors import PermissionDenied
+from telha_queue.search import JobFilter
 from tests.async_adapter import BlockingProxy, call_and_await, in_loop
+from tests.polling import wait_until
 
 ACME = Scope.named("acme")
 MINUTE_US = 60_000_000
@@ -86,11 +90,56 @@ def test_timestamps_are_not_shifted(served, client):
     assert (job.not_before, job.expires_at) == (due_us, due_us + 1)
 
 
-def test_estimate_catches_up_with_a_lease(served, connect, rpcs_only):
+def test_age_of_a_filter_counts_from_the_stepped_clock(served, client):
+    step(served.queue)
+    assert len(client.search(JobFilter(older_than_secs=1800)).jobs) == 2
+    step(served.queue)
+    assert client.bulk("cancel", JobFilter(older_than_secs=5400), actor="test").done == 2
+
+
+def test_keeper_renews_a_lease_that_started_after_a_missed_step(served, connect):
     queue = connect()
-    queue.enqueue(ACME, "mail")
+    step(served.queue)
+    served.queue.enqueue(ACME, "mail")
+    held = served.queue.lease_next(ACME, worker_id="w", lease_ttl_secs=0.3)
+    with closing(queue.keeper()) as keeper:
+        keeper.hold([held])
+        wait_until(lambda: served.queue.get(ACME, held.job_id).lease_deadline > held.lease_deadline)
+
+
+def test_debounced_job_is_not_rejected_by_a_stale_clock(served, client):
+    due_us = step(served.queue) + MINUTE_US
+    job = client.enqueue(ACME, "later", not_before=due_us, expires_secs=120, unique=Unique.debounce("key", 600))
+    assert job.not_before == due_us < job.expires_at
+
+
+def test_refused_step_leaves_the_estimate_alone(served, connect, monkeypatch):
+    monkeypatch.setattr(served.queue, "_advance_clock", Mock(side_effect=PermissionDenied("no")))
+    queue = connect()
+    with pytest.raises(PermissionDenied):
+        step(queue)
+    assert queue.now_us() <= served.queue.now_us()
+
+
+@pytest.mark.parametrize("is_rpc", [False, True])
+@pytest.mark.parametrize(
+    "lease_more",
+    [
+        lambda queue, held: lease(queue),
+        lambda queue, held: queue.lease_many(ACME, 1, worker_id="w"),
+        lambda queue, held: queue.complete_and_lease(held),
+        lambda queue, held: queue.finish_many([held], n=1, worker_id="w"),
+    ],
+    ids=["next", "many", "complete", "finish"],
+)
+def test_estimate_catches_up_with_a_lease(request, served, connect, is_rpc, lease_more):
+    if is_rpc:
+        request.getfixturevalue("rpcs_only")
+    queue = connect()
+    queue.enqueue_many(ACME, [JobSpec("mail")] * 2)
+    held = queue.lease_next(ACME, worker_id="w", lease_ttl_secs=7200)
     stepped_us = step(served.queue)
-    lease(queue)
+    lease_more(queue, held)
     assert stepped_us <= queue.now_us() <= served.queue.now_us()
 
 

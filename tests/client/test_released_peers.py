@@ -66,6 +66,16 @@ def test_released_server_counts_durations_from_its_stepped_clock(tmpfs_path, new
         assert [(at - job.created_at) / 1e6 for at in (job.not_before, job.expires_at)] == pytest.approx([60, 120], 0.5)
 
 
+def test_durations_survive_the_fallback_to_an_rpc(tmpfs_path):
+    with released_server(tmpfs_path) as address, open_client("shared socket", tmpfs_path, address) as queue:
+        for _ in range(2):  # the first call of a scope is always an RPC
+            queue.enqueue(ACME, "x")
+        [connection] = queue._engine._channels._idle
+        connection.channel.max_request_bytes = 1000
+        job = queue.enqueue(ACME, "x", bytes(2000), unique=Unique("key", 60))
+        assert (job.unique_until - job.created_at) / 1e6 == pytest.approx(60, 0.5)
+
+
 def test_released_server_refuses_only_metering(tmpfs_path, new_client):
     with released_server(tmpfs_path) as address, ExitStack() as stack:
         queue = new_client(address)
