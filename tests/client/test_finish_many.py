@@ -12,7 +12,7 @@ import pytest
 
 from telha_queue import Failure, JobRecord, JobSpec, JobState, Queue, Scope
 from telha_queue.client import connect_async
-from telha_queue.client.engine import ServerEngine
+from telha_queue.client.local_engine import LocalEngine
 from telha_queue.client.local_transport import LocalTransport, _ConnectionLost
 from telha_queue.errors import LeaseConflict, PayloadTooLarge, PermissionDenied, StorageError, TooBusy
 from telha_queue.server.access import Permission
@@ -151,7 +151,7 @@ def test_error_after_the_first_separate_call(
     finish = open_finish("grpc")
     first, second, third = start(served, finish, 3, 1)
     monkeypatch.setattr(type(served.queue), "fail_many", lambda *_, **__: refuse())
-    monkeypatch.setattr(ServerEngine, "_jobs", refuse)
+    monkeypatch.setattr(LocalEngine, "lease_many", refuse)
     with pytest.raises(TooBusy):
         finish([], None, [Failure(third, "no")])
     with pytest.raises(StorageError) as raised:
