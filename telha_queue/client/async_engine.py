@@ -19,8 +19,6 @@ from telha_queue.scope import Scope
 
 T = TypeVar("T")
 
-_LEASE_CALLS = ("LeaseMany", "CompleteAndLease")
-
 
 class AsyncEngine(ServerEngine):
     """A `ServerEngine` whose methods run under `greenlets.run`."""
@@ -53,9 +51,8 @@ class AsyncEngine(ServerEngine):
     def _job(self, name: str, request: Any) -> JobRecord:
         return _resolve_scopes([super()._job(name, request)])[0]
 
-    def _jobs(self, name: str, request: Any) -> JobRecords:
-        call = partial(super()._jobs, name, request)
-        return self._lease(call, lambda jobs: jobs) if name in _LEASE_CALLS else call()
+    def _leases(self, name: str, request: Any) -> JobRecords:
+        return self._lease(partial(super()._leases, name, request), lambda jobs: jobs)
 
     def _finished(self, request: Any) -> FinishResult:
         def call() -> FinishResult:

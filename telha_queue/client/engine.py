@@ -153,13 +153,13 @@ class ServerEngine:
         self, scope: bytes | None, n: int, max_bytes: int, kinds: Kinds, worker_id: str, ttl_us: int, now_us: int
     ) -> JobRecords:
         request = messages.LeaseManyRequest(max_bytes=max_bytes, **_lease_fields(n, scope, kinds, worker_id, ttl_us))
-        return self.leased_of(self.transport.call("LeaseMany", request))
+        return self._leases("LeaseMany", request)
 
     def complete_and_lease(self, token: LeaseToken, kinds: Kinds, ttl_us: int, now_us: int) -> JobRecord | None:
         request = messages.CompleteAndLeaseRequest(
             lease=lease_message(token), kinds=kinds_message(kinds), lease_ttl_us=ttl_us
         )
-        leased = self.leased_of(self.transport.call("CompleteAndLease", request))
+        leased = self._leases("CompleteAndLease", request)
         return leased[0] if leased else None
 
     def extend(self, token: LeaseToken, ttl_us: int, now_us: int) -> JobRecord:
@@ -746,6 +746,9 @@ class ServerEngine:
 
     def _jobs(self, name: str, request: Any) -> JobRecords:
         return self.jobs_of(self.transport.call(name, request))
+
+    def _leases(self, name: str, request: Any) -> JobRecords:
+        return self.leased_of(self.transport.call(name, request))
 
     def _outcomes(self, name: str, request: Any) -> Outcomes:
         return outcomes_of(self.transport.call(name, request), self)
