@@ -9,8 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
-from heapq import merge
-from itertools import islice
+from itertools import groupby, takewhile
 from operator import itemgetter
 from typing import NamedTuple
 
@@ -45,6 +44,10 @@ MAX_SCANNED_JOBS = 10_000
 SEARCH_FIELDS = ("since", "until", "id_prefix", "error", "cause", "worker", "header", "idempotency_key", "text")
 """The fields of a `JobFilter` that a listing in key order cannot evaluate."""
 _STATES = (JobState.PENDING, JobState.LEASED, *FINISHED_STATES)
+_READ_ORDER = (*FINISHED_STATES, JobState.LEASED, JobState.PENDING, JobState.LEASED)
+"""Finds a job that is retried, released or leased between two reads: its new state is read after its old one."""
+_WRITE_US = 100_000
+"""An allowance for the time between the timestamp of a write and its commit."""
 _LEASE_ACTIVITY = ("extended", "checkpoint", "stats")
 _LAST_POSITION = position_at(MAX_TIME_US, LAST_ID)
 CURSOR = re.compile(r"[0-7][0-9a-f]{47}", re.ASCII)
@@ -119,6 +122,9 @@ class Selection:
         self.states = [state for state in states if check.state(which.state) in (None, state)]
         self.kinds = check.kind_filter(which.kinds)
         self.archived = check.flag("archived", which.archived)
+        order = [state for state in (FINISHED_STATES if self.archived else _READ_ORDER) if state in self.states]
+        self._read_order = [state for state, _ in groupby(order)]
+        self._recent_us = now_us - _WRITE_US
         self.created_before_us = _created_before_us(which, now_us)
         self._group = check.group_name(which.group)
         self._since_us = 0 if which.since is None else _timestamp("since", which.since, now_us)
@@ -164,29 +170,51 @@ class Selection:
             return _by_id(partial(engine.list_by_key, self.scope, self._key), before, page_jobs)
         if self._id_prefix is not None:
             return _by_id(partial(engine.list_by_id_prefix, self.scope, self._id_prefix), before, page_jobs)
-        start = min(before or _LAST_POSITION, position_at(self._until_us))
-        states = [state for state in self.states if state in (FINISHED_STATES if self.archived else _STATES)]
-
-        def read(state: JobState) -> Candidates:
-            page = partial(engine.list_newest, self.scope, state, self.archived, self._since_us)
-            return _pages(page, start, page_jobs)
-
-        streams = [*map(read, states)]
-        if JobState.PENDING in states and len(states) > 1:  # finds a job that was released or retried meanwhile
-            streams.append(islice(read(JobState.PENDING), page_jobs))
-        return _distinct(merge(*streams, key=itemgetter(0), reverse=True))
+        return self._newest(engine, self._read_order, self._since_us, before, page_jobs)
 
     def page(self, engine: Engine, limit: int, before: bytes | None, max_scanned: float) -> SearchPage:
-        """Collect up to `limit` matches among at most `max_scanned` candidates."""
-        jobs: dict[bytes, JobRecord] = {}
+        """Collect up to `limit` matches among at most `max_scanned` candidates, and the jobs that finish meanwhile."""
+        found, last, scanned = self._collect(self.candidates(engine, before, limit + 1), limit, max_scanned)
+        finished = [state for state in self._read_order if state in FINISHED_STATES]
+        if self._key is None and self._id_prefix is None and len(finished) < len(self._read_order):
+            # A job that finishes moves to the top of the order, which the scan has already passed.
+            recent = self._newest(engine, finished, max(self._since_us, self._recent_us), before, limit + 1)
+            passed = takewhile(lambda candidate: candidate[0] >= (last or b""), recent)
+            found |= self._collect(passed, limit, max_scanned)[0]
+        matches = sorted(found.values(), key=itemgetter(0), reverse=True)
+        if len(matches) > limit:
+            last = matches[limit - 1][0]
+        return SearchPage([job for _, job in matches[:limit]], None if last is None else last.hex(), scanned)
+
+    def _collect(
+        self, candidates: Candidates, limit: int, max_scanned: float
+    ) -> tuple[dict[bytes, tuple[bytes, JobRecord]], bytes | None, int]:
+        """Return the matches by id, the position to continue from or None, and the number of jobs examined."""
+        found: dict[bytes, tuple[bytes, JobRecord]] = {}
         scanned, last = 0, b""
-        for position, job in self.candidates(engine, before, limit + 1):
-            if len(jobs) == limit or scanned == max_scanned:
-                return SearchPage([*jobs.values()], last.hex(), scanned)
+        for position, job in candidates:
+            if len(found) == limit or scanned == max_scanned:
+                return found, last, scanned
             scanned, last = scanned + 1, position
             if self.matches(job):
-                jobs.setdefault(job.key[-ID_BYTES:], job)  # one that ends between two reads has two positions
-        return SearchPage([*jobs.values()], None, scanned)
+                found.setdefault(job.key[-ID_BYTES:], (position, job))  # a retried job can have two positions
+        return found, None, scanned
+
+    def _newest(
+        self, engine: Engine, states: Sequence[JobState], since_us: int, before: bytes | None, page_jobs: int
+    ) -> Candidates:
+        """Yield the jobs of several states. Each page reads every state again, because jobs move between them."""
+
+        def read(below: bytes, limit: int) -> JobRecords:
+            jobs, oldest_us = {}, since_us
+            for state in states:
+                page = engine.list_newest(self.scope, state, self.archived, oldest_us, below, limit)
+                jobs |= {position_of(job): job for job in page}
+                if len(page) == limit:  # no older job can be among the newest `limit`
+                    oldest_us = listed_at(page[-1])
+            return [jobs[position] for position in sorted(jobs, reverse=True)[:limit]]
+
+        return _pages(read, min(before or _LAST_POSITION, position_at(self._until_us)), page_jobs)
 
 
 def read_cursor(after: str | None) -> bytes | None:
@@ -262,12 +290,3 @@ def _by_id(read: Callable[[bytes, int], JobRecords], before: bytes | None, page_
         page_jobs,
         lambda job: position_at(0, job.key[-ID_BYTES:]),
     )
-
-
-def _distinct(candidates: Candidates) -> Candidates:
-    """Drop the further copies of an unfinished job that several reads returned."""
-    last = None
-    for position, job in candidates:
-        if position != last:
-            yield position, job
-        last = position

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from itertools import count
 from random import Random
 from types import SimpleNamespace
@@ -9,7 +10,7 @@ from types import SimpleNamespace
 import pytest
 from finished_jobs import ACME, OTHER, completed, dead
 
-from telha_queue import Exact, JobSpec, JobState
+from telha_queue import Exact, JobSpec, JobState, Scope
 from telha_queue import queue as queue_module
 from telha_queue.causes import cause_of
 from telha_queue.errors import InvalidArgument
@@ -58,31 +59,65 @@ def test_pages_merge_all_states_scopes_and_priorities(queue, clock):
 
 
 @pytest.mark.parametrize("move", ["lease", "release", "complete", "fail", "retry"])
-@pytest.mark.parametrize("after_read", range(4))
-def test_job_that_moves_during_a_search_is_found_once(queue, clock, move, after_read):
-    job = queue.enqueue(ACME, "embed")
-    lease = None if move == "lease" else queue.lease_next(ACME, worker_id="w")
-    moves = {
-        "lease": lambda: queue.lease_next(ACME, worker_id="w"),
-        "release": lambda: queue.release(lease),
-        "complete": lambda: queue.complete(lease),
-        "fail": lambda: queue.fail(lease, "boom", retryable=False),
-        "retry": lambda: queue.retry(ACME, job.job_id),
-    }
-    if move == "retry":
-        moves["fail"]()
+@pytest.mark.parametrize("newer_jobs", [0, 6])
+def test_job_that_moves_during_a_search_is_found_once(queue, clock, move, newer_jobs):
+    """Moves the job after each read in turn. With newer jobs of other kinds, each state takes several pages."""
+    for after_read in count():
+        scope = Scope.named(f"read {after_read}")
+        job = queue.enqueue(scope, "wanted")
+        lease = None if move == "lease" else queue.lease_next(scope, worker_id="w")
+        if move == "retry":
+            queue.fail(lease, "boom", retryable=False)
+        clock.advance(secs=1)
+        for _ in range(newer_jobs // 2):
+            queue.enqueue_many(scope, [JobSpec("other")] * 3)
+            queue.fail(queue.lease_many(scope, 2, "other", worker_id="w")[0], "boom", retryable=False)
+        clock.advance(secs=1)
+        action = {
+            "lease": partial(queue.lease_next, scope, "wanted", worker_id="w"),
+            "release": partial(queue.release, lease),
+            "complete": partial(queue.complete, lease),
+            "fail": partial(queue.fail, lease, "boom", retryable=False),
+            "retry": partial(queue.retry, scope, job.job_id),
+        }[move]
+        page, has_moved = search_interrupted(queue, JobFilter(scope, kinds="wanted"), 1, after_read, action)
+        assert ids(page.jobs) == [job.job_id], after_read
+        if not has_moved:
+            break
+    assert after_read >= 4
+
+
+def test_job_that_finishes_during_a_search_displaces_the_last_of_a_full_page(queue, clock):
+    oldest, older, newest = (queue.enqueue(ACME, "embed") for _ in range(3))
+    lease = queue.lease_next(ACME, worker_id="w")
     clock.advance(secs=1)
+    page, _ = search_interrupted(queue, JobFilter(), 2, 1, partial(queue.complete, lease))
+    assert ids(page.jobs) == ids([oldest, newest])
+    assert ids(queue.search(JobFilter(), after=page.after).jobs) == [older.job_id]
+
+
+def test_jobs_that_have_just_finished_stay_on_their_page(queue, clock):
+    job = dead(queue)
+    clock.advance(secs=0.001)
+    queue.enqueue_many(ACME, [JobSpec("other")] * 2)
+    selection = Selection(JobFilter(kinds=job.kind), queue.now_us())
+    first = selection.page(queue._engine, 10, None, 2)
+    assert first.jobs == []
+    assert selection.page(queue._engine, 10, bytes.fromhex(first.after), 2).jobs == [job]
+
+
+def search_interrupted(queue, which, limit, after_read, action):
+    """Call `action` after one read of a search. Returns the page, and whether the search made that many reads."""
     reads = count()
 
     def list_newest(*args):
         page = queue._engine.list_newest(*args)
         if next(reads) == after_read:
-            moves.pop(move)()
+            action()
         return page
 
-    page = Selection(JobFilter(), queue.now_us()).page(SimpleNamespace(list_newest=list_newest), 10, None, 10)
-    assert ids(page.jobs) == [job.job_id]
-    assert move not in moves
+    page = Selection(which, queue.now_us()).page(SimpleNamespace(list_newest=list_newest), limit, None, 100)
+    return page, next(reads) > after_read
 
 
 def test_since_is_inclusive_and_until_is_exclusive(queue, clock):
