@@ -247,7 +247,7 @@ cpdef object worker(worker_id):
 
 cpdef object new_job(
     kind, payload, priority, not_before, delay_secs, idempotency_key, max_attempts, headers, expires_at, expires_secs,
-    unique, depends_on, dependency_policy, group, cost, int64_t max_payload_bytes, now_us
+    unique, depends_on, dependency_policy, group, cost, int64_t max_payload_bytes, now_us, exact_now_us=None
 ):
     job = None
     if expires_at is None and expires_secs is None and unique is None and depends_on is None \
@@ -260,11 +260,11 @@ cpdef object new_job(
         return job
     return _checks().new_job(
         kind, payload, priority, not_before, delay_secs, idempotency_key, max_attempts, headers, expires_at,
-        expires_secs, unique, depends_on, dependency_policy, group, cost, max_payload_bytes, now_us
+        expires_secs, unique, depends_on, dependency_policy, group, cost, max_payload_bytes, now_us, exact_now_us
     )
 
 
-def new_jobs(specs, int64_t max_payload_bytes, now_us, bint atomic, first=0):
+def new_jobs(specs, int64_t max_payload_bytes, now_us, bint atomic, first=0, exact_now_us=None):
     cdef list jobs = []
     cdef int64_t remaining_bytes = MAX_BATCH_BYTES
     cdef tuple spec
@@ -288,7 +288,7 @@ def new_jobs(specs, int64_t max_payload_bytes, now_us, bint atomic, first=0):
         else:
             if remaining_bytes >= 0 and <size_t>len(jobs) <= kMaxBatchJobs:  # the list may have grown meanwhile
                 return jobs
-    return _checks().new_jobs(specs, max_payload_bytes, now_us, atomic, first)
+    return _checks().new_jobs(specs, max_payload_bytes, now_us, atomic, first, exact_now_us)
 
 
 cpdef object token(lease):
@@ -420,7 +420,8 @@ cdef class QueueBase:
         now_us = self._time_us()
         job = new_job(
             kind, payload, priority, not_before, delay_secs, idempotency_key, max_attempts, headers, expires_at,
-            expires_secs, unique, depends_on, dependency_policy, group, cost, self._max_payload_bytes, now_us
+            expires_secs, unique, depends_on, dependency_policy, group, cost, self._max_payload_bytes, now_us,
+            None if unique is None else self._exact_now_us
         )
         if key not in self._named_scopes and _scope_name(scope) is not None:
             self._store_scope_name(key, scope.name)

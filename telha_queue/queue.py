@@ -275,7 +275,9 @@ class Queue(QueueBase):
         needs_sync = durability is not None and check.requires_sync(durability)
         key = scope_key(scope)
         now_us = self._now_us()
-        candidates = new_jobs(jobs, self._max_payload_bytes, now_us, check.flag("atomic", atomic))
+        candidates = new_jobs(
+            jobs, self._max_payload_bytes, now_us, check.flag("atomic", atomic), 0, self._exact_now_us
+        )
         if candidates and key not in self._named_scopes and scope.name is not None:
             self._store_scope_name(key, scope.name)
         outcomes = _enqueue_valid(self._engine, key, candidates, atomic, now_us)
@@ -501,7 +503,9 @@ class Queue(QueueBase):
         """
         self._now_us()  # raises StoreForked in a forked child
         needs_sync = durability is not None and check.requires_sync(durability)
-        return Transaction(lambda work: self._commit(work, needs_sync), self._now_us, self._max_payload_bytes)
+        return Transaction(
+            lambda work: self._commit(work, needs_sync), self._now_us, self._max_payload_bytes, self._exact_now_us
+        )
 
     def using(self, connection: object, *, notify: bool = False) -> Queue:
         """Return a view of a PostgreSQL queue that writes inside the application's own transaction.
@@ -814,9 +818,9 @@ class Queue(QueueBase):
         `through` ends the action with the job at that cursor. To change only the jobs that a dry run matched, however
         often the call is repeated, use the same `JobFilter.as_of` and pass the dry run's `after` as `through`.
         """
-        self._now_us()  # raises StoreForked in a forked child
+        self._now_us_for(which)  # brings a client's estimate up to date, once
         check.flag("dry_run", dry_run)
-        bulk = Bulk(self._engine, self._clock_for(which), action, which, after, through)
+        bulk = Bulk(self._engine, self._now_us, action, which, after, through)
         return bulk.run(check.audit_detail(actor, reason), dry_run, limit, per_second)
 
     def operate_many(self, action: str, jobs: Iterable[JobRecord], *, actor: str = "", reason: str = "") -> JobRecords:
@@ -1136,9 +1140,9 @@ class Queue(QueueBase):
             sync_clock()
         return self._now_us()
 
-    def _clock_for(self, which: JobFilter) -> Clock:
-        """Return the clock to evaluate a filter with. The filter need not be valid."""
-        return self._now_us if getattr(which, "older_than_secs", None) is None else self._exact_now_us
+    def _now_us_for(self, which: JobFilter) -> int:
+        """Return the time at which to evaluate a filter. `Selection` validates the filter later."""
+        return self._now_us() if getattr(which, "older_than_secs", None) is None else self._exact_now_us()
 
     def _advance_clock(self, at_us: int) -> int:
         """Step queue time forward to `at_us` if that is in the future, and return the current time."""
@@ -1256,7 +1260,7 @@ class Queue(QueueBase):
         return tx.jobs
 
     def _search(self, which: JobFilter, limit: int, before: bytes | None, max_scanned: float) -> SearchPage:
-        selection = Selection(which, self._clock_for(which)())
+        selection = Selection(which, self._now_us_for(which))
         return selection.page(self._engine, check.integer("limit", limit, 1, MAX_LIST), before, max_scanned)
 
     def _fsync(self) -> None:

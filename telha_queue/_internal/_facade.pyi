@@ -283,9 +283,15 @@ def new_job(
     cost: int,
     max_payload_bytes: int,
     now_us: int,
+    exact_now_us: Callable[[], int] | None = None,
 ) -> NewJob: ...
 def new_jobs(
-    specs: Iterable[JobSpec], max_payload_bytes: int, now_us: int, atomic: bool, first: int = 0
+    specs: Iterable[JobSpec],
+    max_payload_bytes: int,
+    now_us: int,
+    atomic: bool,
+    first: int = 0,
+    exact_now_us: Callable[[], int] | None = None,
 ) -> list[NewJob | InvalidArgument]: ...
 def token(lease: JobRecord | Lease) -> LeaseToken: ...
 def tokens(leases: Iterable[JobRecord | Lease]) -> list[LeaseToken]: ...

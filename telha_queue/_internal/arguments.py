@@ -456,10 +456,14 @@ def new_job(
     cost: int,
     max_payload_bytes: int,
     now_us: int,
+    exact_now_us: Clock | None = None,
     position: int = 0,
     batch: BatchIndex | None = None,
 ) -> NewJob:
-    """Validate a job to enqueue. `position` is its index in `batch`."""
+    """Validate a job to enqueue. `position` is its index in `batch`.
+
+    `now_us` may be a client's estimate. `exact_now_us` is called only to confirm a rejection that depends on it.
+    """
     due_us = not_before_us(not_before, delay_secs, now_us)
     expires_us = expiry_us(expires_at, expires_secs, now_us)
     constraint = None if unique is None else _unique(unique, now_us)
@@ -490,15 +494,24 @@ def new_job(
     )
     if max_wait_us:
         job.count_from(now_us)  # limits the delay
-        # A client that has missed a clock step would misjudge a timestamp against a duration.
-        is_comparable = not_before is None or expires_secs is None
-        if is_comparable and expires_us is not None and expires_us <= (job.not_before or 0):
+        if _expires_before_due(job) and exact_now_us is not None:
+            job.count_from(exact_now_us())
+        if _expires_before_due(job):
             raise InvalidArgument("a debounced job would expire before it is due; shorten its delay or expire it later")
     return job
 
 
+def _expires_before_due(job: NewJob) -> bool:
+    return job.expires_at is not None and job.expires_at <= (job.not_before or 0)
+
+
 def new_jobs(
-    specs: Iterable[JobSpec], max_payload_bytes: int, now_us: int, atomic: bool, offset: int = 0
+    specs: Iterable[JobSpec],
+    max_payload_bytes: int,
+    now_us: int,
+    atomic: bool,
+    offset: int = 0,
+    exact_now_us: Clock | None = None,
 ) -> list[NewJob | InvalidArgument]:
     """Validate a batch of up to 1,000 jobs and 16 MiB of payload.
 
@@ -516,7 +529,7 @@ def new_jobs(
             values = field_values(spec)
             if len(values) != _SPEC_FIELDS:
                 raise InvalidType(f"a JobSpec must have {_SPEC_FIELDS} fields, not {len(values)}")
-            job = new_job(*values, max_payload_bytes, now_us, i, batch)
+            job = new_job(*values, max_payload_bytes, now_us, exact_now_us, i, batch)
             size_bytes += len(job.payload)
             jobs.append(job)
         except InvalidArgument as error:

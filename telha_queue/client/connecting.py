@@ -36,7 +36,7 @@ class RemoteQueue(Queue):
     """The server runs the reaper."""
 
     def _advance_clock(self, at_us: int) -> int:
-        """Only validate the step, which the server may refuse. The engine follows it afterwards."""
+        """Validate a step and return its time. The local clock advances only after the server accepts it."""
         now_us = self._now_us()
         return max(timestamp_us("now_us", at_us, now_us), now_us)
 

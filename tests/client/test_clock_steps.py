@@ -6,7 +6,7 @@ from unittest.mock import Mock
 import pytest
 
 from telha_queue import JobSpec, Queue, Scope, Unique, connect, connect_async
-from telha_queue.errors import PermissionDenied
+from telha_queue.errors import InvalidArgument, PermissionDenied
 from telha_queue.search import JobFilter
 from tests.async_adapter import BlockingProxy, call_and_await, in_loop
 from tests.polling import wait_until
@@ -108,10 +108,22 @@ def test_keeper_renews_a_lease_that_started_after_a_missed_step(served, connect)
         wait_until(lambda: served.queue.get(ACME, held.job_id).lease_deadline > held.lease_deadline)
 
 
-def test_debounced_job_is_not_rejected_by_a_stale_clock(served, client):
-    due_us = step(served.queue) + MINUTE_US
-    job = client.enqueue(ACME, "later", not_before=due_us, expires_secs=120, unique=Unique.debounce("key", 600))
-    assert job.not_before == due_us < job.expires_at
+@pytest.mark.parametrize(
+    "enqueue",
+    [
+        lambda queue, held, **options: queue.enqueue(ACME, "later", **options),
+        lambda queue, held, **options: queue.enqueue_many(ACME, [JobSpec("later", **options)], atomic=True)[0],
+        lambda queue, held, **options: queue.enqueue_chained(held, [JobSpec("later", **options)])[0],
+    ],
+    ids=["single", "batch", "transaction"],
+)
+def test_debounced_job_is_judged_by_the_time_of_the_owner(served, client, enqueue):
+    held = client.lease_next(ACME, worker_id="w", lease_ttl_secs=7200)
+    options = {"not_before": step(served.queue) + MINUTE_US, "unique": Unique.debounce("key", 600)}
+    job = enqueue(client, held, expires_secs=120, **options)
+    assert job.not_before == options["not_before"] < job.expires_at
+    with pytest.raises(InvalidArgument, match="would expire before it is due"):
+        enqueue(client, held, expires_secs=1, **options)
 
 
 def test_refused_step_leaves_the_estimate_alone(served, connect, monkeypatch):

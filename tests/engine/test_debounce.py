@@ -249,13 +249,18 @@ def test_last_payload_of_each_producer_races_with_leases_and_is_never_lost(queue
 
 
 def test_invalid_debounce_is_rejected(queue, assert_rejected):
+    in_ten_secs = queue.now_us() + 10_000_000
     cases = [
         (Unique("k", on_conflict="debounce"), {}, "requires max_wait_secs"),
         (Unique("k", on_conflict="coalesce", max_wait_secs=5), {}, "applies only to on_conflict='debounce'"),
         (Unique.debounce("k", 0), {}, "max_wait_secs must be greater than 0"),
         *[(Unique.debounce("k", secs), {}, "max_wait_secs must be from 0") for secs in (-1, 1e12, float("nan"))],
         *[(Unique.debounce("k", secs), {}, "max_wait_secs must be a number") for secs in ("5", True)],
-        (KEY, {"expires_secs": 10}, "would expire before it is due"),
+        *[
+            (KEY, due | expiry, "would expire before it is due")
+            for due in ({}, {"delay_secs": None, "not_before": in_ten_secs})
+            for expiry in ({"expires_secs": 10}, {"expires_at": in_ten_secs})
+        ],
     ]
     for unique, options, message in cases:
         with assert_rejected(queue, InvalidArgument, case=message) as caught:
