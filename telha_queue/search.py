@@ -206,7 +206,8 @@ class Selection:
         """Yield the jobs of several states. Each page reads every state again, because jobs move between them."""
 
         def read(below: bytes, limit: int) -> JobRecords:
-            jobs, oldest_us = {}, since_us
+            jobs: dict[bytes, JobRecord] = {}
+            oldest_us = since_us
             for state in states:
                 page = engine.list_newest(self.scope, state, self.archived, oldest_us, below, limit)
                 jobs |= {position_of(job): job for job in page}
