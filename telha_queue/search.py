@@ -9,7 +9,9 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
-from itertools import groupby, takewhile
+from heapq import merge
+from itertools import takewhile
+from math import inf
 from operator import itemgetter
 from typing import NamedTuple
 
@@ -44,8 +46,9 @@ MAX_SCANNED_JOBS = 10_000
 SEARCH_FIELDS = ("since", "until", "id_prefix", "error", "cause", "worker", "header", "idempotency_key", "text")
 """The fields of a `JobFilter` that a listing in key order cannot evaluate."""
 _STATES = (JobState.PENDING, JobState.LEASED, *FINISHED_STATES)
-_READ_ORDER = (*FINISHED_STATES, JobState.LEASED, JobState.PENDING, JobState.LEASED)
-"""Finds a job that is retried, released or leased between two reads: its new state is read after its old one."""
+_UNFINISHED_READS = (JobState.LEASED, JobState.PENDING, JobState.LEASED)
+"""Reading in this order finds a job that is leased or released between two reads."""
+_PAGE_GROWTH = 4
 _WRITE_US = 100_000
 """An allowance for the time between the timestamp of a write and its commit."""
 _LEASE_ACTIVITY = ("extended", "checkpoint", "stats")
@@ -112,6 +115,14 @@ class SearchPage(NamedTuple):
     """The number of jobs that this call examined."""
 
 
+class _Scan(NamedTuple):
+    found: dict[bytes, tuple[bytes, JobRecord]]
+    """The matches and their positions, by job id."""
+    last: bytes | None
+    """The position at which the scan stopped, or None if it examined every candidate."""
+    scanned: int
+
+
 class Selection:
     """A validated `JobFilter`. Raises InvalidArgument for an invalid one."""
 
@@ -122,8 +133,8 @@ class Selection:
         self.states = [state for state in states if check.state(which.state) in (None, state)]
         self.kinds = check.kind_filter(which.kinds)
         self.archived = check.flag("archived", which.archived)
-        order = [state for state in (FINISHED_STATES if self.archived else _READ_ORDER) if state in self.states]
-        self._read_order = [state for state, _ in groupby(order)]
+        unfinished = [] if self.archived else [state for state in self.states if state not in FINISHED_STATES]
+        self._unfinished_states = _UNFINISHED_READS if len(unfinished) > 1 else unfinished
         self._recent_us = now_us - _WRITE_US
         self.created_before_us = _created_before_us(which, now_us)
         self._group = check.group_name(which.group)
@@ -170,52 +181,66 @@ class Selection:
             return _by_id(partial(engine.list_by_key, self.scope, self._key), before, page_jobs)
         if self._id_prefix is not None:
             return _by_id(partial(engine.list_by_id_prefix, self.scope, self._id_prefix), before, page_jobs)
-        return self._newest(engine, self._read_order, self._since_us, before, page_jobs)
+        completed = self._finished(engine, JobState.COMPLETED, self._since_us, before, page_jobs)
+        return _merged(completed, self._dead_and_unfinished(engine, before, page_jobs))
 
     def page(self, engine: Engine, limit: int, before: bytes | None, max_scanned: float) -> SearchPage:
         """Collect up to `limit` matches among at most `max_scanned` candidates, and the jobs that finish meanwhile."""
-        found, last, scanned = self._collect(self.candidates(engine, before, limit + 1), limit, max_scanned)
-        finished = [state for state in self._read_order if state in FINISHED_STATES]
-        if self._key is None and self._id_prefix is None and len(finished) < len(self._read_order):
+        found, last, scanned = self._scan(self.candidates(engine, before, limit + 1), limit, max_scanned)
+        if self._unfinished_states and self._key is None and self._id_prefix is None:
             # A job that finishes moves to the top of the order, which the scan has already passed.
-            recent = self._newest(engine, finished, max(self._since_us, self._recent_us), before, limit + 1)
-            passed = takewhile(lambda candidate: candidate[0] >= (last or b""), recent)
-            found |= self._collect(passed, limit, max_scanned)[0]
+            since_us = max(self._since_us, self._recent_us)
+            recent = _merged(*(self._finished(engine, each, since_us, before, limit + 1) for each in FINISHED_STATES))
+            found |= self._scan(_down_to(last, recent), limit, inf).found
         matches = sorted(found.values(), key=itemgetter(0), reverse=True)
         if len(matches) > limit:
             last = matches[limit - 1][0]
         return SearchPage([job for _, job in matches[:limit]], None if last is None else last.hex(), scanned)
 
-    def _collect(
-        self, candidates: Candidates, limit: int, max_scanned: float
-    ) -> tuple[dict[bytes, tuple[bytes, JobRecord]], bytes | None, int]:
-        """Return the matches by id, the position to continue from or None, and the number of jobs examined."""
+    def _scan(self, candidates: Candidates, limit: int, max_scanned: float) -> _Scan:
         found: dict[bytes, tuple[bytes, JobRecord]] = {}
         scanned, last = 0, b""
         for position, job in candidates:
             if len(found) == limit or scanned == max_scanned:
-                return found, last, scanned
+                return _Scan(found, last, scanned)
             scanned, last = scanned + 1, position
             if self.matches(job):
                 found.setdefault(job.key[-ID_BYTES:], (position, job))  # a retried job can have two positions
-        return found, None, scanned
+        return _Scan(found, None, scanned)
 
-    def _newest(
-        self, engine: Engine, states: Sequence[JobState], since_us: int, before: bytes | None, page_jobs: int
+    def _finished(
+        self, engine: Engine, state: JobState, since_us: int, before: bytes | None, page_jobs: int
     ) -> Candidates:
-        """Yield the jobs of several states. Each page reads every state again, because jobs move between them."""
+        return _pages(partial(self._read, engine, state, since_us), self._start(before), page_jobs)
 
-        def read(below: bytes, limit: int) -> JobRecords:
-            jobs: dict[bytes, JobRecord] = {}
-            oldest_us = since_us
-            for state in states:
-                page = engine.list_newest(self.scope, state, self.archived, oldest_us, below, limit)
-                jobs |= {position_of(job): job for job in page}
-                if len(page) == limit:  # no older job can be among the newest `limit`
-                    oldest_us = listed_at(page[-1])
-            return [jobs[position] for position in sorted(jobs, reverse=True)[:limit]]
+    def _dead_and_unfinished(self, engine: Engine, before: bytes | None, page_jobs: int) -> Candidates:
+        """A retry moves a job down the order, so unfinished jobs are read only after the dead jobs above them."""
+        before = self._start(before)
+        while before is not None:
+            page_jobs = min(page_jobs, MAX_BATCH_JOBS)
+            dead = self._read(engine, JobState.DEAD, self._since_us, before, page_jobs)
+            is_full = len(dead) == page_jobs
+            last, since_us = (position_of(dead[-1]), listed_at(dead[-1])) if is_full else (None, self._since_us)
+            unfinished = _pages(partial(self._read_unfinished, engine, since_us), before, page_jobs)
+            yield from _merged(((position_of(job), job) for job in dead), _down_to(last, unfinished))
+            before, page_jobs = last, page_jobs * _PAGE_GROWTH
 
-        return _pages(read, min(before or _LAST_POSITION, position_at(self._until_us)), page_jobs)
+    def _read_unfinished(self, engine: Engine, since_us: int, before: bytes, limit: int) -> JobRecords:
+        jobs: dict[bytes, JobRecord] = {}
+        for state in self._unfinished_states:
+            page = self._read(engine, state, since_us, before, limit)
+            jobs |= {position_of(job): job for job in page}
+            if len(page) == limit:  # no older job can be among the newest `limit`
+                since_us = listed_at(page[-1])
+        return [jobs[position] for position in sorted(jobs, reverse=True)[:limit]]
+
+    def _read(self, engine: Engine, state: JobState, since_us: int, before: bytes, limit: int) -> JobRecords:
+        if state not in self.states:
+            return []
+        return engine.list_newest(self.scope, state, self.archived, since_us, before, limit)
+
+    def _start(self, before: bytes | None) -> bytes:
+        return min(before or _LAST_POSITION, position_at(self._until_us))
 
 
 def read_cursor(after: str | None) -> bytes | None:
@@ -280,7 +305,7 @@ def _pages(
             yield before, job
         if len(page) < page_jobs:
             return
-        page_jobs *= 4
+        page_jobs *= _PAGE_GROWTH
 
 
 def _by_id(read: Callable[[bytes, int], JobRecords], before: bytes | None, page_jobs: int) -> Candidates:
@@ -291,3 +316,12 @@ def _by_id(read: Callable[[bytes, int], JobRecords], before: bytes | None, page_
         page_jobs,
         lambda job: position_at(0, job.key[-ID_BYTES:]),
     )
+
+
+def _merged(*streams: Candidates) -> Candidates:
+    return iter(merge(*streams, key=itemgetter(0), reverse=True))
+
+
+def _down_to(last: bytes | None, candidates: Candidates) -> Candidates:
+    """Stop below the position `last`, if there is one."""
+    return candidates if last is None else takewhile(lambda candidate: candidate[0] >= last, candidates)

@@ -42,16 +42,11 @@ class Transaction:
     """
 
     def __init__(
-        self,
-        commit: Callable[[WriteSet], TransactionResult],
-        now_us: Callable[[], int],
-        max_payload_bytes: int,
-        exact_now_us: Callable[[], int] | None = None,
+        self, commit: Callable[[WriteSet], TransactionResult], now_us: Callable[[], int], max_payload_bytes: int
     ) -> None:
         """Use `Queue.transaction` instead of calling this directly."""
         self._commit = commit
         self._now_us = now_us
-        self._exact_now_us = exact_now_us
         self._max_payload_bytes = max_payload_bytes
         self._work = WriteSet([], {}, [])
         self._order: list[tuple[Scope | None, int]] = []
@@ -92,14 +87,14 @@ class Transaction:
         New jobs are applied after all operations on existing jobs, regardless of call order. Durations such as
         `delay_secs` count from the commit.
         """
-        values = field_values(JobSpec(kind, payload, **options))
-        self._add_jobs(scope, [new_job(*values, self._max_payload_bytes, self._now_us(), self._exact_now_us)])
+        spec = JobSpec(kind, payload, **options)
+        self._add_jobs(scope, [new_job(*field_values(spec), self._max_payload_bytes, self._now_us())])
 
     def enqueue_many(self, scope: Scope, jobs: Iterable[JobSpec]) -> None:
         """Enqueue several jobs. Each may depend on earlier jobs in the list."""
         scope_key(scope)
         offset = len(self._work.groups.get(scope, ()))
-        checked = new_jobs(jobs, self._max_payload_bytes, self._now_us(), True, offset, self._exact_now_us)
+        checked = new_jobs(jobs, self._max_payload_bytes, self._now_us(), True, offset)
         self._add_jobs(scope, checked)  # type: ignore[arg-type]
 
     def complete(self, lease: JobRecord | Lease, *, result: bytes | None = None, late: str = "refuse") -> None:

@@ -34,11 +34,7 @@ class AsyncEngine(ServerEngine):
             wait(asyncio.wait(self._release_tasks))
         super().close()
 
-    # Records and transactions may call these outside a greenlet, where no RPC can be made.
-
-    def sync_clock(self) -> None:
-        if in_greenlet():
-            super().sync_clock()
+    # Records call these on attribute access, possibly outside a greenlet, where no RPC can be made.
 
     def scope_of(self, scope: bytes) -> Scope:
         """Outside a greenlet, use the name that `_resolve_scopes` cached when the record arrived."""
