@@ -18,6 +18,7 @@ import time
 from collections.abc import Callable, Iterable, Mapping
 from contextlib import ExitStack, nullcontext
 from copy import copy
+from functools import cache
 from typing import TYPE_CHECKING, Any, Self
 from uuid import UUID
 
@@ -276,7 +277,7 @@ class Queue(QueueBase):
         key = scope_key(scope)
         now_us = self._now_us()
         candidates = new_jobs(
-            jobs, self._max_payload_bytes, now_us, check.flag("atomic", atomic), 0, self._exact_now_us
+            jobs, self._max_payload_bytes, now_us, check.flag("atomic", atomic), exact_now_us=self._exact_now_us
         )
         if candidates and key not in self._named_scopes and scope.name is not None:
             self._store_scope_name(key, scope.name)
@@ -503,9 +504,7 @@ class Queue(QueueBase):
         """
         self._now_us()  # raises StoreForked in a forked child
         needs_sync = durability is not None and check.requires_sync(durability)
-        return Transaction(
-            lambda work: self._commit(work, needs_sync), self._now_us, self._max_payload_bytes, self._exact_now_us
-        )
+        return Transaction(lambda work: self._commit(work, needs_sync), self._now_us, self._max_payload_bytes)
 
     def using(self, connection: object, *, notify: bool = False) -> Queue:
         """Return a view of a PostgreSQL queue that writes inside the application's own transaction.
@@ -1317,9 +1316,13 @@ class Queue(QueueBase):
             if scope.key not in self._named_scopes and scope.name is not None:
                 self._store_scope_name(scope.key, scope.name)
         groups, now_us = work.engine_groups(), self._now_us()
-        for group in groups:
-            for job in group.jobs:
-                job.count_from(now_us)
+        jobs = [job for group in groups for job in group.jobs]
+        for job in jobs:
+            job.count_from(now_us)
+        if debounced := [job for job in jobs if job.max_wait_us]:
+            exact_now_us = cache(self._exact_now_us)  # one call to the owner at most
+            for job in debounced:
+                check.debounce_times(job, exact_now_us)
         result = self._engine.transact(work.changes, groups, work.puts, now_us)
         if needs_sync:
             self._fsync()

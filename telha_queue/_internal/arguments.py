@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterable, Mapping, Sequence
+from functools import cache
 from itertools import islice
 from typing import TypeVar
 from uuid import UUID
@@ -462,7 +463,7 @@ def new_job(
 ) -> NewJob:
     """Validate a job to enqueue. `position` is its index in `batch`.
 
-    `now_us` may be a client's estimate. `exact_now_us` is called only to confirm a rejection that depends on it.
+    `now_us` may be a client's estimate. See `debounce_times` for `exact_now_us`.
     """
     due_us = not_before_us(not_before, delay_secs, now_us)
     expires_us = expiry_us(expires_at, expires_secs, now_us)
@@ -494,15 +495,24 @@ def new_job(
     )
     if max_wait_us:
         job.count_from(now_us)  # limits the delay
-        if _expires_before_due(job) and exact_now_us is not None:
-            job.count_from(exact_now_us())
-        if _expires_before_due(job):
-            raise InvalidArgument("a debounced job would expire before it is due; shorten its delay or expire it later")
+        debounce_times(job, exact_now_us)
     return job
 
 
-def _expires_before_due(job: NewJob) -> bool:
-    return job.expires_at is not None and job.expires_at <= (job.not_before or 0)
+def debounce_times(job: NewJob, exact_now_us: Clock | None) -> None:
+    """Reject a debounced job that would expire before it is due.
+
+    A job with a timestamp is judged by `exact_now_us`. Without that clock it passes, and must be checked again later.
+    """
+    if job.timing is None or job.not_before is None or job.expires_at is None:
+        return
+    not_before, _, expires_us, _ = job.timing
+    if not_before is not None or expires_us is None:
+        if exact_now_us is None:
+            return
+        job.count_from(exact_now_us())
+    if job.expires_at <= job.not_before:
+        raise InvalidArgument("a debounced job would expire before it is due; shorten its delay or expire it later")
 
 
 def new_jobs(
@@ -522,6 +532,7 @@ def new_jobs(
     size_bytes = 0
     items = spec_list("jobs", specs)
     batch = BatchIndex(items, offset) if atomic else None
+    exact_now_us = None if exact_now_us is None else cache(exact_now_us)  # one call to the owner at most
     for i, spec in enumerate(items):
         try:
             if not isinstance(spec, JobSpec):

@@ -237,7 +237,8 @@ class _Importer:
             if line.problem:
                 raise InvalidArgument(line.problem)
             job = _Job(line.number, *job_lines.parse_line(line.text, self._defaults))
-            new_job(*field_values(job.spec), self._max_payload_bytes, now_us)  # so a dry run finds the same errors
+            # Validate here, so that a dry run finds the same errors.
+            new_job(*field_values(job.spec), self._max_payload_bytes, now_us, lambda: now_us)
         except InvalidArgument as error:
             self._problems[line.number] = str(error)
             if job and job.source and type(job.spec.expires_at) is int and job.spec.expires_at <= now_us:

@@ -108,22 +108,30 @@ def test_keeper_renews_a_lease_that_started_after_a_missed_step(served, connect)
         wait_until(lambda: served.queue.get(ACME, held.job_id).lease_deadline > held.lease_deadline)
 
 
+def enqueue_in_transaction(queue, **options):
+    with BlockingProxy(queue._target.transaction()) if type(queue) is BlockingProxy else queue.transaction() as tx:
+        tx.enqueue(ACME, "later", **options)
+    return tx.jobs[0]
+
+
 @pytest.mark.parametrize(
     "enqueue",
     [
-        lambda queue, held, **options: queue.enqueue(ACME, "later", **options),
-        lambda queue, held, **options: queue.enqueue_many(ACME, [JobSpec("later", **options)], atomic=True)[0],
-        lambda queue, held, **options: queue.enqueue_chained(held, [JobSpec("later", **options)])[0],
+        lambda queue, **options: queue.enqueue(ACME, "later", **options),
+        lambda queue, **options: queue.enqueue_many(ACME, [JobSpec("later", **options)], atomic=True)[0],
+        enqueue_in_transaction,
     ],
     ids=["single", "batch", "transaction"],
 )
 def test_debounced_job_is_judged_by_the_time_of_the_owner(served, client, enqueue):
-    held = client.lease_next(ACME, worker_id="w", lease_ttl_secs=7200)
     options = {"not_before": step(served.queue) + MINUTE_US, "unique": Unique.debounce("key", 600)}
-    job = enqueue(client, held, expires_secs=120, **options)
+    job = enqueue(client, expires_secs=120, **options)
     assert job.not_before == options["not_before"] < job.expires_at
     with pytest.raises(InvalidArgument, match="would expire before it is due"):
-        enqueue(client, held, expires_secs=1, **options)
+        enqueue(client, expires_secs=1, **options)
+    expires_at = step(served.queue) + MINUTE_US
+    with pytest.raises(InvalidArgument, match="would expire before it is due"):
+        enqueue(client, delay_secs=120, expires_at=expires_at, unique=options["unique"])
 
 
 def test_refused_step_leaves_the_estimate_alone(served, connect, monkeypatch):
