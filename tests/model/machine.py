@@ -5,11 +5,13 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable
 from typing import Any
+from unittest.mock import patch
 from uuid import UUID
 
 from telha_queue import JobRecord, JobState, Lease, Queue, QueueConfig, Scope
 from telha_queue.engines.memory import MemoryEngine
-from telha_queue.errors import IdempotencyConflict, JobError, LeaseConflict, UniqueConflict
+from telha_queue.engines.rules.limits import Backlog
+from telha_queue.errors import BacklogFull, IdempotencyConflict, JobError, JobNotFound, LeaseConflict, UniqueConflict
 from telha_queue.job import ReapReport
 from telha_queue.testing import ManualClock
 from tests.model import invariants
@@ -23,6 +25,7 @@ FAMILIES = ("f", "g")
 RANDOM_ID_MASK = 2**62 - 1
 PAGE_JOBS = 1000
 LEASE_CALLS = ("lease_next", "lease_next_any", "lease_many", "complete_and_lease")
+REPORTED_BEFORE_BACKLOG = (IdempotencyConflict, UniqueConflict, JobNotFound)
 
 
 class ObservedClock(ManualClock):
@@ -59,6 +62,7 @@ class Machine:
         self._lease_conflict = False
         self._id_bits: list[int] = []
         self._engine = engines.open(config)
+        self._is_postgres = self._engine.capabilities.networked and not self._engine.capabilities.remote
         self._memory = MemoryEngine(config, id_bits=lambda _: self._id_bits.pop(0) if self._id_bits else 0)
         self.attach_queues()
         if all_features:
@@ -85,6 +89,10 @@ class Machine:
         new_ids = {job.created_at: job.job_id for job in _records(actual) if job.job_id not in self.jobs}
         self._id_bits = [job_id.int & RANDOM_ID_MASK for _, job_id in sorted(new_ids.items())]
         expected = _invoke(self.reference, operation, args, kwargs)
+        if isinstance(expected, BacklogFull) and isinstance(actual, REPORTED_BEFORE_BACKLOG) and self._is_postgres:
+            # PostgreSQL checks the backlog last. Without it, the reference must reject the call for the same reason.
+            with patch.object(Backlog, "require_room"):
+                expected = _invoke(self.reference, operation, args, kwargs)
         if isinstance(actual, (IdempotencyConflict, UniqueConflict)) and actual.job_id not in self.jobs:
             # The conflict is with a job of the same call. That job was not stored, so its ids differ.
             _assert_equal(f"error of {name}", type(actual), type(expected))
