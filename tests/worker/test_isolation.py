@@ -184,10 +184,9 @@ def test_slow_item_after_quick_ones_delays_no_other(monkeypatch):
             last_ran.set()
 
     def submit_more():
-        if is_submitting.acquire(blocking=False):
+        with is_submitting:  # a thread that skipped its turn could leave both asleep with batches left
             if batch := next(batches, None):
                 pool.submit(*batch)
-            is_submitting.release()
 
     monkeypatch.setattr("telha_queue.worker.thread_pool._QUICK_ITEM_SECS", 20)
     last_ran, finished, is_submitting = threading.Event(), threading.Event(), threading.Lock()
