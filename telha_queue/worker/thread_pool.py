@@ -12,7 +12,6 @@ import time
 from collections import deque
 from collections.abc import Callable
 from contextvars import Context
-from queue import Empty, SimpleQueue
 from typing import Generic, TypeVar
 
 log = logging.getLogger("telha_queue.worker")
@@ -44,7 +43,8 @@ class ThreadPool(Generic[T]):
         self._run = run
         self._on_idle = on_idle
         self._items: deque[T] = deque()
-        self._wakeups: SimpleQueue[None] = SimpleQueue()
+        self._sleepers: deque[threading.Lock] = deque()
+        """A held lock for each sleeping thread; releasing it wakes the thread."""
         self._lock = threading.Lock()
         self.has_standby = False
         """True if a thread is about to take an item or to call `on_idle` without being woken."""
@@ -53,7 +53,6 @@ class ThreadPool(Generic[T]):
         self._quick_until = 0.0
         self._is_stopped = False
         self._count = 0
-        self._sleeping = 0
         self._last_number = 0
         self._busy_ids: set[int] = set()
         self._abandoned_ids: set[int] = set()
@@ -86,17 +85,15 @@ class ThreadPool(Generic[T]):
         """Ask each thread to exit once it is idle. Does not wait."""
         with self._lock:
             self._is_stopped = True
-            for _ in range(self._sleeping):
-                self._wakeups.put(None)
-            self._sleeping = 0
+            while self._sleepers:
+                self._sleepers.pop().release()
 
     def _wake_one(self) -> None:
         with self._lock:
             if self._is_waking or not self._items:
                 return
-            if self._sleeping:
-                self._sleeping -= 1
-                self._wakeups.put(None)
+            if self._sleepers:
+                self._sleepers.popleft().release()
                 self.has_standby = self._is_waking = True
             elif self._count < self._max_threads and self._add_thread_locked():
                 self.has_standby = self._is_waking = True
@@ -116,7 +113,8 @@ class ThreadPool(Generic[T]):
         return True
 
     def _thread_main(self) -> None:
-        ident = threading.get_ident()
+        ident, wakeup = threading.get_ident(), threading.Lock()
+        wakeup.acquire()
         while True:
             with self._lock:
                 self.has_standby = self._is_waking = False
@@ -134,24 +132,21 @@ class ThreadPool(Generic[T]):
                         if self._is_stopped:
                             self._count -= 1
                             return
-                        self._sleeping += 1
+                        self._sleepers.append(wakeup)
                         naps = not self._is_napping and time.monotonic() < self._quick_until
                         if naps:
                             self.has_standby = self._is_napping = True
             if naps:
-                self._nap()
+                self._nap(wakeup)
             else:
-                self._wakeups.get()
+                wakeup.acquire()
 
-    def _nap(self) -> None:
-        try:
-            self._wakeups.get(timeout=_NAP_SECS)
-        except Empty:
+    def _nap(self, wakeup: threading.Lock) -> None:
+        # Not `SimpleQueue.get(timeout)`: before Python 3.13, it never times out if the thread is delayed that long.
+        if not wakeup.acquire(timeout=_NAP_SECS):
             with self._lock:
-                if self._sleeping:
-                    self._sleeping -= 1
-                else:
-                    self._wakeups.get()  # it was sent just after the timeout
+                if not wakeup.acquire(blocking=False):  # otherwise it was released just after the timeout
+                    self._sleepers.remove(wakeup)
         self._is_napping = False
 
     def _run_items(self, ident: int) -> None:

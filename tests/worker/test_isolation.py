@@ -9,6 +9,7 @@ import importlib
 import sys
 import threading
 from queue import SimpleQueue
+from types import SimpleNamespace
 
 import pytest
 
@@ -195,3 +196,19 @@ def test_slow_item_after_quick_ones_delays_no_other(monkeypatch):
     pool.submit("quick")
     assert finished.wait(20)
     pool.stop()
+
+
+def test_nap_ends_if_its_thread_is_delayed_past_the_timeout(monkeypatch):
+    # Any delay exceeds this timeout. With a stopped clock all items are quick, so the thread naps repeatedly.
+    monkeypatch.setattr("telha_queue.worker.thread_pool._NAP_SECS", 1e-9)
+    monkeypatch.setattr("telha_queue.worker.thread_pool.time", SimpleNamespace(monotonic=lambda: 0))
+    was_idle = threading.Event()
+    pool = ThreadPool("test", 1, lambda item: None, was_idle.set)
+    try:
+        for _ in range(10_000):
+            pool.submit(*range(8))
+            for _ in range(3):
+                assert was_idle.wait(20)
+                was_idle.clear()
+    finally:
+        pool.stop()
