@@ -157,6 +157,13 @@ bench-dashboard: rocksdb build ## Benchmark the dashboard with a million jobs (6
 	@$(INSTALL) ".[bench]"
 	@touch $@
 
+# pip compiles the peers. With PYTHONDONTWRITEBYTECODE set, each of our processes would compile its modules again.
+.PHONY: bytecode
+bytecode: .venv/.made
+	@$(PY) -m compileall -q telha_queue bench
+
+bench bench-peers bench-tasks bench-workflows bench-postgres bench-celery bench-limits bench-dashboard: bytecode
+
 # Benchmarks link the bundled RocksDB.
 .PHONY: bench bench-check bench-options bench-pytest
 bench bench-check bench-options bench-pytest: export TELHA_ROCKSDB = bundled
