@@ -5,6 +5,7 @@ from __future__ import annotations
 import logging
 import os
 import threading
+import time
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, suppress
@@ -31,7 +32,7 @@ from telha_queue.shared.protocol import SOCKET_NAME
 from telha_queue.shared.service import Service
 from telha_queue.worker.logs import enable_loggers
 
-_SIGNAL_POLL_SECS = 1
+_STOP_POLL_SECS = 0.05
 _DIRECTORY_POLL_SECS = 0.1
 
 _log = logging.getLogger("telha_queue.server")
@@ -78,10 +79,13 @@ class Server:
 
     def wait(self) -> None:
         """Block until `stop` is called. Raises InvalidPath if the queue's directory is deleted."""
+        # Polling runs the handlers of signals delivered to other threads. `SimpleQueue.get(timeout)` can block forever
+        # before Python 3.13, if a handler outlasts the timeout, and a signal handler cannot release gevent's locks.
         while self._deletion is None:
-            with suppress(Empty):  # wake periodically to handle signals delivered to other threads
-                self._stop_requests.get(timeout=_SIGNAL_POLL_SECS)
+            with suppress(Empty):
+                self._stop_requests.get_nowait()
                 break
+            time.sleep(_STOP_POLL_SECS)
         if self._deletion is not None:
             raise self._deletion
 

@@ -9,7 +9,9 @@ import signal
 import socket
 import subprocess
 import sys
+import threading
 from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import httpx2
@@ -87,6 +89,30 @@ def test_embedded_server_follows_a_rename_but_stops_after_a_deletion(tmpfs_path:
             connect(server.listeners[0].address, patience_secs=0.1)
         with pytest.raises(InvalidPath, match="was deleted"):
             server.wait()
+
+
+def test_wait_handles_signals_of_other_threads_after_a_delay(tmpfs_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    def send_signals() -> None:
+        try:
+            for _ in range(200):
+                for thread in (threading.main_thread(), threading.current_thread()):
+                    handled.clear()
+                    signal.pthread_kill(thread.ident, signal.SIGUSR1)
+                    wait_until(lambda: handled, poll_secs=0.0001)
+        finally:
+            server.stop()
+
+    monkeypatch.setattr("telha_queue.server.serve._STOP_POLL_SECS", 20e-6)  # a signal handler outlasts this
+    handled: list[int] = []
+    previous = signal.signal(signal.SIGUSR1, lambda number, _: handled.append(number))
+    try:
+        with Queue.open(tmpfs_path / "jobs") as queue, ThreadPoolExecutor() as pool:
+            server = Server(queue, tmpfs_path / "jobs", ServerSettings(http=None))
+            sending = pool.submit(send_signals)
+            server.wait()
+            sending.result()
+    finally:
+        signal.signal(signal.SIGUSR1, previous)
 
 
 @pytest.mark.matrix
