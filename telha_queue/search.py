@@ -191,7 +191,7 @@ class Selection:
             # A job that finishes moves to the top of the order, which the scan has already passed.
             since_us = max(self._since_us, self._recent_us)
             recent = _merged(*(self._finished(engine, each, since_us, before, limit + 1) for each in FINISHED_STATES))
-            found |= self._scan(_down_to(last, recent), limit, inf).found
+            found |= self._scan(_down_to(last, recent), limit + 1, inf).found  # an extra match sets the cursor
         matches = sorted(found.values(), key=itemgetter(0), reverse=True)
         if len(matches) > limit:
             last = matches[limit - 1][0]

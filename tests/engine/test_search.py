@@ -96,6 +96,18 @@ def test_job_that_finishes_during_a_search_displaces_the_last_of_a_full_page(que
     assert ids(queue.search(JobFilter(), after=page.after).jobs) == [older.job_id]
 
 
+def test_more_jobs_than_a_page_finish_during_a_search(queue, clock):
+    for after_read in range(5):
+        which = JobFilter(Scope.named(f"read {after_read}"))
+        jobs = queue.enqueue_many(which.scope, [JobSpec("embed")] * 5)
+        leases = queue.lease_many(which.scope, 5, worker_id="w")
+        clock.advance(secs=1)
+        page, has_moved = search_interrupted(queue, which, 2, after_read, partial(queue.complete_many, leases))
+        assert has_moved
+        assert page.after is not None
+        assert sorted(ids(page.jobs + queue.search(which, after=page.after).jobs)) == sorted(ids(jobs))
+
+
 def test_jobs_that_have_just_finished_stay_on_their_page(queue, clock):
     job = dead(queue)
     clock.advance(secs=0.001)
