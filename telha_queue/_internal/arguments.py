@@ -502,12 +502,14 @@ def new_job(
 def debounce_times(job: NewJob, exact_now_us: Clock | None) -> None:
     """Reject a debounced job that would expire before it is due.
 
-    A job with a timestamp is judged by `exact_now_us`. Without that clock it passes, and must be checked again later.
+    A job with a timestamp is judged by `exact_now_us`, from which its durations are counted again. Without that clock
+    it passes, and must be checked again later.
     """
     if job.timing is None or job.not_before is None or job.expires_at is None:
         return
     not_before, _, expires_us, _ = job.timing
-    if not_before is not None or expires_us is None:
+    has_timestamp = not_before is not None or expires_us is None
+    if has_timestamp:
         if exact_now_us is None:
             return
         job.count_from(exact_now_us())
