@@ -143,7 +143,7 @@ bench-celery: rocksdb build .venv/.peers ## Compare with Celery on Redis (3 minu
 
 .PHONY: bench-limits
 bench-limits: export TELHA_ROCKSDB = bundled
-bench-limits: rocksdb build ## Benchmark leases under limits on both engines (3 minutes): make bench-limits [ARGS=--quick]
+bench-limits: rocksdb build ## Benchmark leases under limits on both engines (6 minutes): make bench-limits [ARGS=--quick]
 	@$(SYSTEM) bundled postgresql
 	@$(PY) -m bench.limits $(ARGS)
 
