@@ -157,7 +157,7 @@ bench-dashboard: rocksdb build ## Benchmark the dashboard with a million jobs (6
 	@$(INSTALL) ".[bench]"
 	@touch $@
 
-# pip compiles the peers. With PYTHONDONTWRITEBYTECODE set, each of our processes would compile its modules again.
+# pip writes the peers' bytecode. Without ours, PYTHONDONTWRITEBYTECODE would add compilation to our start-up times.
 .PHONY: bytecode
 bytecode: .venv/.made
 	@$(PY) -m compileall -q telha_queue bench

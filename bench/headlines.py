@@ -245,11 +245,12 @@ def _workflows() -> list[str]:
 def _celery() -> list[str]:
     celery = Results("celery")
     publishing, consuming = (celery.span(f".*, {phase}, .*") for phase in ("publishing", "consuming"))
-    losses = [
-        f"Redis ({phase}, `{mode}`, {results})"
+    cases = "; ".join(
+        f"{phase}, `{mode}`, {results}"
         for phase, mode, results in product(("publishing", "consuming"), MODES, ("no results", "with results"))
         if _number(celery.value(f".*, {phase}, {mode}, {results}")) < 1
-    ]
+    )
+    losses = [f"Redis ({cases})"] if cases else []
     return [
         f"[Celery on telha-queue](../guides/celery.md) publishes no-op tasks {publishing} times as fast as on Redis, "
         f"and consumes them {consuming} times as fast.{_slower_sentence(losses)}"
