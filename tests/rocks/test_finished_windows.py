@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import shutil
 import threading
+from concurrent.futures import ThreadPoolExecutor
 from random import Random
 
 import pytest
@@ -110,3 +111,17 @@ def test_windows_filled_during_writes_miss_no_job(open_queue):
     scans = engine.finished_scans()
     assert_matches_scan(queue, state=JobState.DEAD)
     assert engine.finished_scans() == scans
+
+
+def test_job_is_listed_as_soon_as_it_is_seen_to_finish(path):
+    # In a group commit, a job's row changes while its writer still sleeps.
+    with Queue.open(path) as queue, ThreadPoolExecutor(8) as pool:
+        for number in range(scaled(2500)):
+            scope = Scope.named(str(number))
+            queue.enqueue_many(scope, [JobSpec("embed")] * 8)
+            writes = pool.map(queue.complete, queue.lease_many(scope, 8, worker_id="w"))
+            completed = 0
+            while completed < 8:
+                completed = len(queue.list(scope, state=JobState.COMPLETED))
+                assert len(queue.list(scope, state=JobState.COMPLETED, newest=True)) >= completed
+            list(writes)
