@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import os
 import re
+import sys
 from collections.abc import Callable
-from typing import TypeVar
+from typing import IO, Any, TypeVar
 
 import click
 
@@ -70,6 +71,28 @@ def integer(option: str, low: int, high: int | None = None) -> Callable[[str], i
         return value
 
     return convert
+
+
+def limit(text: str) -> int:
+    """Parse a --limit that has no upper bound. The result is capped at the largest count that `islice` accepts."""
+    return min(integer("--limit", 1)(text), sys.maxsize)
+
+
+def require_stdin() -> None:
+    """Raise CommandError if the process was started without standard input."""
+    if sys.stdin is None:
+        raise CommandError("standard input is closed")
+
+
+class _InputFile(click.File):
+    def convert(self, value: Any, param: click.Parameter | None, ctx: click.Context | None) -> IO[Any]:
+        if value == "-":
+            require_stdin()
+        return super().convert(value, param, ctx)
+
+
+INPUT = _InputFile("rb")
+"""A binary file to read, or - for standard input."""
 
 
 def secs(text: str | float) -> float:

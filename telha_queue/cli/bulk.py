@@ -34,7 +34,7 @@ _bulk_options = filters.combine(
     filters.filter_options,
     click.option("--older-secs", type=arguments.secs, metavar="SECS", help="Only jobs enqueued at least SECS ago."),
     click.option("--dry-run", is_flag=True, help="Show the matching jobs without changing them."),
-    click.option("--limit", metavar="N", type=arguments.integer("--limit", 1), help="Process at most N jobs."),
+    click.option("--limit", metavar="N", type=arguments.limit, help="Process at most N jobs."),
     click.option("--per-second", type=float, metavar="N", help="Process at most N jobs per second."),
     click.option("--after", metavar="CURSOR", help="Resume from the cursor printed by a run with --limit."),
 )

@@ -37,7 +37,7 @@ _LOOKUP_PARAMS = ("id_prefix", "idempotency_key")
 @filters.ready_option
 @filters.archived_option
 @click.option("--newest", is_flag=True, help="Write the newest jobs first, instead of in queue order.")
-@click.option("--limit", metavar="N", type=arguments.integer("--limit", 1), help="Export at most N jobs.")
+@click.option("--limit", metavar="N", type=arguments.limit, help="Export at most N jobs.")
 @click.option(
     "--output",
     metavar="FILE",
@@ -63,7 +63,7 @@ def export(
         has_total = not ready and which == JobFilter(which.scope, which.state, which.kinds)
         which = which._replace(before=max(now_us, queue.last_seen_us()) + 1)  # new jobs must not prolong the export
         jobs = _newest_first(queue, which) if is_search else listing.in_queue_order(queue, which, ready)
-        jobs = islice(filter(_is_current, jobs), limit and min(limit, sys.maxsize))
+        jobs = islice(filter(_is_current, jobs), limit)
         first = list(islice(jobs, 1))  # an invalid or forbidden filter must not truncate the output file
         stream = None if dry_run else stack.enter_context(open_output(output))
         exporter = _Exporter(queue, stream, now_us)

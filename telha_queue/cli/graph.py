@@ -52,7 +52,7 @@ class Branch(NamedTuple):
 @click.option(
     "--limit",
     metavar="N",
-    type=arguments.integer("--limit", 1),
+    type=arguments.limit,
     default=10,
     show_default=True,
     help="Neighbours to draw per job and direction; the rest are only counted.",

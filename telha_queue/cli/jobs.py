@@ -50,7 +50,7 @@ _not_before_option = click.option(
 @click.command()
 @queue_options
 @click.argument("kind", required=False)
-@click.option("--jsonl", type=click.File("rb"), metavar="FILE", help="Enqueue a job for each line of FILE; - is stdin.")
+@click.option("--jsonl", type=arguments.INPUT, metavar="FILE", help="Enqueue a job for each line of FILE; - is stdin.")
 @click.option("--dry-run", is_flag=True, help="With --jsonl: check the lines without enqueueing them.")
 @click.option(
     "--from-line",
@@ -66,7 +66,7 @@ _not_before_option = click.option(
     help="With --jsonl: read the job ids that an interrupted import saved in FILE.",
 )
 @click.option("--payload", metavar="TEXT", help="The payload, as UTF-8.")
-@click.option("--payload-file", type=click.File("rb"), help="Read the payload from a file; - is stdin.")
+@click.option("--payload-file", type=arguments.INPUT, help="Read the payload from a file; - is stdin.")
 @click.option(
     "--scope", metavar="SCOPE", type=arguments.scope, default="system", show_default=True, help="The job's scope."
 )

@@ -78,7 +78,7 @@ def remove_override(path: str | None, as_json: bool, name: str, **key: Any) -> N
     "--limit",
     "count",
     metavar="N",
-    type=arguments.integer("--limit", 1),
+    type=arguments.limit,
     default=100,
     show_default=True,
     help="Maximum number of overrides.",

@@ -37,7 +37,7 @@ PAGE_JOBS = 1000
 @click.option(
     "--limit",
     metavar="N",
-    type=arguments.integer("--limit", 1),
+    type=arguments.limit,
     default=50,
     show_default=True,
     help="Maximum number of jobs.",

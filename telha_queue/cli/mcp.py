@@ -7,6 +7,7 @@ import asyncio
 import click
 
 from telha_queue._internal.extras import install_command
+from telha_queue.cli.arguments import require_stdin
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.exits import CommandError
 from telha_queue.cli.options import path_option, server_option
@@ -21,6 +22,7 @@ def mcp(path: str | None, write: bool) -> None:
 
     Read-only unless --write is given. Agents that use HTTP can connect to /mcp on telha serve instead.
     """
+    require_stdin()
     try:
         from telha_queue.server.mcp.service import serve_pipe
     except ImportError as missing:

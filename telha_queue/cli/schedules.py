@@ -49,7 +49,7 @@ _DEFINITION_OPTIONS = (
         help="Whether to skip a tick while an earlier run is unfinished (default allow).",
     ),
     click.option("--payload", metavar="TEXT", help="The payload of each job, as UTF-8."),
-    click.option("--payload-file", type=click.File("rb"), help="Read the payload from a file; - is stdin."),
+    click.option("--payload-file", type=arguments.INPUT, help="Read the payload from a file; - is stdin."),
     click.option(
         "--priority", metavar="N", type=arguments.integer("--priority", 0, 255), help="0 to 255 (default 128)."
     ),

@@ -84,9 +84,10 @@ def test_next_page_hints_cover_all_jobs(telha: Telha, ids: list[str]) -> None:
     assert seen == ids
 
 
-def test_last_page_has_no_hint(telha: Telha, ids: list[str]) -> None:
-    result = telha("jobs", "list", "--limit", 7)
-    assert result.stderr == ""
+@pytest.mark.parametrize("limit", [7, 10**30])
+def test_last_page_has_no_hint(telha: Telha, ids: list[str], limit: int) -> None:
+    result = telha("jobs", "list", "--limit", limit)
+    assert (result.exit_code, result.stderr) == (0, "")
 
 
 @pytest.mark.matrix
