@@ -502,8 +502,8 @@ def new_job(
 def debounce_times(job: NewJob, exact_now_us: Clock | None) -> None:
     """Reject a debounced job that would expire before it is due.
 
-    A job with a timestamp is judged by `exact_now_us`, from which its durations are counted again. Without that clock
-    it passes, and must be checked again later.
+    If the job was given a timestamp, its relative times are first recomputed in place from `exact_now_us`. Without that
+    clock, such a job passes and must be checked again later.
     """
     if job.timing is None or job.not_before is None or job.expires_at is None:
         return

@@ -79,8 +79,9 @@ class Server:
 
     def wait(self) -> None:
         """Block until `stop` is called. Raises InvalidPath if the queue's directory is deleted."""
-        # Polling runs the handlers of signals delivered to other threads. `SimpleQueue.get(timeout)` can block forever
-        # before Python 3.13, if a handler outlasts the timeout, and a signal handler cannot release gevent's locks.
+        # Poll, so that the main thread handles signals delivered to other threads. Before Python 3.13,
+        # `SimpleQueue.get(timeout)` can block forever if a handler outlasts the timeout. A lock would not work either:
+        # under gevent, a signal handler cannot release it.
         while self._deletion is None:
             with suppress(Empty):
                 self._stop_requests.get_nowait()

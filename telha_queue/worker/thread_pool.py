@@ -142,7 +142,7 @@ class ThreadPool(Generic[T]):
                 wakeup.acquire()
 
     def _nap(self, wakeup: threading.Lock) -> None:
-        # Not `SimpleQueue.get(timeout)`: before Python 3.13, it never times out if the thread is delayed that long.
+        # Before Python 3.13, `SimpleQueue.get(timeout)` can block forever if the thread is delayed past the timeout.
         if not wakeup.acquire(timeout=_NAP_SECS):
             with self._lock:
                 if not wakeup.acquire(blocking=False):  # otherwise it was released just after the timeout
