@@ -74,8 +74,7 @@ def test_cancelling_ends_the_wait_and_frees_its_thread(live_app: App, monkeypatc
 
     async def main() -> None:
         waits = [asyncio.create_task(handle.result_async(3600)) for _ in range(30)]
-        await asyncio.sleep(0)  # starts the tasks; a call whose thread has already finished need not yield
-        await handle.record_async()
+        await asyncio.create_task(handle.record_async())  # tasks start in order, so the waits have started
         for wait in waits:
             wait.cancel()
         await asyncio.wait(waits, timeout=TIMEOUT_SECS)
