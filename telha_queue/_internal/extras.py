@@ -32,7 +32,10 @@ def install_command(extra: str) -> str:
 
     It names the dependencies instead of this project, which is not on a package index: an installer could fetch an
     unrelated package of the same name. It also needs neither the original source nor a recompilation.
+
+    If the extra does not support this interpreter, return advice instead.
     """
+    import sysconfig
     from importlib import metadata  # slow to import, and needed only after an error
 
     command = [sys.executable, "-m", "pip", "install"]
@@ -42,6 +45,8 @@ def install_command(extra: str) -> str:
         command = ["uv", "pip", "install", "--python", sys.executable]
     declared = distributions[0].requires if distributions else None
     requirements = sorted(set(_requirements(declared or [], extra)))
+    if sysconfig.get_config_var("Py_GIL_DISABLED") and any(each.startswith("grpcio") for each in requirements):
+        return "use a standard build of Python, because grpcio has no wheel for the free-threaded build"
     return shlex.join(command + (requirements or [f".[{extra}]"]))  # without metadata, this is an uninstalled checkout
 
 

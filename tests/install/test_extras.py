@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import shlex
 import sys
+import sysconfig
 from importlib import metadata
 from pathlib import Path
 
@@ -27,8 +28,17 @@ def test_names_dependencies(tmp_path: Path, monkeypatch, installer: str, command
     (tmp_path / "METADATA").write_text(METADATA)
     (tmp_path / "INSTALLER").write_text(f"{installer}\n")
     monkeypatch.setattr(metadata, "distributions", lambda name: [metadata.PathDistribution(tmp_path)])
+    monkeypatch.setitem(sysconfig.get_config_vars(), "Py_GIL_DISABLED", 0)
     assert install_command("cli") == f"{shlex.join(command)} 'click>=8'"
     assert shlex.split(install_command("mcp")) == [*command, "grpcio>=1", "mcp<3,>=2"]
+
+
+def test_free_threaded_build_is_not_told_to_install_grpcio(tmp_path: Path, monkeypatch) -> None:
+    (tmp_path / "METADATA").write_text(METADATA)
+    monkeypatch.setattr(metadata, "distributions", lambda name: [metadata.PathDistribution(tmp_path)])
+    monkeypatch.setitem(sysconfig.get_config_vars(), "Py_GIL_DISABLED", 1)
+    assert install_command("server").startswith("use a standard build of Python")
+    assert shlex.split(install_command("cli")) == [*PIP, "click>=8"]
 
 
 def test_uninstalled_checkout(monkeypatch) -> None:
