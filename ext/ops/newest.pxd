@@ -51,9 +51,7 @@ cdef inline Status _list_finished(Store* store, NewestQuery query, size_t limit,
     cdef size_t wanted
     cdef size_t i
     cdef Status status
-    # Wait for writes in flight: a job that has left the leased rows reaches the windows only when its write ends.
-    store.observers.barrier.block()
-    store.observers.barrier.unblock()
+    store.observers.catch_up(store.database)
     while status.ok() and out.size() < limit:
         wanted = min(limit - out.size(), store.observers.finished.max_jobs())
         status = _read_window(store, query, wanted, &jobs)

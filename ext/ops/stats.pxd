@@ -59,10 +59,11 @@ cdef inline Status count_kinds(Store* store, const char* scope, List[KindCount]*
 
 
 cdef inline Status _load_counts(Store* store) noexcept nogil:
-    """Load the count cache if needed, unless there are too many (scope, kind) pairs. Requires a CallGuard."""
+    """Make the count cache current, unless there are too many (scope, kind) pairs. Requires a CallGuard."""
     cdef CountTable table
     cdef const Snapshot* snapshot
     cdef Status status
+    store.observers.catch_up(store.database)
     if store.observers.counts.check_availability() != COUNTS_NEED_SCAN:
         return status
     store.observers.barrier.block()

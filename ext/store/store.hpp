@@ -49,13 +49,15 @@ struct WriteObservers {
   struct Entry {
     ThreadBatch* staged;    // null if the write cannot have deltas
     uint64_t first_change;  // 0 if the write adds nothing to the feed
+    uint32_t rows;          // each takes one RocksDB sequence number
   };
 
   // begin() and end() bracket every write. begin() may append change rows to the batch.
   Entry begin(const Database& database, rocksdb::WriteBatch* batch, uint64_t now_us) noexcept {
     barrier.enter();
     empty_ranges.before_write(database, *batch);
-    return {thread_state_of(batch), feed.is_enabled() ? feed.begin_write(database, batch, now_us) : 0};
+    const uint64_t first_change = feed.is_enabled() ? feed.begin_write(database, batch, now_us) : 0;
+    return {thread_state_of(batch), first_change, batch->Count()};
   }
 
   void end(const Entry& entry, bool is_written) noexcept {
@@ -64,14 +66,30 @@ struct WriteObservers {
       if (!staged->finished_deltas.is_empty()) finished.apply(is_written, &staged->finished_deltas);
     }
     if (entry.first_change != 0) feed.end_write(entry.first_change, is_written);
+    if (is_written) ended_rows_.fetch_add(entry.rows);
     barrier.leave();
+  }
+
+  // Call before reading the counts or windows. A write's rows become visible before its end(), so without this wait
+  // the result could be older than a row that the caller has already read.
+  void catch_up(const Database& database) noexcept {
+    const uint64_t ended = ended_rows_.load();  // first, or a later write could make up for one that has not ended
+    if (ended == database.db()->GetLatestSequenceNumber()) return;
+    barrier.block();
+    ended_rows_.store(database.db()->GetLatestSequenceNumber());
+    barrier.unblock();
   }
 
   // Discards the counts and windows, which the next queries rebuild from the rows.
   void invalidate() noexcept {
     counts.invalidate();
     finished.invalidate();
+    ended_rows_.store(0);  // a reopen can lower the sequence number
   }
+
+ private:
+  // Never exceeds the database's sequence number, and equals it only if every visible write has ended.
+  std::atomic<uint64_t> ended_rows_{0};
 };
 
 inline std::string encode_be64(uint64_t number) noexcept {

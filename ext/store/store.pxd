@@ -42,6 +42,7 @@ cdef extern from "store/store.hpp" namespace "telha" nogil:
         JobCounts counts
         FinishedWindows finished
         ChangeFeed feed
+        void catch_up(const Database& database) noexcept
         void invalidate() noexcept
 
     cdef cppclass AtomicCounter "std::atomic<uint64_t>":

@@ -113,15 +113,24 @@ def test_windows_filled_during_writes_miss_no_job(open_queue):
     assert engine.finished_scans() == scans
 
 
-def test_job_is_listed_as_soon_as_it_is_seen_to_finish(path):
+@pytest.mark.parametrize(
+    "read_completed",
+    [
+        lambda queue, scope: len(queue.list(scope, state=JobState.COMPLETED, newest=True)),
+        lambda queue, scope: queue.counts(scope)[JobState.COMPLETED],
+        lambda queue, scope: queue.counts_by_kind(scope)["embed"][JobState.COMPLETED],
+    ],
+    ids=["newest", "counts", "counts_by_kind"],
+)
+def test_job_is_included_as_soon_as_it_is_seen_to_finish(path, read_completed):
     # In a group commit, a job's row changes while its writer still sleeps.
     with Queue.open(path) as queue, ThreadPoolExecutor(8) as pool:
-        for number in range(scaled(2500)):
+        for number in range(scaled(1000)):
             scope = Scope.named(str(number))
             queue.enqueue_many(scope, [JobSpec("embed")] * 8)
             writes = pool.map(queue.complete, queue.lease_many(scope, 8, worker_id="w"))
             completed = 0
             while completed < 8:
                 completed = len(queue.list(scope, state=JobState.COMPLETED))
-                assert len(queue.list(scope, state=JobState.COMPLETED, newest=True)) >= completed
+                assert read_completed(queue, scope) >= completed
             list(writes)
