@@ -49,8 +49,6 @@ _STATES = (JobState.PENDING, JobState.LEASED, *FINISHED_STATES)
 _UNFINISHED_READS = (JobState.LEASED, JobState.PENDING, JobState.LEASED)
 """Reading in this order finds a job that is leased or released between two reads."""
 _PAGE_GROWTH = 4
-_WRITE_US = 100_000
-"""An allowance for the time between the timestamp of a write and its commit."""
 _LEASE_ACTIVITY = ("extended", "checkpoint", "stats")
 _LAST_POSITION = position_at(MAX_TIME_US, LAST_ID)
 CURSOR = re.compile(r"[0-7][0-9a-f]{47}", re.ASCII)
@@ -135,7 +133,6 @@ class Selection:
         self.archived = check.flag("archived", which.archived)
         unfinished = [] if self.archived else [state for state in self.states if state not in FINISHED_STATES]
         self._unfinished_states = _UNFINISHED_READS if len(unfinished) > 1 else unfinished
-        self._recent_us = now_us - _WRITE_US
         self.created_before_us = _created_before_us(which, now_us)
         self._group = check.group_name(which.group)
         self._since_us = 0 if which.since is None else _timestamp("since", which.since, now_us)
@@ -188,10 +185,11 @@ class Selection:
         """Collect up to `limit` matches among at most `max_scanned` candidates, and the jobs that finish meanwhile."""
         found, last, scanned = self._scan(self.candidates(engine, before, limit + 1), limit, max_scanned)
         if self._unfinished_states and self._key is None and self._id_prefix is None:
-            # A job that finishes moves to the top of the order, which the scan has already passed.
-            since_us = max(self._since_us, self._recent_us)
-            recent = _merged(*(self._finished(engine, each, since_us, before, limit + 1) for each in FINISHED_STATES))
-            found |= self._scan(_down_to(last, recent), limit + 1, inf).found  # an extra match sets the cursor
+            # A job that finishes moves up to a position that the scan has passed. That can be any of them, because a
+            # write may commit long after its timestamp.
+            since_us = self._since_us if last is None else int.from_bytes(last[:-ID_BYTES])
+            finished = _merged(*(self._finished(engine, each, since_us, before, limit + 1) for each in FINISHED_STATES))
+            found |= self._scan(_down_to(last, finished), limit + 1, inf).found  # an extra match sets the cursor
         matches = sorted(found.values(), key=itemgetter(0), reverse=True)
         if len(matches) > limit:
             last = matches[limit - 1][0]

@@ -128,7 +128,8 @@ def search_interrupted(queue, which, limit, after_read, action):
             action()
         return page
 
-    page = Selection(which, queue.now_us()).page(SimpleNamespace(list_newest=list_newest), limit, None, 100)
+    now_us = queue.now_us() + 60_000_000  # a slow write is timestamped long before the search that it interrupts
+    page = Selection(which, now_us).page(SimpleNamespace(list_newest=list_newest), limit, None, 100)
     return page, next(reads) > after_read
 
 
