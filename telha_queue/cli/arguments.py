@@ -81,7 +81,7 @@ def limit(text: str) -> int:
 def require_stdin() -> None:
     """Raise CommandError if the process was started without standard input."""
     if sys.stdin is None:
-        raise CommandError("standard input is closed")
+        raise CommandError("standard input is closed; connect it to a pipe or file")
 
 
 class _InputFile(click.File):

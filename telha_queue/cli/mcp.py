@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import os
 
 import click
 
@@ -23,6 +24,10 @@ def mcp(path: str | None, write: bool) -> None:
     Read-only unless --write is given. Agents that use HTTP can connect to /mcp on telha serve instead.
     """
     require_stdin()
+    try:
+        os.read(0, 0)  # nohup, for example, opens it only for writing
+    except OSError as error:
+        raise CommandError(f"cannot read standard input: {error.strerror}") from None
     try:
         from telha_queue.server.mcp.service import serve_pipe
     except ImportError as missing:

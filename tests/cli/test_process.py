@@ -167,7 +167,14 @@ def test_closed_standard_stream_causes_no_traceback(job_id: UUID, closed: str, c
 def test_reading_closed_stdin_is_a_usage_error(job_id: UUID, args: str) -> None:
     command = ["sh", "-c", 'exec "$@" <&-', "sh", *COMMAND, *args.split()]
     result = subprocess.run(command, capture_output=True, text=True, check=False, timeout=20)
-    assert (result.returncode, result.stderr) == (2, "telha: standard input is closed\n")
+    assert (result.returncode, result.stderr) == (2, "telha: standard input is closed; connect it to a pipe or file\n")
+
+
+@pytest.mark.matrix
+def test_mcp_with_unreadable_stdin_is_a_usage_error(job_id: UUID) -> None:
+    command = ["sh", "-c", 'exec "$@" 0>/dev/null', "sh", *COMMAND, "mcp"]
+    result = subprocess.run(command, capture_output=True, text=True, check=False, timeout=20)
+    assert (result.returncode, result.stderr) == (2, "telha: cannot read standard input: Bad file descriptor\n")
 
 
 def test_ctrl_c_during_payload_read_creates_no_queue(telha_process: Start, path: Path, tmp_path: Path) -> None:
