@@ -73,7 +73,7 @@ struct WriteObservers {
   // Call before reading the counts or windows. A write's rows become visible before its end(), so without this wait
   // the result could be older than a row that the caller has already read.
   void catch_up(const Database& database) noexcept {
-    const uint64_t ended = ended_rows_.load();  // first, or a later write could make up for one that has not ended
+    const uint64_t ended = ended_rows_.load();  // load first: a later write could mask one that has not ended
     if (ended == database.db()->GetLatestSequenceNumber()) return;
     barrier.block();
     ended_rows_.store(database.db()->GetLatestSequenceNumber());

@@ -33,7 +33,7 @@ def test_names_dependencies(tmp_path: Path, monkeypatch, installer: str, command
     assert shlex.split(install_command("mcp")) == [*command, "grpcio>=1", "mcp<3,>=2"]
 
 
-def test_free_threaded_build_is_not_told_to_install_grpcio(tmp_path: Path, monkeypatch) -> None:
+def test_grpcio_is_not_suggested_on_a_free_threaded_build(tmp_path: Path, monkeypatch) -> None:
     (tmp_path / "METADATA").write_text(METADATA)
     monkeypatch.setattr(metadata, "distributions", lambda name: [metadata.PathDistribution(tmp_path)])
     monkeypatch.setitem(sysconfig.get_config_vars(), "Py_GIL_DISABLED", 1)

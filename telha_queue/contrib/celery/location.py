@@ -106,7 +106,7 @@ def _warn_of_old_grpcio() -> None:
 
     if [int(number) for number in grpc.__version__.split(".")[:2]] < [1, 81]:
         logging.getLogger("telha_queue.contrib.celery").warning(
-            "with grpcio %s, a process that the prefork pool replaces can hang or crash; install 1.81 or newer: %s",
+            "with grpcio %s, a process that the prefork pool replaces can hang or crash; 1.81 or newer is required: %s",
             grpc.__version__,
             install_command("client"),
         )
