@@ -125,7 +125,7 @@ def test_windows_filled_during_writes_miss_no_job(open_queue):
 def test_job_is_included_as_soon_as_it_is_seen_to_finish(path, read_completed):
     # In a group commit, a job's row changes while its writer still sleeps.
     with Queue.open(path) as queue, ThreadPoolExecutor(8) as pool:
-        for number in range(scaled(1000)):
+        for number in range(scaled(2500)):
             scope = Scope.named(str(number))
             queue.enqueue_many(scope, [JobSpec("embed")] * 8)
             writes = pool.map(queue.complete, queue.lease_many(scope, 8, worker_id="w"))
