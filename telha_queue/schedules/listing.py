@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
+from operator import attrgetter, itemgetter
 from typing import NamedTuple
+from uuid import UUID
 
 from telha_queue._internal import arguments as check
 from telha_queue._internal.operations import Operations
+from telha_queue._internal.text import clipped
 from telha_queue.config import MAX_BATCH_JOBS, SCHEDULE_KIND
 from telha_queue.errors import CorruptRecord, InvalidArgument, JobNotFound, ScheduleNotFound
 from telha_queue.job import Exact, JobRecord, JobState, shown_error
@@ -25,6 +28,11 @@ _KIND = Exact(SCHEDULE_KIND)
 _SCANNED_JOBS_PER_CALL = 200
 """Roughly how many jobs a listing passes over in the time that one more call takes."""
 _MAX_READS = 5
+_MAX_KEPT_BYTES = 1024
+_PROBLEM_CHARS = 1000
+
+Entry = tuple[tuple[Scope, str], JobRecord | UUID]
+"""A schedule's scope and name, and its job. Only the id of a large job is kept."""
 
 
 class StoredSchedule(NamedTuple):
@@ -53,30 +61,51 @@ def list_schedules(queue: Source, scope: Scope | None = None) -> list[StoredSche
     """Return the stored schedules of a scope, or of all scopes, sorted by scope and name.
 
     The cost grows with the number of schedules and scopes, and with the older jobs of priority 0, but not with other
-    jobs.
+    jobs. The result holds every payload; `read_schedules` holds one at a time.
     """
-    jobs = {**_stopped_jobs(queue, scope), **_live_jobs(queue, scope)}
-    schedules = []
-    for (its_scope, name), job in jobs.items():
-        try:
-            schedules.append(describe(queue, job))
-        except JobNotFound:  # replaced and purged before its large payload was read
-            with suppress(ScheduleNotFound):
-                schedules.append(get_schedule(queue, its_scope, name))
-    return sorted(schedules, key=lambda schedule: (scopes.label(schedule.scope), schedule.name))
+    return [*read_schedules(queue, find_schedules(queue, scope))]
+
+
+def find_schedules(queue: Source, scope: Scope | None = None) -> list[Entry]:
+    """Return the schedules for `read_schedules`, sorted by scope and name. Loads no separately stored payload."""
+    stopped = sorted(((job.created_at, _entry(job)) for job in _stopped_jobs(queue, scope)), key=itemgetter(0))
+    found = dict(entry for _, entry in stopped) | _live_jobs(queue, scope)
+    return sorted(found.items(), key=lambda entry: (scopes.label(entry[0][0]), entry[0][1]))
+
+
+def read_schedules(queue: Source, entries: Iterable[Entry]) -> Iterator[StoredSchedule]:
+    """Describe schedules one at a time, omitting those that have been removed since they were found."""
+    relisted: dict[tuple[Scope, str], JobRecord | UUID] = {}  # shared, or each replaced job would cost a listing
+    for key, found in entries:
+        job: JobRecord | UUID | None = relisted.get(key, found)
+        for _ in range(_MAX_READS):
+            if job is None:
+                break
+            if schedule := _read(queue, key[0], job):
+                yield schedule
+                break
+            current = dict(find_schedules(queue, key[0]))
+            relisted |= current
+            job = current.get(key)
 
 
 def get_schedule(queue: Source, scope: Scope, name: str) -> StoredSchedule:
     """Return one stored schedule. Raises ScheduleNotFound."""
     check.scope_key(scope)
     key_of(name)
-    for _ in range(_MAX_READS):
-        if job := _live_jobs(queue, scope).get((scope, name)) or stopped_job(queue, scope, name):
-            with suppress(JobNotFound):
-                return describe(queue, job)
-        else:
-            break
-    raise not_found(scope, name)
+    job = _live_jobs(queue, scope).get((scope, name)) or stopped_job(queue, scope, name)
+    if job is None or (schedule := next(read_schedules(queue, [((scope, name), job)]), None)) is None:
+        raise not_found(scope, name)
+    return schedule
+
+
+def _read(queue: Source, scope: Scope, job: JobRecord | UUID) -> StoredSchedule | None:
+    """Return None if a tick or a change has replaced the job."""
+    with suppress(JobNotFound):
+        job = queue.get(scope, job) if isinstance(job, UUID) else job
+        if job.state is not JobState.COMPLETED and not _is_superseded(job):
+            return describe(queue, job)
+    return None
 
 
 def not_found(scope: Scope, name: str) -> ScheduleNotFound:
@@ -93,7 +122,7 @@ def describe(queue: Source, job: JobRecord, record: ScheduleRecord | None = None
     try:
         record = record or read_record(job)
     except (InvalidArgument, CorruptRecord) as error:
-        return StoredSchedule(job.scope, name, "invalid", job, problem=str(error))
+        return StoredSchedule(job.scope, name, "invalid", job, problem=clipped(str(error), _PROBLEM_CHARS))
     run = None if record.run_key is None else queue.get_by_idempotency_key(job.scope, record.run_key)
     problem = (shown_error(job) or "").partition("\n")[0].rpartition("Retry: ")[2] or None
     if is_dead:
@@ -114,27 +143,32 @@ def describe(queue: Source, job: JobRecord, record: ScheduleRecord | None = None
 
 def stopped_job(queue: Source, scope: Scope, name: str) -> JobRecord | None:
     """Return the newest job of a schedule that died other than by a change to the schedule."""
-    return _stopped_jobs(queue, scope).get((scope, name))
+    jobs = (job for job in _stopped_jobs(queue, scope) if name_of(job) == name)
+    return max(jobs, key=attrgetter("created_at"), default=None)
 
 
-def _stopped_jobs(queue: Source, scope: Scope | None) -> dict[tuple[Scope, str], JobRecord]:
-    jobs = sorted(_jobs(queue, scope, JobState.DEAD), key=lambda job: job.created_at)
-    return {
-        (job.scope, name): job
-        for job in jobs
-        if (name := name_of(job)) and not (shown_error(job) or "").endswith(SUPERSEDED)
-    }
+def _stopped_jobs(queue: Source, scope: Scope | None) -> Iterator[JobRecord]:
+    return (job for job in _jobs(queue, scope, JobState.DEAD) if name_of(job) and not _is_superseded(job))
 
 
-def _live_jobs(queue: Source, scope: Scope | None) -> dict[tuple[Scope, str], JobRecord]:
+def _is_superseded(job: JobRecord) -> bool:
+    return job.state is JobState.DEAD and (shown_error(job) or "").endswith(SUPERSEDED)
+
+
+def _entry(job: JobRecord) -> Entry:
+    is_small = max(job.payload_bytes, len(job.value)) <= _MAX_KEPT_BYTES
+    return (job.scope, name_of(job) or ""), job if is_small else job.job_id
+
+
+def _live_jobs(queue: Source, scope: Scope | None) -> dict[tuple[Scope, str], JobRecord | UUID]:
     """A tick can move a schedule between the reads of the two states, so read until the count is reached."""
-    found: dict[tuple[Scope, str], JobRecord] = {}
+    found: dict[tuple[Scope, str], JobRecord | UUID] = {}
     nameless = set()
     for _ in range(_MAX_READS):
         for state in (JobState.PENDING, JobState.LEASED):
             for job in _jobs(queue, scope, state):
-                if name := name_of(job):
-                    found[job.scope, name] = job
+                if name_of(job):
+                    found.update([_entry(job)])
                 else:
                     nameless.add(job.job_id)
         counts = queue.counts(scope, _KIND)

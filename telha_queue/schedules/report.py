@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import base64
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from typing import Any, NamedTuple
 
 from telha_queue.config import SCHEDULE_KIND
@@ -30,11 +30,16 @@ class Row(NamedTuple):
 
 def rows_of(queue: Source, scope: Scope | None, stored: Iterable[StoredSchedule]) -> list[Row]:
     """Count the workers of each schedule. `scope` is the scope of all of them, or None."""
+    return [*each_row(queue, scope, stored)]
+
+
+def each_row(queue: Source, scope: Scope | None, stored: Iterable[StoredSchedule]) -> Iterator[Row]:
+    """Like `rows_of`, but hold one schedule, and so one payload, at a time."""
     try:
         served = [worker.scope for worker in queue.workers(scope) if SCHEDULE_KIND in (worker.kinds or ())]
     except UnsupportedByEngine:
-        return [Row(schedule, None) for schedule in stored]
-    return [Row(schedule, served.count(None) + served.count(schedule.scope)) for schedule in stored]
+        return (Row(schedule, None) for schedule in stored)
+    return (Row(schedule, served.count(None) + served.count(schedule.scope)) for schedule in stored)
 
 
 def unserved_warning(rows: Iterable[Row]) -> str | None:

@@ -41,7 +41,7 @@ def test_the_life_of_a_schedule(jobs, http_client, make_token):
     jobs.announce_worker(ACME, Exact("telha.schedule"), worker_id="w", started_at=1)
     jobs.announce_worker(GLOBEX, Exact("telha.schedule"), worker_id="foreign", started_at=1)
     listed = http.get("/v1/schedules").json()
-    assert listed == routes.Schedules(**listed).model_dump()
+    assert listed == routes.Schedules(**listed).model_dump(exclude={"next"})
     [stored] = listed["stored"]
     assert (stored["state"], stored["workers"], stored["last_run"]["job_id"]) == ("active", 1, run["job_id"])
 

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from typing import Any, Literal
+from typing import Annotated, Any, Literal
 
-from fastapi import APIRouter
+from fastapi import APIRouter, Query
 from pydantic import BaseModel, Field
 from starlette.responses import JSONResponse
 
@@ -14,9 +14,11 @@ from telha_queue._internal.payload_fields import PAYLOAD_FIELDS, payload_of
 from telha_queue.config import MAX_ATTEMPTS, MAX_GROUP_BYTES, MAX_KIND_BYTES, MAX_SECS
 from telha_queue.job import JobSpec
 from telha_queue.limits import MAX_COST
+from telha_queue.queue import MAX_LIST
 from telha_queue.render import describe
 from telha_queue.render import schedules as periodic
 from telha_queue.schedules import report
+from telha_queue.schedules.listing import find_schedules, read_schedules
 from telha_queue.scope import Scope
 from telha_queue.server.http import models
 from telha_queue.server.http.auth import CurrentSession
@@ -113,6 +115,7 @@ class Schedules(BaseModel):
 
     schedules: list[Schedule]
     stored: list[StoredSchedule]
+    next: int | None = Field(None, description="Only with `limit`: the next page's `start`; null on the last page.")
 
 
 class ScheduleName(models.RequestBody):
@@ -149,12 +152,19 @@ class NewSchedule(ScheduleChanges):
 
 
 @router.get("", response_model=Schedules)
-def list_schedules(session: CurrentSession, scope: ScopeName = None) -> JSONResponse:
+def list_schedules(
+    session: CurrentSession,
+    scope: ScopeName = None,
+    start: Annotated[int, Query(ge=0, description="The `next` of the previous page.")] = 0,
+    limit: Annotated[int | None, Query(ge=1, le=MAX_LIST, description="Of stored schedules. Defaults to all.")] = None,
+) -> JSONResponse:
     """List the periodic tasks and the stored schedules, with their next and last runs."""
     selected = scope_of(session, scope)
-    tasks = periodic.schedules(session, selected)
-    rows = report.rows_of(session, selected, schedules.list_schedules(session, selected))
-    return JSONResponse({"schedules": [*map(periodic.as_json, tasks)], "stored": [*map(report.as_json, rows)]})
+    tasks, found = periodic.schedules(session, selected), find_schedules(session, selected)
+    end = len(found) if limit is None else start + limit
+    rows = report.each_row(session, selected, read_schedules(session, found[start:end]))
+    document = {"schedules": [*map(periodic.as_json, tasks)], "stored": [*map(report.as_json, rows)]}
+    return JSONResponse(document if limit is None else {**document, "next": end if end < len(found) else None})
 
 
 @router.get("/show", response_model=StoredSchedule, responses=openapi_errors(404))

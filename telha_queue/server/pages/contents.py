@@ -15,6 +15,7 @@ MAX_JSON_BYTES = 64 * 1024
 """Larger documents are not pretty-printed."""
 _MAX_DUMP_BYTES = 256
 _LINE_BYTES = 16
+_PRETTY = json.JSONEncoder(indent=2, ensure_ascii=False)
 
 
 class Contents(NamedTuple):
@@ -44,12 +45,16 @@ def value_contents(value: Value) -> Contents:
 
 
 def _pretty_json(data: bytes) -> str | None:
-    """Pretty-print a JSON object or array. Returns None for other input, or if a repeated key would be hidden."""
+    """Pretty-print the start of a JSON object or array. Returns None for other input, or for a repeated key."""
     if len(data) > MAX_JSON_BYTES or not data.lstrip().startswith((b"{", b"[")):
         return None
     try:
-        text = json.dumps(decode_without_duplicates(data.decode()), indent=2, ensure_ascii=False)
-        return as_text(text.encode(), MAX_JSON_BYTES)  # Decoded escapes may be unprintable.
+        text = ""
+        for piece in _PRETTY.iterencode(decode_without_duplicates(data.decode())):
+            text += piece
+            if len(text) > MAX_CHARS:  # indentation can make the whole text a thousand times as large as the input
+                break
+        return as_text(text[: MAX_CHARS + 1].encode(), MAX_CHARS)  # Decoded escapes may be unprintable.
     except (ValueError, RecursionError):
         return None
 

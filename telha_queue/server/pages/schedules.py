@@ -6,10 +6,11 @@ from typing import Any
 
 from telha_queue import schedules
 from telha_queue.errors import InvalidArgument, JobError, ScheduleNotFound
-from telha_queue.job import JobSpec
+from telha_queue.job import JobRecord, JobSpec
 from telha_queue.render import parse, scopes
 from telha_queue.render import schedules as periodic
-from telha_queue.schedules import Definition, report
+from telha_queue.schedules import Definition, StoredSchedule, report
+from telha_queue.schedules.listing import find_schedules, read_schedules
 from telha_queue.scope import Scope
 from telha_queue.server.http.errors import status_of
 from telha_queue.server.pages.context import Page, PageContext, Redirect
@@ -25,11 +26,12 @@ _BLANK = Definition(JobSpec(""))
 def schedule_list(ctx: PageContext) -> Page:
     """Show the next and last run of each stored schedule and periodic task."""
     session, may = ctx.session, ctx.session.principal.may
-    stored = report.rows_of(session, ctx.scope, schedules.list_schedules(session, ctx.scope))
+    page = page_of(ctx, "stored_page", find_schedules(session, ctx.scope), PAGE_ROWS)
+    stored = report.rows_of(session, ctx.scope, map(_without_payload, read_schedules(session, page.rows)))
     return Page(
         "schedules.html",
         {
-            "stored": page_of(ctx, "stored_page", stored, PAGE_ROWS),
+            "stored": page._replace(rows=stored),
             "warning": report.unserved_warning(stored),
             "may_add": may("enqueue"),
             "may_change": may("enqueue") and may("cancel"),
@@ -37,6 +39,13 @@ def schedule_list(ctx: PageContext) -> Page:
             "sampled_jobs": periodic.SAMPLED_JOBS,
         },
     )
+
+
+def _without_payload(schedule: StoredSchedule) -> StoredSchedule:
+    """Drop both copies of the payload: a job's record keeps the one that it has loaded."""
+    job, old = schedule.job, schedule.definition
+    definition = old and old._replace(job=old.job._replace(payload=b""))
+    return schedule._replace(job=JobRecord(job.key, job.value), definition=definition)
 
 
 def add_form(ctx: PageContext) -> Page:
