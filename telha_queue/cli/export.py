@@ -19,8 +19,9 @@ from telha_queue.cli.options import queue_options
 from telha_queue.cli.output_file import open_output
 from telha_queue.cli.progress import ProgressBar
 from telha_queue.config import SCHEDULE_KIND, SIGNAL_KIND, WAKE_KIND
-from telha_queue.errors import CorruptRecord, JobError, JobNotFound
+from telha_queue.errors import CorruptRecord, JobError, JobNotFound, UnsupportedByEngine
 from telha_queue.job import FINISHED_STATES, JobRecord, JobState
+from telha_queue.render.limits import covers
 from telha_queue.render.text import plural, size
 from telha_queue.search import JobFilter
 
@@ -66,7 +67,7 @@ def export(
         jobs = islice(filter(_is_current, jobs), limit)
         first = list(islice(jobs, 1))  # an invalid or forbidden filter must not truncate the output file
         stream = None if dry_run else stack.enter_context(open_output(output))
-        exporter = _Exporter(queue, stream, now_us)
+        exporter = _Exporter(queue, stream, now_us, is_search)
         is_on_terminal = stream is not None and stream.isatty()
         with ProgressBar(
             lambda: _count(queue, which, limit) if has_total else None, data_is_on_terminal=is_on_terminal
@@ -78,6 +79,7 @@ def export(
                 if not isinstance(error, BrokenPipeError):
                     bar.print_errors(["the export is incomplete"])
                 raise
+        omitted = _omitted_rules(queue) if exporter.has_unfinished else []
     click.echo(json.dumps(exporter.report()) if as_json else exporter.summary(), err=stream is sys.stdout.buffer)
     if exporter.blocked and not is_whole:
         click.echo(
@@ -91,8 +93,29 @@ def export(
             "the signals are not delivered; telha copy moves them whole",
             err=True,
         )
+    if exporter.unordered:
+        click.echo(
+            f"warning: an import may change the order of {plural(exporter.unordered, 'job')} under an ordered limit: "
+            "it enqueues in the order of the file, and a job that had started no longer holds back its successors; "
+            "telha copy keeps the order",
+            err=True,
+        )
+    if omitted:
+        click.echo(f"warning: the export omits the queue's {', '.join(omitted)}; set them in the target", err=True)
     if exporter.failed:
         raise click.exceptions.Exit(exits.STORAGE)
+
+
+def _omitted_rules(queue: Queue) -> list[str]:
+    """Name what governs the jobs in this queue, but will not govern their copies."""
+    omitted = []
+    with suppress(JobError):  # the export is complete, and an older server lacks some of these calls
+        for name, read in (("pauses", queue.paused), ("limits", queue.limits), ("weights", queue.weights)):
+            if read():
+                omitted.append(name)
+        if any(setting.source in ("stored", "adjusted") for setting in queue.settings().values()):
+            omitted.append("stored settings")
+    return omitted
 
 
 def _is_current(job: JobRecord) -> bool:
@@ -142,9 +165,13 @@ def _count(queue: Queue, which: JobFilter, limit: int | None) -> int:
 class _Exporter:
     """Writes and counts jobs. `stream` is None in a dry run, which loads no payloads."""
 
-    def __init__(self, queue: Queue, stream: IO[bytes] | None, now_us: int) -> None:
-        self.blocked = self.failed = 0
-        self.has_workflows = False
+    def __init__(self, queue: Queue, stream: IO[bytes] | None, now_us: int, is_newest_first: bool) -> None:
+        self.blocked = self.failed = self.unordered = 0
+        self.has_workflows = self.has_unfinished = False
+        self._is_newest_first = is_newest_first
+        self._ordered_limits = []
+        with suppress(UnsupportedByEngine):
+            self._ordered_limits = [limit for limit in queue.limits() if limit.ordered]
         self._jobs = self._payload_bytes = 0
         self._states: Counter[JobState] = Counter()
         self._queue = queue
@@ -171,10 +198,19 @@ class _Exporter:
             self._states[job.state] += 1
             self._payload_bytes += job.payload_bytes
             self.blocked += bool(waits_for)
+            self.unordered += self._loses_order(job)
+            self.has_unfinished |= job.state not in FINISHED_STATES
             self.has_workflows |= workflow is not None or (job.kind == SIGNAL_KIND and job.state not in FINISHED_STATES)
             bar.update(self._jobs, f"{self._jobs:,} jobs")
         if self._stream is not None:
             self._stream.flush()
+
+    def _loses_order(self, job: JobRecord) -> bool:
+        """Whether an ordered limit covers the job, and its copy may not take the same place."""
+        if job.state in FINISHED_STATES:
+            return False
+        may_move = job.lease_generation > 0 or self._is_newest_first
+        return may_move and any(covers(limit, job) for limit in self._ordered_limits)
 
     def report(self) -> dict[str, Any]:
         """Return the counts."""

@@ -28,9 +28,10 @@ from telha_queue.cli.import_state import Copy, ImportState
 from telha_queue.cli.interrupts import Interrupts
 from telha_queue.cli.line_reader import Line, LineReader
 from telha_queue.cli.progress import ProgressBar
-from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS, QueueConfig
+from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS, SCHEDULE_KIND, QueueConfig
 from telha_queue.errors import (
     BacklogFull,
+    CorruptRecord,
     IdempotencyConflict,
     InvalidArgument,
     InvalidPath,
@@ -41,7 +42,10 @@ from telha_queue.errors import (
 )
 from telha_queue.job import JobRecord, JobSpec, JobState, Outcomes
 from telha_queue.render import scopes
+from telha_queue.render.text import plural
+from telha_queue.schedules.changes import merge_schedule
 from telha_queue.scope import Scope
+from telha_queue.worker.schedule_record import decode_record, name_in
 
 if TYPE_CHECKING:
     from telha_queue.queue import Queue
@@ -112,7 +116,7 @@ class _Importer:
         self, queue: Queue | None, state: ImportState, defaults: Mapping[str, Any], from_line: int, dry_run: bool
     ) -> None:
         self.rejected = 0
-        self._created = self._existed = 0
+        self._created = self._existed = self._updated = 0
         self._queue = queue
         self._prediction = EnqueuePredictor(queue, state) if dry_run else None
         self._now_us = tables.now_us if queue is None else queue.now_us
@@ -127,7 +131,9 @@ class _Importer:
         self._is_postponing = False
         self._unsent: dict[Scope, list[_Job]] = {}
         self._unsent_ids: set[UUID | None] = set()
+        self._unsent_schedules: set[tuple[Scope, str]] = set()
         self._problems: dict[int, str] = {}
+        self._warnings: dict[int, str] = {}
 
     def run(self, stream: io.BufferedIOBase) -> None:
         """Process the stream to its end."""
@@ -147,6 +153,8 @@ class _Importer:
     def report(self) -> dict[str, int]:
         """Return the counts so far."""
         counts = {"created": self._created, "existed": self._existed}
+        if self._updated:
+            counts["schedules_updated"] = self._updated
         if self._prediction:
             counts = {"valid": self._created + self._existed}
         return {**counts, "rejected": self.rejected, "last_line": self._last_line}
@@ -155,7 +163,8 @@ class _Importer:
         """Describe the counts so far."""
         if self._prediction:
             return f"{self._created + self._existed} valid, {self.rejected} rejected; nothing was enqueued"
-        return f"{self._created} created, {self._existed} already existed, {self.rejected} rejected"
+        updated = f"; {plural(self._updated, 'schedule')} updated" if self._updated else ""
+        return f"{self._created} created, {self._existed} already existed, {self.rejected} rejected{updated}"
 
     def stop_notice(self) -> str:
         """Say how far the import got, and how to continue it. Saves the ids that the rest of the import needs."""
@@ -177,13 +186,14 @@ class _Importer:
 
     @contextmanager
     def _reporting(self, bar: ProgressBar) -> Iterator[None]:
-        """Count and print the lines that the block rejects."""
+        """Count and print the lines that the block rejects, and print its warnings."""
         try:
             yield
         finally:
             problems, self._problems = self._problems, {}
             self.rejected += len(problems)
-            bar.print_errors([f"line {number}: {problem}" for number, problem in sorted(problems.items())])
+            notes, self._warnings = self._warnings | problems, {}
+            bar.print_errors([f"line {number}: {note}" for number, note in sorted(notes.items())])
 
     def _read(self, batch: list[Line]) -> None:
         """Enqueue or postpone new lines."""
@@ -251,6 +261,8 @@ class _Importer:
 
     def _add(self, job: _Job) -> None:
         """Add a job to the next write, with the ids and times that apply in the target."""
+        if job.spec.kind == SCHEDULE_KIND and self._merge_schedule(job):
+            return
         if not self._unsent_ids.isdisjoint(job.dependencies):
             self._send()
         spec, source = job.spec, job.source
@@ -263,6 +275,29 @@ class _Importer:
             spec = spec._replace(unique=spec.unique._replace(until=left_us / 1_000_000) if left_us > 0 else None)
         self._unsent.setdefault(job.scope, []).append(job if spec is job.spec else job._replace(spec=spec))
         self._unsent_ids.add(job.source_id)
+
+    def _merge_schedule(self, job: _Job) -> bool:
+        """Apply an exported schedule to the target's. Returns False if the line must be enqueued like any other."""
+        name = job.spec.unique and name_in(job.spec.unique.key)
+        if not name or job.source is None or self._queue is None or self._prediction:
+            return False
+        if (job.scope, name) in self._unsent_schedules:
+            self._send()
+        warning = f"warning: the schedule {name!r} in scope {scopes.label(job.scope)} was not updated"
+        try:
+            exported = decode_record(name, job.spec.payload)
+            outcome = merge_schedule(self._queue, job.scope, exported, job.source.created_at)
+        except (BacklogFull, CorruptRecord, InvalidArgument, PermissionDenied, UniqueConflict) as error:
+            outcome, self._warnings[job.number] = "missing", f"{warning}: {error}"
+        if outcome == "missing":
+            self._unsent_schedules.add((job.scope, name))
+            return False
+        if outcome == "kept":
+            remedy = "to replace it, remove it and import this line again"
+            self._warnings[job.number] = f"{warning}: it may have been changed or stopped more recently; {remedy}"
+        self._existed += 1
+        self._updated += outcome == "updated"
+        return True
 
     def _dependency(self, job: _Job, source_id: UUID, is_awaited: bool) -> UUID | None:
         """Return the job that takes the place of an exported job's dependency, or None if it needs none."""
@@ -280,6 +315,7 @@ class _Importer:
 
     def _send(self) -> None:
         unsent, self._unsent, self._unsent_ids = self._unsent, {}, set()
+        self._unsent_schedules.clear()
         for scope, jobs in unsent.items():
             self._store(scope, jobs)
 
@@ -308,6 +344,7 @@ class _Importer:
                 self._problems[job.number] = _describe(job, outcome)
             elif outcome.is_new:
                 self._created += 1
+                self._warnings.pop(job.number, None)
             elif self._is_displaced(job, outcome):
                 displaced.append(job._replace(spec=job.spec._replace(unique=None)))
             else:
@@ -339,7 +376,7 @@ class _Importer:
         source, unique = job.source, job.spec.unique
         if source is None or unique is None or source.state not in ("pending", "leased"):
             return False
-        return self._state.was_created_for_another(holder.job_id, source.job_id)
+        return job.spec.kind != SCHEDULE_KIND and self._state.was_created_for_another(holder.job_id, source.job_id)
 
 
 def _describe(job: _Job, error: JobError) -> str:

@@ -13,6 +13,7 @@ from uuid import UUID
 
 from telha_queue._internal.job_fields import job_ids, job_of, typed
 from telha_queue._internal.json_objects import decode_without_duplicates
+from telha_queue.config import SCHEDULE_KIND
 from telha_queue.errors import InvalidArgument, short_repr
 from telha_queue.job import FINISHED_STATES, UNTIL, JobRecord, JobSpec, JobState, shown_error
 from telha_queue.render import describe, parse, scopes
@@ -34,6 +35,8 @@ class Source(NamedTuple):
     """The dependencies that had not released the job. Exports of the second release do not name them."""
     unique_until: int | None
     """When a timed unique key is released."""
+    created_at: int | None
+    """Read only for a schedule's job."""
 
 
 def max_line_chars(max_payload_bytes: int) -> int:
@@ -48,14 +51,18 @@ def parse_line(text: str, defaults: Mapping[str, Any]) -> tuple[Scope, JobSpec, 
     """
     document = _decode(text)
     scope, spec = job_of(document, defaults)
-    return defaults["scope"] if scope is None else scope, spec, _source_of(document.get("source"))
+    source = _source_of(document.get("source"), spec.kind == SCHEDULE_KIND)
+    return defaults["scope"] if scope is None else scope, spec, source
 
 
-def _source_of(document: Any) -> Source | None:
+def _source_of(document: Any, is_schedule: bool) -> Source | None:
     """Parse the `source` of an export. Other producers may put any value there, which is ignored."""
     if not isinstance(document, dict):
         return None
-    fields = _without_nulls(document)
+    fields, created_at = _without_nulls(document), None
+    if is_schedule and "created_at" in fields:
+        with suppress(InvalidArgument):
+            created_at = parse.timestamp_of(str(fields["created_at"]))
     try:
         return Source(
             parse.job_id_of(str(fields.get("job_id"))),
@@ -65,6 +72,7 @@ def _source_of(document: Any) -> Source | None:
             parse.timestamp_of(typed("unique_until", fields["unique_until"], str))
             if "unique_until" in fields
             else None,
+            created_at,
         )
     except InvalidArgument as error:
         if fields.keys() >= {"job_id", "waits_for"}:  # ignoring it would run the job too early

@@ -9,6 +9,7 @@ import click
 
 from telha_queue.cli.connection import database_url, explain_open_errors, open_queue, require_path
 from telha_queue.cli.options import storage_options
+from telha_queue.cli.snapshots import UNDONE_WARNING
 from telha_queue.queue import Queue
 from telha_queue.render.text import plural, printable
 
@@ -47,6 +48,7 @@ def _recover_database(as_json: bool) -> None:
 
         floor, ended = fence_lost_writes(cast(PostgresEngine, queue._engine), queue.now_us())
         names = names_of(Tokens(queue).read_all())
+    click.echo(UNDONE_WARNING, err=True)
     # Locking every client out would prolong a failover, so the tokens stay valid.
     advice = f"revoke again any of these that were revoked: {names}" if names else "there are none now"
     click.echo(f"warning: changes to access tokens may have been lost too; {advice}", err=True)

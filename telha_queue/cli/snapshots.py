@@ -18,6 +18,12 @@ from telha_queue.render.text import plural, size, timestamp
 if TYPE_CHECKING:
     from telha_queue.queue import Queue
 
+UNDONE_WARNING = (
+    "warning: a restore undoes all that followed the backup: new jobs, signals, cancellations and retries, and changes "
+    "to schedules, limits, pauses and settings; before you start workers, follow "
+    '"Repeat later changes" in the backup guide'
+)
+
 
 @click.command()
 @queue_options
@@ -65,6 +71,7 @@ def restore(as_json: bool, snapshot: str, directory: str) -> None:
     from telha_queue.server.tokens import Tokens
 
     report = restore_snapshot(snapshot, directory)
+    click.echo(UNDONE_WARNING, err=True)
     if notice := Tokens(directory).restore_notice():
         click.echo(f"warning: {notice}", err=True)
     if as_json:

@@ -4,7 +4,11 @@ from __future__ import annotations
 
 from typing import Any
 
+from telha_queue._internal.arguments import kind_filter
 from telha_queue._internal.overriding import with_override
+from telha_queue.config import CONTROL_KINDS
+from telha_queue.engines.rules.limits import matches_kind
+from telha_queue.job import JobRecord
 from telha_queue.limits import Limit, LimitOverride, LimitUsage, Rate
 from telha_queue.render import kinds, scopes
 from telha_queue.render.text import duration, plural
@@ -54,6 +58,12 @@ def target(limit: Limit) -> str:
     """Describe the jobs that a limit matches, such as "mail, sync:* in scope acme". An asterisk marks a prefix."""
     jobs = "all jobs" if limit.kinds is None else kinds.label(limit.kinds) or "no jobs"
     return jobs if limit.scope is None else f"{jobs} in scope {scopes.label(limit.scope)}"
+
+
+def covers(limit: Limit, job: JobRecord) -> bool:
+    """Whether a limit's rules for leases apply to a job."""
+    is_keyed = job.kind not in CONTROL_KINDS and (job.group is not None or limit.by != "group")
+    return is_keyed and limit.scope in (None, job.scope) and matches_kind(job.kind, kind_filter(limit.kinds))
 
 
 def key_label(row: LimitUsage | LimitOverride) -> str:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
-from typing import Any, TypeVar, cast
+from typing import Any, Literal, TypeVar, cast
 from uuid import UUID
 
 from telha_queue._internal import arguments as check
@@ -26,7 +26,7 @@ from telha_queue.errors import (
     TooBusy,
     UniqueConflict,
 )
-from telha_queue.job import JobRecord, JobSpec, JobState, Unique
+from telha_queue.job import JobRecord, JobSpec, JobState, Unique, listed_at
 from telha_queue.queue import Queue
 from telha_queue.render import scopes
 from telha_queue.schedules.listing import SUPERSEDED, Source, StoredSchedule, describe, not_found, stopped_job
@@ -35,6 +35,7 @@ from telha_queue.worker.schedule_record import Definition, ScheduleRecord, key_o
 from telha_queue.worker.stored_schedules import purge_previous
 
 T = TypeVar("T")
+Merged = Literal["missing", "unchanged", "updated", "kept"]
 
 _MAX_TRIES = 50
 _NO_JOB = UUID(int=1)
@@ -135,6 +136,15 @@ def remove_schedule(queue: Source, scope: Scope, name: str) -> None:
     _change(queue, scope, name, _Current.remove)
 
 
+def merge_schedule(queue: Source, scope: Scope, exported: ScheduleRecord, created_at: int | None) -> Merged:
+    """Bring an existing schedule up to date with an exported one, whose job was enqueued at `created_at`.
+
+    The later change wins, and no tick that either has run is repeated. Returns "kept" if they differ and the export is
+    not known to be newer. Raises InvalidArgument if the stored schedule is unreadable.
+    """
+    return _change(queue, scope, exported.name, lambda current: current.merge(exported, created_at))
+
+
 class _Outdated(Exception):
     """The schedule's job was replaced after it was read."""
 
@@ -214,17 +224,46 @@ class _Current:
         if self.job is not None and new == old and not self._is_stopped:
             return describe(self._queue, self.job)
         new.require_room(self._queue.config.max_payload_bytes)
-        return self._store(new)
+        return self._store(new.after_change(self._now_us))
 
     def pause(self) -> StoredSchedule:
         record = self.record()
         assert self.job is not None
         if record.next_at is None and not self._is_stopped:
             return describe(self._queue, self.job)
+        return self._store_paused(self.job, record._replace(next_at=None).after_change(self._now_us))
+
+    def merge(self, new: ScheduleRecord, created_at: int | None) -> Merged:
+        if self.job is None:
+            return "missing"
+        old = self.record()
+        # Without `changed_at`, the job's age is that of the change, unless a tick has enqueued the job.
+        new_at = new.changed_at or (created_at if new.previous is None else None) or 0
+        old_at = listed_at(self.job) if self._is_stopped else old.changed_at or self.job.created_at
+        is_same = (new.definition, new.next_at is None) == (old.definition, old.next_at is None)
+        if new_at > old_at:
+            new = new._replace(changed_at=new_at)
+        elif is_same and not self._is_stopped:
+            new = new._replace(changed_at=old.changed_at)
+        else:
+            return "kept"
+        if new.next_at and old.next_at and new.definition.timing == old.definition.timing:
+            ahead = new if new.next_at > old.next_at else old
+            new = ahead._replace(definition=new.definition, changed_at=new.changed_at)
+        if new_at <= old_at and new.next_at == old.next_at:
+            return "unchanged"
+        new.require_room(self._queue.config.max_payload_bytes)
+        if new.next_at is None:
+            self._store_paused(self.job, new._replace(previous=None))
+        else:
+            self._store(new)
+        return "updated"
+
+    def _store_paused(self, job: JobRecord, record: ScheduleRecord) -> StoredSchedule:
         try:
-            return self._store(record._replace(next_at=None))
+            return self._store(record)
         except BacklogFull:
-            return self._pause_in_place(self.job, record._replace(next_at=None))
+            return self._pause_in_place(job, record)
 
     def _pause_in_place(self, job: JobRecord, record: ScheduleRecord) -> StoredSchedule:
         """A full backlog admits no new job, but is a reason to pause. Cancelling and retrying ends any lease."""

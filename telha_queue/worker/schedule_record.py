@@ -69,6 +69,8 @@ class ScheduleRecord(NamedTuple):
     skip_reason: str | None = None
     previous: UUID | None = None
     """The completed job that enqueued this one. A transaction cannot purge, so the next tick or change does."""
+    changed_at: int | None = None
+    """When it was last defined, paused or resumed. Release 0.2.0 does not store this, and its ticks drop it."""
 
     def spec(self, now_us: int) -> JobSpec:
         """Return the job that stores this record. Priority 0 puts it at the start of a listing."""
@@ -83,6 +85,8 @@ class ScheduleRecord(NamedTuple):
             },
         }
         del document["name"]
+        if self.changed_at is None:
+            del document["changed_at"]
         return JobSpec(
             SCHEDULE_KIND,
             json.dumps(document, ensure_ascii=False).encode() + b"\n" + job.payload,
@@ -109,6 +113,10 @@ class ScheduleRecord(NamedTuple):
         """Return the record with `run` as its last run."""
         return self._replace(run_key=run.idempotency_key, skipped_at=None, skip_reason=None)
 
+    def after_change(self, now_us: int) -> ScheduleRecord:
+        """Return the record as changed now, and after its previous change even if another clock has timed that."""
+        return self._replace(changed_at=min(max(now_us, (self.changed_at or 0) + 1), _LAST_TIME_US))
+
     def require_room(self, max_payload_bytes: int) -> None:
         """Raise PayloadTooLarge unless this record and all its successors fit into a payload."""
         size_bytes = len(ScheduleRecord(self.name, self.definition, None).spec(0).payload) + _STATE_BYTES
@@ -126,10 +134,13 @@ def key_of(name: str) -> str:
 
 def name_of(job: JobRecord) -> str | None:
     """Return the name of the schedule that a job stores, or None if it lacks a schedule's kind or key."""
-    key = job.unique_key or ""
+    return name_in(job.unique_key or "") if job.kind == SCHEDULE_KIND and job.unique_until == UNTIL_DONE else None
+
+
+def name_in(key: str) -> str | None:
+    """Return the name in a schedule's unique key, or None for any other key."""
     name = key.removeprefix(_KEY_PREFIX)
-    is_schedule = job.kind == SCHEDULE_KIND and job.unique_until == UNTIL_DONE and name != key
-    return name if is_schedule and _is_name(name) else None
+    return name if name != key and _is_name(name) else None
 
 
 def _is_name(text: str) -> bool:
@@ -196,7 +207,12 @@ def read_record(job: JobRecord) -> ScheduleRecord:
     name = name_of(job)
     if name is None:
         raise InvalidArgument(f"not a schedule: it lacks the unique key {_KEY_PREFIX}NAME; use set_schedule")
-    line, _, payload = job.payload.partition(b"\n")
+    return decode_record(name, job.payload)
+
+
+def decode_record(name: str, data: bytes) -> ScheduleRecord:
+    """Decode the payload of a schedule's job. Raises InvalidArgument if it is malformed."""
+    line, _, payload = data.partition(b"\n")
     try:
         document = json.loads(line)
         if type(document["version"]) is int and document["version"] > _VERSION:
@@ -229,4 +245,5 @@ def _record_of(name: str, document: dict[str, Any], payload: bytes) -> ScheduleR
         time("skipped_at"),
         text("skip_reason"),
         None if document["previous"] is None else UUID(document["previous"]),
+        time("changed_at") if "changed_at" in document else None,
     )

@@ -33,7 +33,7 @@ def test_snapshot_and_restore(telha: Telha, source: Path, tmp_path: Path) -> Non
     assert (result.exit_code, result.stderr) == (0, "")
     assert result.stdout.startswith(f"{tmp_path / 's'}: ")
     result = telha("restore", tmp_path / "s", tmp_path / "r")
-    assert (result.exit_code, result.stderr) == (0, "")
+    assert (result.exit_code, result.stderr.startswith("warning: a restore undoes")) == (0, True)
     assert result.stdout.startswith(f"{tmp_path / 'r'}: 2 jobs, 1 lease ended; leases start at generation ")
     assert json.loads(telha("stats", "--path", tmp_path / "r", "--json").stdout)["total"]["pending"] == 2
     assert telha("fsck", tmp_path / "r").exit_code == 0
