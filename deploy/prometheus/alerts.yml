@@ -43,8 +43,40 @@ groups:
           summary: The limit {{ $labels.limit }} in queue {{ $labels.queue }} rejects new jobs.
           remedy: Find the full keys with `telha limits list`, then add workers or raise the limit's backlog.
 
+      - alert: TelhaScheduleStopped
+        expr: max by (job, queue) (telha_queue_stopped_schedules) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: A stored schedule in queue {{ $labels.queue }} has stopped, because its job was cancelled or died.
+          remedy: >-
+            Find it with `telha doctor`, then run `telha schedules resume NAME --scope SCOPE`, or remove it.
+
+      - alert: TelhaScheduleOverdue
+        expr: max by (job, queue) (telha_queue_schedule_overdue_seconds) > 10 * 60
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: A stored schedule in queue {{ $labels.queue }} is overdue by {{ $value | humanizeDuration }}.
+          remedy: >-
+            Find it with `telha doctor`. `telha schedules list` shows whether it lacks a worker, or why its tick fails.
+
   - name: telha-storage
     rules:
+      - alert: TelhaBackupOld
+        # The age is +Inf until the first snapshot. A queue on PostgreSQL has no such series.
+        expr: min by (job, queue) (telha_queue_last_snapshot_age_seconds) > 26 * 3600
+        for: 2h
+        labels:
+          severity: warning
+        annotations:
+          summary: Queue {{ $labels.queue }} has had no snapshot for over a day.
+          remedy: >-
+            Take one with `telha snapshot NAME`. Then repair the regular backup; with systemd, read the journal of
+            telha-backup.service.
+
       - alert: TelhaStorageFailed
         # A failed store reopens repeatedly, and can look healthy until its next write.
         expr: max by (job, queue) (max_over_time(telha_queue_storage_failed[1m])) == 1

@@ -103,7 +103,7 @@ def _check_directory(path: str) -> tuple[list[Result], JobError | exits.CommandE
             cause = error if isinstance(error, JobError) else error.__cause__
             if isinstance(cause, ServerUnreachable) or not isinstance(cause, (StorageError, StoreLocked)):
                 raise
-            results = diagnose(DirectoryHost(path, cause, has_tokens), names=["disk_space", "file_system"])
+            results = diagnose(DirectoryHost(path, cause, has_tokens), names=["disk_space", "backup", "file_system"])
             checked = {result.check: result for result in results}
             if not isinstance(cause, StoreLocked):
                 remedy = "free space or repair the disk; if the queue is corrupt, restore a snapshot"

@@ -8,11 +8,13 @@ import shlex
 from collections.abc import Callable, Collection, Iterator, Sequence
 from typing import Any, NamedTuple
 
+from telha_queue._internal.last_snapshot import FILE_NAME as LAST_SNAPSHOT_NAME
 from telha_queue.config import ENV_PREFIX, QueueConfig
 from telha_queue.doctor.growth import DAY_SECS, forecast
 from telha_queue.doctor.hosts import Host, TenantHost
 from telha_queue.doctor.mounts import NETWORK_TYPES
 from telha_queue.doctor.results import NOT_APPLICABLE, NOT_CHECKED, PASSED, WARNING, NotApplicable, Result, Unknown
+from telha_queue.doctor.schedules import survey
 from telha_queue.errors import JobError, ServerUnreachable, UnsupportedByEngine
 from telha_queue.job import JobState, listed_at
 from telha_queue.render.internal import without_internal
@@ -27,6 +29,9 @@ AMPLE_FREE_BYTES = 100_000_000_000
 """This much free space passes, even if it is under `MIN_FREE_FRACTION` of the disk."""
 REAPER_MARGIN_SECS = 60
 """How late a reaper may be, in addition to two of its intervals."""
+MAX_OVERDUE_SECS = 600
+MAX_SNAPSHOT_AGE_SECS = 26 * 3600
+"""A daily snapshot passes, even on the day when clocks go back."""
 _SUGGESTED_RETENTION_DAYS = 30
 _SAMPLED_JOBS = 100
 _NAMED_KINDS = 5
@@ -46,7 +51,8 @@ def _storage(subject: _Subject) -> Result:
 
 
 def _disk_space(subject: _Subject) -> Result:
-    used, free, total = subject.host.disk()
+    disk = subject.host.disk()
+    used, free, total = disk.size_bytes, disk.free_bytes, disk.total_bytes
     if free is None or total is None:
         raise Unknown(f"PostgreSQL does not report its free space; the queue uses {size(used)}")
     if not total:
@@ -134,6 +140,40 @@ def _workers(subject: _Subject) -> Result:
     more = f" and {len(entries) - len(kinds)} more" if len(entries) > len(kinds) else ""
     remedy = "start a worker on the module that defines these tasks, or cancel the jobs if the kind is misspelled"
     return Result(WARNING, f"no worker for {', '.join(kinds)}{more}", remedy, "telha worker MODULE")
+
+
+def _schedules(subject: _Subject) -> Result:
+    surveys = [survey(subject.host.queue, scope) for scope in subject.scopes]
+    problems, remedies = [], []
+    if stopped := [name for each in surveys for name in each.stopped]:
+        more = f" and {len(stopped) - _NAMED_KINDS} more" if len(stopped) > _NAMED_KINDS else ""
+        problems.append(f"stopped: {', '.join(map(_schedule_label, stopped[:_NAMED_KINDS]))}{more}")
+        remedies.append("resume or remove each stopped schedule")
+    late = max(surveys, key=lambda each: each.overdue_us, default=None)
+    if late and late.overdue_us > MAX_OVERDUE_SECS * 1_000_000:
+        name = _schedule_label(late.overdue) if late.overdue else "a schedule"
+        problems.append(f"overdue by {duration(late.overdue_us)}: {name}")
+        remedies.append("start a worker that runs stored schedules, or fix the problem that the listing shows")
+    if not problems:
+        return Result(PASSED, "no stored schedule is stopped or overdue")
+    return Result(WARNING, "; ".join(problems), "; ".join(remedies), "telha schedules list")
+
+
+def _schedule_label(schedule: tuple[Scope, str]) -> str:
+    return f"{schedule[1]!r} in scope {label(schedule[0])}"
+
+
+def _backup(subject: _Subject) -> Result:
+    age_secs = subject.host.disk().snapshot_age_secs
+    if age_secs is None:
+        raise NotApplicable("PostgreSQL is backed up with its own tools")
+    if age_secs == math.inf:
+        raise Unknown("no snapshot of this directory is recorded; take one regularly with telha snapshot")
+    message = f"the last snapshot was taken {duration(round(age_secs * 1_000_000))} ago"
+    if age_secs <= MAX_SNAPSHOT_AGE_SECS:
+        return Result(PASSED, message)
+    remedy = f"run telha snapshot at least daily; after another kind of backup, touch {LAST_SNAPSHOT_NAME} in the queue"
+    return Result(WARNING, message, remedy)
 
 
 def _settings(subject: _Subject) -> Result:
@@ -231,6 +271,8 @@ CHECKS = {
     "migration": Check("Pending migration", _migration),
     "reaper": Check("No reaper", _reaper),
     "workers": Check("Kinds without a worker", _workers),
+    "schedules": Check("Stopped or overdue schedules", _schedules),
+    "backup": Check("Old backup", _backup),
     "open_server": Check("Open server", _open_server),
     "file_system": Check("Network file system", _file_system),
     "retention": Check("Retention is off", _retention),

@@ -7,12 +7,15 @@ import shutil
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from telha_queue._internal.last_snapshot import snapshot_age_secs
+from telha_queue._internal.named_tuples import attribute_only
 from telha_queue.errors import path_error
 
 if TYPE_CHECKING:
     from telha_queue.queue import Queue
 
 
+@attribute_only(after="total_bytes")
 class DiskUsage(NamedTuple):
     """A queue's size and its file system's capacity. PostgreSQL does not report the latter."""
 
@@ -20,6 +23,8 @@ class DiskUsage(NamedTuple):
     free_bytes: int | None = None
     """The space available to an unprivileged user, regardless of quotas."""
     total_bytes: int | None = None
+    snapshot_age_secs: float | None = None
+    """The time since a directory's last snapshot, or infinity if none is recorded. Only an attribute."""
 
 
 def disk_usage(queue: Queue) -> DiskUsage | None:
@@ -46,7 +51,7 @@ def directory_usage(directory: str) -> DiskUsage:
             for entry in entries:
                 with suppress(FileNotFoundError):  # the owner deletes files as it compacts
                     size_bytes += entry.stat().st_size if entry.is_file(follow_symlinks=False) else 0
-        space = shutil.disk_usage(directory)
+        space, age_secs = shutil.disk_usage(directory), snapshot_age_secs(directory)
     except OSError as error:
         raise path_error(directory, error.errno) from None
-    return DiskUsage(size_bytes, space.free, space.total)
+    return DiskUsage(size_bytes, space.free, space.total, age_secs)

@@ -12,7 +12,8 @@ from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 
 CACHE_US = 10_000_000
-_OVERVIEW_CHECKS = [name for name in CHECKS if name != "workers"]  # the overview lists those kinds itself, with links
+_OVERVIEW_CHECKS = [name for name in CHECKS if name not in ("workers", "schedules")]
+"""The dashboard shows the other two itself, with links."""
 
 Scopes = frozenset[Scope] | None
 

@@ -12,6 +12,7 @@ import shutil
 from collections.abc import Callable
 from contextlib import suppress
 
+from telha_queue._internal.last_snapshot import record_snapshot
 from telha_queue.engines.rocks.paths import validate_path
 from telha_queue.engines.rocks.snapshots import check_destination, snapshot_report, staging_path
 from telha_queue.errors import InvalidPath, JobError, StorageError
@@ -32,6 +33,7 @@ def snapshot_through_owner(
                 raise _explain(error, owners_path, destination) from None
         finally:
             _remove_unfinished(staged)
+    record_snapshot(source)
     return snapshot_report(destination)
 
 

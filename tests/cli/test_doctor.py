@@ -1,9 +1,13 @@
 """`telha doctor` on directories and servers: each finding, its absence and its remedy."""
 
 import json
+import math
+import os
 import resource
 import shlex
-from contextlib import contextmanager
+import time
+from contextlib import ExitStack, contextmanager, suppress
+from functools import partial
 
 import pytest
 
@@ -11,7 +15,8 @@ from telha_queue import JobSpec, Queue, QueueConfig, Scope
 from telha_queue.doctor import mounts
 from telha_queue.doctor.checks import CHECKS, diagnose
 from telha_queue.doctor.hosts import host_of
-from telha_queue.errors import StorageError
+from telha_queue.engines.rocks.snapshots import staging_path
+from telha_queue.errors import InvalidPath, StorageError
 from telha_queue.render.disk import DiskUsage
 from telha_queue.server import Server, ServerSettings
 from telha_queue.server.access import Permission
@@ -58,7 +63,8 @@ def complete_jobs(queue, count):
 
 @pytest.fixture
 def set_disk(monkeypatch):
-    return lambda *usage: monkeypatch.setattr("telha_queue.doctor.hosts.directory_usage", lambda _: DiskUsage(*usage))
+    disk = partial(DiskUsage, snapshot_age_secs=math.inf)
+    return lambda *usage: monkeypatch.setattr("telha_queue.doctor.hosts.directory_usage", lambda _: disk(*usage))
 
 
 @pytest.fixture
@@ -96,10 +102,10 @@ def test_remedy_for_retention_leaves_a_healthy_queue(telha, serve, is_remote):
         assert "cannot be estimated: fewer than 1,000 jobs" in checks["retention"]["message"]
         text = telha("doctor", *options).stdout
         assert f"    $ {shlex.join(['telha', 'config', 'set', 'purge_after_secs=46d', *options])}\n" in text
-        assert text.endswith("\n1 warning, 0 not checked, 8 passed\n")
+        assert text.endswith("\n1 warning, 1 not checked, 9 passed\n")
         assert queue.config.purge_after_secs == 0
         run_remedy(telha, checks["retention"])
-        assert with_status(report(telha, *options), "passed") == {*CHECKS} - {"migration"}
+        assert with_status(report(telha, *options), "passed") == {*CHECKS} - {"migration", "backup"}
 
 
 @pytest.mark.parametrize(
@@ -256,7 +262,7 @@ def test_storage_failure_and_what_tokens_see(telha, serve, path, clock, monkeypa
 
         checks = report_for("tenant", [ACME], Permission.READ)
         assert with_status(checks, "warning") == {"storage", "retention", "workers"}
-        assert not with_status(checks, "passed")
+        assert with_status(checks, "passed") == {"schedules"}
         assert not [word for word in (str(path), "secret", "rival", "GB") if word in json.dumps(checks)]
 
         assert with_status(report_for("producer", None, Permission.ENQUEUE, exit_code=1), "not_checked") == {*CHECKS}
@@ -289,9 +295,9 @@ def test_older_server_and_owner_leave_checks_unrun(telha, serve, monkeypatch):
     )
     monkeypatch.setattr("telha_queue.server.grpc.dispatcher.FEATURES", ("limits", "search", "workers"))
     with serve("127.0.0.1:0") as (_, address):
-        assert with_status(report(telha), "not_checked") == {"open_server", "rocksdb", "settings"}
+        assert with_status(report(telha), "not_checked") == {"backup", "open_server", "rocksdb", "settings"}
         checks = report(telha, "--server", address)
-    assert with_status(checks, "passed") == {"storage", "workers"}
+    assert with_status(checks, "passed") == {"storage", "workers", "schedules"}
     assert "TELHA_JOBS_PURGE_AFTER_SECS=2592000" in checks["retention"]["remedy"]
 
 
@@ -304,3 +310,24 @@ def test_queue_that_cannot_be_read(telha, path, open_queue, set_disk, mount):
         assert with_status(report(telha, exit_code=3), "not_checked") == {*CHECKS} - {"disk_space", "file_system"}
     (path / "CURRENT").write_text("damaged")
     assert with_status(report(telha, exit_code=5), "warning") == {"storage"}
+
+
+@pytest.mark.parametrize("way", ["exclusive", "shared", "server"])
+def test_age_of_the_last_snapshot(telha, path, tmp_path, way):
+    with ExitStack() as stack:
+        queue = stack.enter_context(Queue.open(path, QueueConfig(durability="os"), shared=way == "shared"))
+        snapshot = queue.snapshot
+        if way == "server":
+            stack.enter_context(Server(queue, path, ServerSettings(http=None)))
+            snapshot = lambda directory: telha("snapshot", directory.name)  # noqa: E731
+        assert check(queue, "backup").status == "not_checked"
+        snapshot(tmp_path / "first")
+        assert check(queue, "backup").status == "passed"
+        os.utime(path / "telha.last-snapshot", (time.time() - 2 * DAY,) * 2)
+        with suppress(InvalidPath):
+            snapshot(tmp_path / "first")  # a failure does not count
+        with staging_path(str(tmp_path / "unfinished")) as staged:  # nor does an owner's part of a client's call
+            queue.snapshot(staged) if way != "shared" else queue._engine._pool.call("snapshot", (staged,))
+        assert check(queue, "backup")[:2] == ("warning", "the last snapshot was taken 2 d ago")
+        snapshot(tmp_path / "second")
+        assert check(queue, "backup").status == "passed"

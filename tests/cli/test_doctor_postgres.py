@@ -64,7 +64,7 @@ def test_read_only_role_and_remedies(telha, url, postgres, postgres_schema, monk
         finally:
             postgres.execute("DROP ROLE {user}".format(**login))
         assert with_status(checks, "not_checked") == {"disk_space", "reaper", "open_server"}
-        assert with_status(checks, "not_applicable") == {"file_system", "rocksdb"}
+        assert with_status(checks, "not_applicable") == {"backup", "file_system", "rocksdb"}
         assert "a day; PostgreSQL does not report its free space" in checks["retention"]["message"]
 
         monkeypatch.setenv("TELHA_JOBS_PURGE_AFTER_SECS", "1d")  # the command's own, which purges nothing
@@ -97,4 +97,5 @@ def test_server_counts_the_retention_of_other_processes(telha, url):
         assert report(telha, *options)["open_server"]["command"].endswith(" --server POSTGRESQL_URL")
         connect(url, config=QueueConfig(purge_after_secs=3600)).close()
         checks = report(telha, *options)
-    assert with_status(checks, "passed") == {"storage", "migration", "reaper", "workers", "retention", "settings"}
+    passed = {"storage", "migration", "reaper", "workers", "schedules", "retention", "settings"}
+    assert with_status(checks, "passed") == passed

@@ -27,6 +27,7 @@ RULES = [rule for group in yaml.safe_load((FOLDER / "alerts.yml").read_text())["
 [SCRAPE_JOB] = yaml.safe_load((FOLDER / "prometheus.yml").read_text())["scrape_configs"]
 DEATH = 'last_death_age_seconds{kind="mail"}'
 BACKLOG = 'limit_full_backlogs{limit="api"}'
+AGE = "last_snapshot_age_seconds"
 DISK = {"disk_total_bytes": "1000x200"}
 
 # Each case has the series of two servers, one sample a minute; a pair gives them different values. It lists, by minute,
@@ -49,6 +50,10 @@ CASES = {
     ),
     "a backlog at its bound": ({BACKLOG: "1 0 1 0 1 0 1 0x9"}, {4: [], 6: ['TelhaBacklogFull limit="api"'], 10: []}),
     "a backlog that is full once": ({BACKLOG: "0 1 0x9"}, {3: [], 6: []}),
+    "a stopped schedule": ({"stopped_schedules": "0 1x9 0x5"}, {4: [], 8: ["TelhaScheduleStopped"], 13: []}),
+    "a late tick": ({"schedule_overdue_seconds": "0+60x20 0x5"}, {15: [], 17: ["TelhaScheduleOverdue"], 22: []}),
+    "a missed snapshot": ({AGE: "93000+60x150 0x5"}, {120: [], 140: ["TelhaBackupOld"], 153: []}),
+    "no first snapshot": ({AGE: " ".join(["Inf"] * 130)}, {65: [], 125: ["TelhaBackupOld"]}),
     "a failure": ({"storage_failed": "0 1x5 0x5"}, {2: [], 4: ["TelhaStorageFailed"], 9: []}),
     "a failure on one server": ({"storage_failed": ("0x9", "1x9")}, {4: ["TelhaStorageFailed"]}),
     "a failover": ({"storage_failed": "0 1 0x9"}, {2: [], 3: [], 4: []}),

@@ -16,6 +16,7 @@ from pathlib import Path
 
 from telha_queue._internal._rocks import Store, crc32c, mark_copy
 from telha_queue._internal.clock import MAX_TIME_US
+from telha_queue._internal.last_snapshot import record_snapshot
 from telha_queue._internal.token_document import DAMAGE_ERRORS, TokenDocument
 from telha_queue._internal.token_document import FILE_NAME as TOKENS_NAME
 from telha_queue.config import QueueConfig
@@ -38,13 +39,15 @@ _LABEL = re.compile(rb"(telha snapshot 1\nseen_us (0|[1-9][0-9]{0,18})\n)crc32c 
 _LABEL_BYTES = 100
 """Longer than any valid label."""
 _NOT_RESTORED = (SNAPSHOT_NAME, NO_TOKENS_NAME, LOCK_NAME, "LOCK")
+_STAGING_NAME, _STAGED_NAME = ".telha.%s.tmp", "made"
 _FILE_MODE = 0o600
 _LINK_UNSUPPORTED_ERRNOS = (errno.EXDEV, errno.EPERM, errno.EMLINK, errno.EOPNOTSUPP, errno.ENOSYS, errno.EACCES)
 
 
 def take_snapshot(store: Store, directory: str) -> SnapshotReport:
     """Snapshot an open store, which stays usable meanwhile. The caller validates the path's syntax and length."""
-    destination = check_destination(directory, os.fsdecode(store.directory()))
+    source = os.fsdecode(store.directory())
+    destination = check_destination(directory, source)
     with staging_path(destination) as staged:
         sequence = store.copy_to(os.fsencode(staged))
         os.chmod(staged, DIRECTORY_MODE)
@@ -53,6 +56,8 @@ def take_snapshot(store: Store, directory: str) -> SnapshotReport:
         _save_tokens(os.fsdecode(store.directory()), staged)
         _sync_all(staged)
         mark_copy(os.fsencode(staged), sequence)
+    if not Path(destination).match(f"{_STAGING_NAME % '*'}/{_STAGED_NAME}"):  # else the owner's client must finish it
+        record_snapshot(source)
     return snapshot_report(destination)
 
 
@@ -145,8 +150,8 @@ def check_destination(destination: str, source: str) -> str:
 def staging_path(destination: str) -> Iterator[str]:
     """Yield a temporary path for a new directory. Rename it to `destination` on success and delete it on error."""
     parent = os.path.dirname(destination)
-    staging = os.path.join(parent, f".telha.{os.urandom(8).hex()}.tmp")
-    staged = os.path.join(staging, "made")
+    staging = os.path.join(parent, _STAGING_NAME % os.urandom(8).hex())
+    staged = os.path.join(staging, _STAGED_NAME)
     try:
         os.mkdir(staging, DIRECTORY_MODE)
         try:

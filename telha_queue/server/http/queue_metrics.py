@@ -17,6 +17,7 @@ from telha_queue.render.internal import without_internal
 from telha_queue.render.workers import unserved_kinds
 from telha_queue.server.http.deaths import Deaths
 from telha_queue.server.http.limit_metrics import limit_gauges
+from telha_queue.server.http.schedule_metrics import ScheduleMetrics
 from telha_queue.server.http.scope_metrics import ScopeMetrics
 from telha_queue.server.session import Session
 
@@ -25,6 +26,7 @@ _DISK_HELP = {
     "size_bytes": ("telha_queue_size_bytes", "Size of the queue's files or tables."),
     "free_bytes": ("telha_queue_disk_free_bytes", "Space available on the queue directory's file system."),
     "total_bytes": ("telha_queue_disk_total_bytes", "Size of the queue directory's file system."),
+    "snapshot_age_secs": ("telha_queue_last_snapshot_age_seconds", "Time since the last snapshot; +Inf if none."),
 }
 
 
@@ -36,13 +38,14 @@ class QueueMetrics:
         self._core: Any = import_extra("prometheus_client.core", "metrics")
         self._lock = threading.Lock()
         self._deaths = Deaths()
+        self._schedules = ScheduleMetrics(self._core)
         self._scopes = ScopeMetrics(self._core, max_scopes) if max_scopes else None
 
     def scrape(self, session: Session) -> bytes:
         """Return the metrics in the text format. If a read fails, return those before it and report the failure."""
         families = []
         try:
-            for part in (self._disk, self._queue):
+            for part in (self._disk, self._queue, self._schedules.collect):
                 for family in part(session):
                     families.append(family)  # keeps the families that precede an error
         except StorageError as error:
