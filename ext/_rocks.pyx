@@ -70,7 +70,9 @@ from store.meta cimport load_metadata, save_clock
 from store.notify cimport finished_ticket, ready_ticket, wait_for_notification, wake_all
 from store.pauses cimport pause, resume
 from store.receipts cimport SLOT_BYTES, expire_receipts, load_receipt, thread_call
-from store.store cimport CallGuard, DeferredWrites, FeedBounds, Store as CoreStore, close_all_stores, slice_of_bytes
+from store.store cimport (
+    CallGuard, DeferredWrites, FeedBounds, Store as CoreStore, check_reads, close_all_stores, slice_of_bytes,
+)
 from telha_queue._internal._codec cimport JobRecord
 from telha_queue._internal._facade cimport NewJob, LeaseToken
 from telha_queue._internal._keeper cimport Renewer
@@ -233,6 +235,7 @@ cdef class Store:
         if is_retry:
             with nogil:
                 status = load_receipt(self._c)
+            check_reads(&status)
             if not status.ok():
                 self.end_call()
             raise_for(&status)
@@ -756,6 +759,7 @@ cdef class Store:
         cdef Status status
         with nogil:
             status = get_data(self._c, &guard, c_key, &value)
+        check_reads(&status)
         if status.code == CODE_NOT_FOUND:
             return None
         raise_for(&status)
@@ -799,8 +803,7 @@ cdef class Store:
         cdef Status status
         with nogil:
             status = read_job(self._c, c_scope, c_job_id, &row)
-        if not status.ok():
-            raise error_of(&status, job_id, 0)
+        raise_for(&status, job_id)
         return record_of(row, self)
 
     def load_payload(self, bytes job_id not None):
@@ -816,8 +819,7 @@ cdef class Store:
         cdef Status status
         with nogil:
             status = read_external(self._c, &guard, family, c_job_id, &value)
-        if not status.ok():
-            raise error_of(&status, job_id, 0)
+        raise_for(&status, job_id)
         return PyBytes_FromStringAndSize(value.data(), value.size())
 
     def list(
@@ -890,8 +892,7 @@ cdef class Store:
         cdef Status status
         with nogil:
             status = list_dependents(self._c, c_scope, c_job_id, c_after, limit, &out)
-        if not status.ok():
-            raise error_of(&status, job_id, 0)
+        raise_for(&status, job_id)
         return records_of(&out, self)
 
     def scopes(self):
@@ -990,7 +991,8 @@ cdef class Store:
             raise ChangesNotKept()
         if after < bounds.next and after + 1 < bounds.end:
             with nogil:
-                status = self._c.confirm_reads() if self._c.settings.durability == SYNC else self._c.flush()
+                if self._c.settings.durability != SYNC:
+                    status = self._c.flush()
                 if status.ok():
                     status = read_changes(self._c, c_scope, bounds.end, limit, &position, &bounds.oldest, &rows)
             raise_for(&status)

@@ -10,7 +10,7 @@ from record.command cimport EXTEND, make_command
 from record.keys cimport COMPLETED
 from record.record cimport RecordView
 from storage.storage cimport CODE_CLOSED, CODE_FORKED, CODE_LEASE_CONFLICT, CODE_NOT_FOUND, Status
-from store.store cimport Store, decode_row
+from store.store cimport Store, check_reads, decode_row
 
 
 cdef inline bool renew_leases(void* context, Renewal* renewals, size_t count, int64_t now_us) noexcept nogil:
@@ -31,6 +31,7 @@ cdef inline bool renew_leases(void* context, Renewal* renewals, size_t count, in
         updates.at(i).command.lease_generation = renewals[i].lease_generation
     store.reopen_if_failed()  # takes no write turn, whose holder may be waiting for the GIL
     status = update_jobs(store, updates.at(0), count, False, now_us, &outcomes)
+    check_reads(&status)
     if status.ok():
         for i in range(count):
             renewals[i].result = _renew_result(outcomes.at(i), &renewals[i])

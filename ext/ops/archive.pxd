@@ -423,8 +423,6 @@ cdef inline Status archive_or_purge(
         put_clock(store, batch, &clock_lock, 0)
     if status.ok() and batch.Count() > 0:
         put_receipt(store, batch, ARCHIVE_RECEIPT, out, NULL)
-    elif status.ok():
-        status = store.confirm_reads()
     status = commit_and_unlock(store, batch, &ids, &no_outcomes, status)
     retention.archived.notify_due(0)
     return status

@@ -69,8 +69,6 @@ cdef inline Status enqueue(
     if status.ok() and batch.Count() > 0:
         put_receipt(store, batch, ENQUEUE_RECEIPT, out, NULL)
         status = store.commit(batch)
-    elif status.ok():
-        status = store.confirm_reads()
     lock = MutexLock(store.mutex)
     for i in range(lock_ids.size()):
         store.locks.release(lock_ids.at(i)[0])

@@ -129,8 +129,6 @@ cdef inline Status transact(
             _lock_side_effects(store, &pending, &ids)
         put_receipt(store, batch, TRANSACT_RECEIPT, updated, enqueued)
         status = store.commit(batch)
-    elif status.ok() and is_accepted:
-        status = store.confirm_reads()
     is_accepted = is_accepted and status.ok()
     lock.lock()
     if is_accepted:
@@ -318,7 +316,10 @@ cdef inline Status retry_jobs(
 cdef inline Status get_data(Store* store, CallGuard* guard, Bytes key, PinnableSlice* out) noexcept nogil:
     """Read one value of application data. `out` may pin a cache block, so destroy it before `guard`."""
     cdef Status status = guard.enter(store)
-    return get_value(store, DATA, slice_of_bytes(key), out) if status.ok() else status
+    if status.ok():
+        status = get_value(store, DATA, slice_of_bytes(key), out)
+    guard.end_reads()
+    return status
 
 
 cdef inline Status update_if_unchanged(

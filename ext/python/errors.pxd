@@ -9,6 +9,7 @@ from storage.storage cimport (
     CODE_INVALID_TRANSITION, CODE_LEASE_CONFLICT, CODE_NO_RECEIPT, CODE_NOT_FOUND, CODE_UNIQUE_CONFLICT,
     CODE_UNSUPPORTED_VERSION, CODE_WRITE_FAILED, Status,
 )
+from store.store cimport check_reads
 
 
 cdef inline object error_of(
@@ -83,10 +84,11 @@ cdef inline bytes resolve_fd_paths(bytes text):
     return text
 
 
-cdef inline int raise_for(Status* status) except -1:
-    """Raise the exception for `status` unless it is OK."""
+cdef inline int raise_for(Status* status, bytes job_id=None) except -1:
+    """Raise the exception for the operation that this thread has just run, unless its result can be reported."""
+    check_reads(status)
     if not status.ok():
-        raise error_of(status, None, 0)
+        raise error_of(status, job_id, 0)
     return 0
 
 

@@ -14,7 +14,9 @@ from python.errors cimport error_of, raise_for
 from record.keys cimport JOB_ID_BYTES, SCOPE_BYTES, get_be64
 from record.record cimport Row
 from storage.storage cimport CODE_IDEMPOTENCY_CONFLICT, CODE_NOT_FOUND, CODE_UNIQUE_CONFLICT, Status, StatusCode
-from store.store cimport CHANGE_JOB_ID_AT, CHANGE_KIND_AT, CHANGE_NUMBER_BYTES, CHANGE_SCOPE_AT, CHANGE_STATE_AT
+from store.store cimport (
+    CHANGE_JOB_ID_AT, CHANGE_KIND_AT, CHANGE_NUMBER_BYTES, CHANGE_SCOPE_AT, CHANGE_STATE_AT, check_reads,
+)
 from telha_queue._internal._codec cimport JobRecord
 
 
@@ -86,6 +88,7 @@ cdef inline bytes _related_job_id(Outcome* outcome):
 
 cdef inline int raise_for_enqueue(Status* status, List[Outcome]* out) except -1:
     """Raise if an enqueue failed. If one job caused the failure, its outcome is the last in `out`."""
+    check_reads(status)
     if not status.ok() and out.size() > 0 and out.at(out.size() - 1).status.code == status.code:
         raise rejection_of(out.at(out.size() - 1), NULL)
     return raise_for(status)

@@ -144,8 +144,14 @@ class Database {
   // Makes background errors set `failure` until the database is closed. Call after each open().
   void report_background_errors(WriteFailure* failure) noexcept { background_errors_->report_to(failure); }
 
-  // Opens for reads while the disk rejects writes. Replays the WAL into memory and writes nothing.
-  rocksdb::Status open_read_only(const Settings& settings) noexcept { return open_rocksdb(settings, false, true); }
+  // Opens for reads while the disk rejects writes. Replays the WAL into memory and writes nothing. In mode `sync`, it
+  // omits the writes whose fsync failed.
+  rocksdb::Status open_read_only(const Settings& settings) noexcept {
+    synced_files_.hides_unsynced_tails = true;
+    const rocksdb::Status status = open_rocksdb(settings, false, true);
+    synced_files_.hides_unsynced_tails = false;
+    return status;
+  }
 
   // Returns the sequence number of the newest row fully written to a WAL. Returns 0 (unknown) after a failed WAL write,
   // because RocksDB may have advanced its sequence number past rows that never reached the file, and while the

@@ -164,6 +164,24 @@ class TrackingWritableFile final : public rocksdb::FSWritableFileOwnerWrapper {
   bool is_wal_;  // otherwise a MANIFEST
 };
 
+// A WAL that appears to end after `bytes`. RocksDB's log reader calls only Read().
+class WalPrefix final : public rocksdb::FSSequentialFileOwnerWrapper {
+ public:
+  WalPrefix(std::unique_ptr<rocksdb::FSSequentialFile>&& file, uint64_t bytes) noexcept
+      : FSSequentialFileOwnerWrapper(std::move(file)), remaining_bytes_(bytes) {}
+
+  rocksdb::IOStatus Read(size_t bytes, const rocksdb::IOOptions& options, rocksdb::Slice* result, char* scratch,
+                         rocksdb::IODebugContext* debug) override {
+    const rocksdb::IOStatus status = target()->Read(bytes, options, result, scratch, debug);
+    if (result->size() > remaining_bytes_) result->remove_suffix(result->size() - remaining_bytes_);
+    remaining_bytes_ -= result->size();
+    return status;
+  }
+
+ private:
+  uint64_t remaining_bytes_;
+};
+
 // Observes RocksDB's directory fsyncs, which make the directory entries of new WALs durable.
 class TrackingDirectory final : public rocksdb::FSDirectoryWrapper {
  public:
@@ -238,7 +256,11 @@ class TrackingFileSystem final : public rocksdb::FileSystemWrapper {
                              std::unique_ptr<rocksdb::FSSequentialFile>* out, Debug* debug) override {
     IOStatus status = target()->NewSequentialFile(path, options, out, debug);
     const bool has_records = FileName::parse(path.substr(path.rfind('/') + 1)).has_value();
-    if (status.ok() && has_records) *out = std::make_unique<RecordTypeGuard>(std::move(*out));
+    if (!status.ok() || !has_records) return status;
+    *out = std::make_unique<RecordTypeGuard>(std::move(*out));
+    if (const auto bytes = synced_files_->readable_bytes(path)) {
+      *out = std::make_unique<WalPrefix>(std::move(*out), *bytes);
+    }
     return status;
   }
   // Excludes a WAL's zero tail, which may be overwritten or truncated while a checkpoint copies the file.

@@ -7,7 +7,8 @@
 //
 // An event loop cannot block in that queue for each of its clients. It *defers* instead: its writes are visible at
 // once, their WAL records wait in an AppendBuffer, and it calls sync() before replying to any of them. It may go on
-// writing while another thread runs that fsync.
+// writing while another thread runs that fsync. If the WAL write or the fsync fails, those writes are *lost*: their
+// rows stay in the memtables, and nothing may be reported from them until the database has been reopened.
 #pragma once
 
 #include <rocksdb/db.h>
@@ -31,10 +32,10 @@ class GroupCommit {
   // The state of a thread that defers its fsync. Deferred writes are numbered from 1.
   struct Deferral {
     const GroupCommit* owner = nullptr;
-    uint64_t first_write = 0;
+    uint64_t first_write = 0;  // the first that it has made or may have read
   };
 
-  // The deferred writes that a result depends on. `first` is 0 if it acknowledges none, but may reveal some.
+  // The deferred writes that a result acknowledges or may reveal. `first` is 0 if there are none.
   struct Writes {
     uint64_t first = 0;
     uint64_t last = 0;
@@ -65,6 +66,9 @@ class GroupCommit {
   // Whether a deferred write may be visible although it is not durable.
   bool has_unsynced() const noexcept { return !is_synced(last_write()); }
 
+  // Whether a visible write will never become durable. reset() clears this.
+  bool has_lost_writes() const noexcept { return !is_synced(lost_through_.load()); }
+
   // Waits for an fsync in progress, and runs another unless `writes` are then durable. Returns an error if one of them
   // may have been lost.
   rocksdb::Status sync(Database& database, Writes writes, WriteFailure* failure) noexcept {
@@ -81,7 +85,7 @@ class GroupCommit {
       if (!status.ok() && first_error_.ok()) fail(status);
       if (!status.ok()) failure->set_if_first(status);
     }
-    return writes.first != 0 && writes.first <= lost_through_ ? loss_ : rocksdb::Status::OK();
+    return writes.first != 0 && writes.first <= lost_through_.load() ? loss_ : rocksdb::Status::OK();
   }
 
   // Clears the sticky error. Call after reopening the database.
@@ -204,7 +208,7 @@ class GroupCommit {
   // Records and returns the error of a write or an fsync. Requires `io_mutex_`.
   rocksdb::Status fail(const rocksdb::Status& status) noexcept {
     if (has_unsynced()) {
-      lost_through_ = last_write();
+      lost_through_.store(last_write());
       loss_ = status;
     }
     return first_error_ = status;
@@ -243,7 +247,7 @@ class GroupCommit {
   std::atomic<uint64_t> last_write_{0};
   std::atomic<uint64_t> synced_through_{0};  // the last deferred write that is durable
   uint64_t synced_sequence_ = 0;             // a RocksDB sequence number through which all rows are durable
-  uint64_t lost_through_ = 0;                // the last deferred write that an error left unsynced; survives reset()
+  std::atomic<uint64_t> lost_through_{0};    // the last deferred write that an error left unsynced; survives reset()
   rocksdb::Status loss_;                     // that error
 };
 

@@ -132,8 +132,25 @@ class SyncedFiles {
   }
 
   void close() noexcept {
-    clear();
+    std::unique_lock lock(files_mutex_);
+    for (const auto& [name, file] : files_) {
+      const bool is_ours = file.kind == FileKind::kSyncedWal && !file.is_from_last_open;
+      if (is_ours) synced_wal_bytes_.emplace(name, file.tracked->synced_bytes.load());
+    }
+    files_.clear();
+    lock.unlock();
     file_.close();
+  }
+
+  // While set, RocksDB reads a WAL only up to readable_bytes().
+  bool hides_unsynced_tails = false;
+
+  // In mode `sync`, the records that follow a WAL's last successful fsync belong to failed writes. They may be in the
+  // page cache without ever reaching the disk, so they must not be read until recovery has made them durable.
+  std::optional<uint64_t> readable_bytes(const std::string& path) const noexcept {
+    if (!hides_unsynced_tails) return std::nullopt;
+    const auto wal = synced_wal_bytes_.find(path.substr(path.rfind('/') + 1));
+    return wal == synced_wal_bytes_.end() ? std::nullopt : std::optional(wal->second);
   }
 
   // Stops tracking all files, so that the next sync mark omits them.
@@ -286,6 +303,7 @@ class SyncedFiles {
   void finish_open(uint64_t sequence) noexcept {
     std::lock_guard lock(files_mutex_);
     std::erase_if(files_, [](const auto& file) { return file.second.is_from_last_open; });
+    synced_wal_bytes_.clear();
     sequence_ = sequence;
   }
 
@@ -350,7 +368,8 @@ class SyncedFiles {
   bool syncs_every_write_ = false;
   bool uses_wal_files_ = false;
   std::atomic<bool> has_wal_failed_{false};
-  std::mutex files_mutex_;  // guards files_ and sequence_
+  std::map<std::string, uint64_t> synced_wal_bytes_;  // by name, as of close(); kept until an open succeeds
+  std::mutex files_mutex_;                            // guards files_ and sequence_
   std::map<std::string, File> files_;
   uint64_t sequence_ = 0;
   std::mutex write_mutex_;  // serializes write_mark(); acquire before files_mutex_

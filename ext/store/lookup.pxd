@@ -190,11 +190,9 @@ cdef inline Status read_external(
         status = get_value(store, family, Slice(job_id, JOB_ID_BYTES), out)
     if status.code == CODE_NOT_FOUND:
         status = get_value(store, IDS, Slice(job_id, JOB_ID_BYTES), &id_row)
-        if not status.ok():
-            return status
-        status = status_of(CODE_NOT_FOUND)
-    if status.code == CODE_NOT_FOUND and family == PAYLOADS:
-        return status_corrupt(b"its payload row is missing")
-    if status.code == CODE_NOT_FOUND:
-        return status_corrupt(b"its result row is missing")
+        if status.ok() and family == PAYLOADS:
+            status = status_corrupt(b"its payload row is missing")
+        elif status.ok():
+            status = status_corrupt(b"its result row is missing")
+    guard.end_reads()
     return status

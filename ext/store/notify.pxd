@@ -132,7 +132,7 @@ cdef inline Status wait_for_notification(
     """Sleep until notified or for `timeout_us`. Sets `is_woken` if the caller should recheck its condition now."""
     cdef CallGuard guard
     cdef MutexLock lock
-    cdef Status status = guard.enter_to_wait(store)
+    cdef Status status = guard.enter_without_result(store)
     if not status.ok():
         return status
     lock = MutexLock(store.mutex)
@@ -150,7 +150,7 @@ cdef inline Status ready_ticket(Store* store, const char* scope, uint64_t* ticke
     """Read a counter that increases whenever a job in the scope (NULL: any) may have become ready."""
     cdef CallGuard guard
     cdef MutexLock lock
-    cdef Status status = guard.enter_to_wait(store)
+    cdef Status status = guard.enter_without_result(store)
     if status.ok():
         lock = MutexLock(store.mutex)
         ticket[0] = store.waiters.ticket(scope)
@@ -162,7 +162,7 @@ cdef inline Status finished_ticket(Store* store, const char* job_id, uint64_t* t
     """Read a counter that increases whenever this job, or another in the same shard, finishes."""
     cdef CallGuard guard
     cdef MutexLock lock
-    cdef Status status = guard.enter_to_wait(store)
+    cdef Status status = guard.enter_without_result(store)
     if status.ok():
         lock = MutexLock(store.mutex)
         ticket[0] = store.waiters.finished.ticket(job_id)
@@ -174,7 +174,7 @@ cdef inline void wake_all(Store* store) noexcept nogil:
     """Wake every waiter so that it rechecks its condition."""
     cdef CallGuard guard
     cdef MutexLock lock
-    if guard.enter_to_wait(store).ok():
+    if guard.enter_without_result(store).ok():
         lock = MutexLock(store.mutex)
         store.waiters.wake_all()
         lock.unlock()

@@ -83,8 +83,6 @@ cdef inline Status _write_pause(
     if batch.Count() > 0:
         put_receipt(store, &batch, SETTING_RECEIPT, NULL, NULL)
         status = store.commit(&batch)
-    elif status.ok():
-        status = store.confirm_reads()
     lock.lock()
     store.locks.release(lock_ids.at(0)[0])
     if status.ok() and batch.Count() > 0:

@@ -197,7 +197,7 @@ inline Status look_up(Store* store) noexcept {
     if (!parse(&reader, call->outcomes.add())) return unavailable("its receipt is corrupt");
   }
   call->committed = static_cast<ReceiptKind>(value[kSequenceBytes]);
-  return store->confirm_reads();
+  return Status{};
 }
 
 // Moves the first attempt's outcomes to `out`, which may be null. There must be `count`, or for leases at most `count`.
@@ -250,7 +250,7 @@ inline Status remove(Store* store, std::span<const Listed> receipts) noexcept {
 inline void expire(Store* store) noexcept {
   ClientCalls& calls = store->client_calls;
   CallGuard guard;
-  if (!guard.enter(store).ok()) return;
+  if (!guard.enter_without_result(store).ok()) return;
   const std::unique_lock lock(calls.expiry_mutex, std::try_to_lock);
   if (!lock.owns_lock() || !calls.may_have_receipts.exchange(false)) return;
   std::vector<Listed> receipts;

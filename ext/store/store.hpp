@@ -223,30 +223,7 @@ class Store : public StoreClock {
   Status reopen() noexcept {
     if (fork::is_forked_child()) return Status::of(StatusCode::kForked);
     std::unique_lock lock(mutex);
-    if (phase_.load() == Phase::kReopening) {
-      phase_changed_.wait(lock, [this] { return phase_.load() != Phase::kReopening; });
-      if (phase_.load() == Phase::kOpen) return failure.is_set() ? failure.status() : Status{};
-    }
-    if (phase_.load() != Phase::kOpen && phase_.load() != Phase::kDown) return Status::of(StatusCode::kClosed);
-    drain_calls(lock, Phase::kReopening);
-    if (has_clock() && !failure.is_set()) write_shutdown_rows(&database, last_seen_us(), &observers, &failure);
-    (void)database.close();
-    reset_caches();
-    rocksdb::Status rocks_status = database.open(settings, false, &data_loss);
-    if (rocks_status.ok()) rocks_status = load_observers(&database, data_loss, &observers);
-    if (rocks_status.ok()) rocks_status = start_sync_thread();
-    Phase next = Phase::kOpen;
-    if (rocks_status.ok()) {
-      failure.clear();
-      database.report_background_errors(&failure);
-    } else {
-      failure.replace(rocks_status);
-      if (rocks_status.IsCorruption() || !database.open_read_only(settings).ok()) next = Phase::kDown;
-    }
-    lock.lock();
-    phase_.store(next);
-    phase_changed_.notify_all();
-    return Status::from_read(std::move(rocks_status));
+    return reopen(lock);
   }
 
   // Call before a writing operation, outside its CallGuard. After a failed write, probes the disk at most once per
@@ -311,13 +288,6 @@ class Store : public StoreClock {
     return Status::from_write(group_commit_.sync(database, writes, &failure));
   }
 
-  // Call before acknowledging an operation on the strength of stored rows alone, such as a duplicate enqueue. Those
-  // rows may come from a deferred write, whose fsync can still fail.
-  Status confirm_reads() noexcept {
-    const uint64_t write = group_commit_.last_write();
-    return group_commit_.is_synced(write) ? Status{} : sync({write, write});
-  }
-
   // Returns 64 pseudorandom bits (splitmix64). Suitable for making ids distinct, not for secrets.
   uint64_t random() noexcept {
     uint64_t z = random_state_.fetch_add(0x9E3779B97F4A7C15u) + 0x9E3779B97F4A7C15u;
@@ -346,9 +316,49 @@ class Store : public StoreClock {
     return deferral->owner == &group_commit_ ? deferral : nullptr;
   }
 
-  // Keeps a call from returning what another thread has written but not yet synced.
-  [[gnu::cold, gnu::noinline]] void sync_for_reader() noexcept {
-    if (deferral() == nullptr) (void)confirm_reads();
+  // Makes the result of this thread's call depend on the fsync of the deferred writes, which it may have read.
+  [[gnu::noinline]] void confirm_reads() noexcept {
+    const uint64_t write = group_commit_.last_write();
+    if (GroupCommit::Deferral* const own = deferral()) {
+      if (own->first_write == 0) own->first_write = write;
+    } else if (Status status = sync({write, write}); !status.ok()) {
+      ThreadBatch::of_thread().lost_read = std::move(status);
+    }
+  }
+
+  // Reopens the store if its memtables hold lost writes, which is the only way to remove them.
+  [[gnu::cold, gnu::noinline]] void discard_lost_writes() noexcept {
+    std::unique_lock lock(mutex);
+    if (group_commit_.has_lost_writes()) (void)reopen(lock);
+  }
+
+  Status reopen(std::unique_lock<std::mutex>& lock) noexcept {
+    if (phase_.load() == Phase::kReopening) {
+      phase_changed_.wait(lock, [this] { return phase_.load() != Phase::kReopening; });
+      if (phase_.load() == Phase::kOpen) return failure.is_set() ? failure.status() : Status{};
+    }
+    if (phase_.load() != Phase::kOpen && phase_.load() != Phase::kDown) return Status::of(StatusCode::kClosed);
+    drain_calls(lock, Phase::kReopening);
+    if (has_clock() && !failure.is_set()) write_shutdown_rows(&database, last_seen_us(), &observers, &failure);
+    (void)database.close();
+    reset_caches();
+    rocksdb::Status rocks_status = database.open(settings, false, &data_loss);
+    if (rocks_status.ok()) rocks_status = load_observers(&database, data_loss, &observers);
+    if (rocks_status.ok()) rocks_status = start_sync_thread();
+    Phase next = Phase::kOpen;
+    if (rocks_status.ok()) {
+      failure.clear();
+      database.report_background_errors(&failure);
+    } else {
+      failure.replace(rocks_status);
+      const bool is_readable = !rocks_status.IsCorruption() && database.open_read_only(settings).ok() &&
+                               load_observers(&database, data_loss, &observers).ok();
+      if (!is_readable) next = Phase::kDown;
+    }
+    lock.lock();
+    phase_.store(next);
+    phase_changed_.notify_all();
+    return Status::from_read(std::move(rocks_status));
   }
 
   Status open_database(bool allow_data_loss) noexcept {
@@ -426,19 +436,30 @@ class Store : public StoreClock {
   SyncThread sync_thread_{&settings, &database, &group_commit_, &failure};
 };
 
-// Registers an active call for the lifetime of the guard. close() and reopen() wait for all active calls.
+// Registers an active call for the lifetime of the guard. close() and reopen() wait for all active calls, so guards
+// must not be nested.
+//
+// It also keeps the call from reporting a deferred write that is not durable. Such a write is either lost already, and
+// enter() discards it, or it is made durable when the guard ends. If that fails, so does check_reads() or, in a thread
+// that defers its own fsync, Store::sync().
 class CallGuard {
  public:
   CallGuard() noexcept = default;
   CallGuard(const CallGuard&) = delete;
   CallGuard& operator=(const CallGuard&) = delete;
   ~CallGuard() {
-    if (store_ != nullptr && reads_rows_ && store_->group_commit_.has_unsynced()) store_->sync_for_reader();
+    end_reads();
     leave();
   }
 
-  // For calls that return no stored data, and so need not wait for the fsync of deferred writes.
-  Status enter_to_wait(Store* store) noexcept {
+  // Call after the last read if the guard must outlive check_reads().
+  void end_reads() noexcept {
+    if (store_ != nullptr && reads_rows_ && store_->group_commit_.has_unsynced()) store_->confirm_reads();
+    reads_rows_ = false;
+  }
+
+  // For calls that return no stored data, and so do not depend on deferred writes.
+  Status enter_without_result(Store* store) noexcept {
     reads_rows_ = false;
     return enter(store);
   }
@@ -448,8 +469,10 @@ class CallGuard {
     for (;;) {
       store->active_calls_.fetch_add(1);
       store_ = store;
-      if (store->is_open()) return Status{};
+      const bool would_read_lost_writes = reads_rows_ && store->group_commit_.has_lost_writes();
+      if (store->is_open() && !would_read_lost_writes) return Status{};
       leave();
+      if (would_read_lost_writes) store->discard_lost_writes();
       if (Status status = store->await_reopening(); !status.ok()) return status;
     }
   }
@@ -475,8 +498,7 @@ inline Status Store::flush() noexcept {
   Status status = guard.enter(this);
   uint64_t synced_sequence = 0;
   if (status.ok() && failure.is_set()) return failure.status();
-  if (!status.ok()) return status;
-  if (settings.durability == Durability::kSync) return confirm_reads();
+  if (!status.ok() || settings.durability == Durability::kSync) return status;
   const rocksdb::Status rocks_status = sync_thread_.sync(&synced_sequence);
   if (rocks_status.ok()) (void)database.mark(synced_sequence);
   return Status::from_write(rocks_status);

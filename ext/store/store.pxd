@@ -89,7 +89,6 @@ cdef extern from "store/store.hpp" namespace "telha" nogil:
         DeferredWrites end_deferral() noexcept
         void request_sync(int event) noexcept
         Status sync(DeferredWrites writes) noexcept
-        Status confirm_reads() noexcept
         Status flush() noexcept
         Status reopen() noexcept
         void reopen_if_failed() noexcept
@@ -100,11 +99,13 @@ cdef extern from "store/store.hpp" namespace "telha" nogil:
         void restore_clock(uint64_t last_created_at, uint64_t seen_us) noexcept
 
     size_t close_all_stores() noexcept
+    void check_reads(Status* status) noexcept
 
     cdef cppclass CallGuard:
         CallGuard() noexcept
         Status enter(Store* store) noexcept
-        Status enter_to_wait(Store* store) noexcept
+        Status enter_without_result(Store* store) noexcept
+        void end_reads() noexcept
 
 cdef extern from "store/cursor.hpp" namespace "telha" nogil:
     cdef cppclass Cursor:

@@ -9,6 +9,7 @@
 #include "cache/job_counts.hpp"
 #include "record/job_id.hpp"
 #include "storage/group_commit.hpp"
+#include "storage/status.hpp"
 #include "store/client_calls.hpp"
 
 namespace telha {
@@ -21,6 +22,7 @@ struct ThreadBatch {
   IdSet finished;  // jobs with dependents to release; accumulates across an operation's batches
   ClientCall call;
   GroupCommit::Deferral deferral;
+  Status lost_read;  // set if the current operation may have read a write that was then lost
 
   ThreadBatch() noexcept = default;
   ThreadBatch(const ThreadBatch&) = delete;
@@ -45,6 +47,17 @@ struct ThreadBatch {
 #endif
   static inline thread_local constinit ThreadBatch* current_ = nullptr;
 };
+
+// Replaces the status of this thread's last operation with an error if it may have read a write that was then lost.
+// Call before reporting any result or rejection. A CallGuard finds this out when it ends, too late to change the
+// status.
+inline void check_reads(Status* status) noexcept {
+  Status& lost_read = ThreadBatch::of_thread().lost_read;
+  if (lost_read.ok()) [[likely]]
+    return;
+  if (status->code != StatusCode::kWriteFailed) *status = lost_read;  // that rejection depends on no row
+  lost_read = Status{};
+}
 
 // Clears and returns the calling thread's batch, invalidating any earlier use of it.
 inline rocksdb::WriteBatch* reset_thread_batch() noexcept {

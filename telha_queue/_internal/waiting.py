@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from telha_queue._internal.clock import Clock
 from telha_queue.engines.interface import Engine, Kinds
-from telha_queue.errors import NotEnded
+from telha_queue.errors import NotEnded, StorageError
 from telha_queue.job import FINISHED_STATES, JobRecord, JobRecords
 
 _TICKET_BITS = 64
@@ -75,7 +75,12 @@ def wait_until_finished(wait_us: int, scope: bytes, job_id: bytes, engine: Engin
     deadline_ns = time.monotonic_ns() + 1000 * wait_us
     while True:
         ticket = engine.finished_ticket(job_id)
-        record = engine.get(scope, job_id)
+        try:
+            record = engine.get(scope, job_id)
+        except StorageError as error:
+            if error.outcome != "unknown":
+                raise
+            record = engine.get(scope, job_id)  # the first read met a write that then failed, which need not end a wait
         if record.state in FINISHED_STATES:
             return record
         remaining_us = (deadline_ns - time.monotonic_ns()) // 1000

@@ -1,0 +1,74 @@
+"""A shared queue whose owner cannot write gives only answers that stay true, and its workers keep their outcomes."""
+
+import asyncio
+import logging
+import resource
+from contextlib import closing, contextmanager
+
+import pytest
+
+from telha_queue import App, JobState, Queue, Scope, Unique
+from telha_queue.errors import StorageError
+from tests.conftest import TIMEOUT_SECS
+from tests.owners import end_owners, owner_pids
+from tests.polling import wait_until
+
+ACME = Scope.named("acme")
+
+
+@pytest.fixture
+def path(tmp_path):
+    yield tmp_path / "queue"
+    end_owners(tmp_path)
+
+
+def limit_file_size(path, size_bytes):
+    [owner] = owner_pids(path.parent)
+    resource.prlimit(owner, resource.RLIMIT_FSIZE, (size_bytes, resource.RLIM_INFINITY))
+
+
+@contextmanager
+def full_disk(path):
+    limit_file_size(path, 1)
+    try:
+        yield
+    finally:
+        limit_file_size(path, resource.RLIM_INFINITY)
+
+
+def test_unwritten_job_is_not_reported(path):
+    with Queue.open(path, shared=True) as queue:
+        earlier = queue.enqueue(ACME, "earlier")
+        with full_disk(path):
+            for outcome in ("unknown", "none"):
+                with pytest.raises(StorageError) as raised:
+                    queue.enqueue(ACME, "invoice", unique=Unique("order 7", on_conflict="raise"))
+                assert raised.value.outcome == outcome
+            assert queue.list(ACME) == [earlier] == [queue.find(earlier.job_id)]
+        queue.reopen()
+        assert queue.list(ACME) == [earlier]
+
+
+@pytest.mark.matrix
+@pytest.mark.parametrize("is_async", [False, True])
+def test_worker_repeats_an_unwritten_outcome(path, caplog, is_async):
+    app, runs = App(path), []
+
+    def total() -> int:
+        runs.append(limit_file_size(path, 1))
+        return 7
+
+    async def total_async() -> int:
+        return await asyncio.to_thread(total)
+
+    task = app.task("total")(total_async if is_async else total)
+    with caplog.at_level(logging.ERROR), closing(app), app.worker():
+        job = task.enqueue()
+        try:
+            wait_until(lambda: "could not write 1 outcomes" in caplog.text)
+            assert job.record().state is JobState.LEASED
+        finally:
+            limit_file_size(path, resource.RLIM_INFINITY)
+        assert job.result(TIMEOUT_SECS) == 7
+        app.queue.reopen()
+        assert (job.record().state, len(runs)) == (JobState.COMPLETED, 1)
