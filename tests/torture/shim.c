@@ -6,7 +6,8 @@
  * TELHA_SHIM_ROOT   The directory. Paths are compared literally, except that /proc/self/fd/N prefixes are resolved.
  * TELHA_SHIM_TRACE  The trace file. Each call appends a `struct header`, its path and its data. Writes to stdout, where
  *                   the workload prints acknowledgements, are diverted to the trace so that both share one order.
- * TELHA_SHIM_AT     "<number> <action> <times>". EIO or ENOSPC fails `times` calls from `number` on (0: all of them).
+ * TELHA_SHIM_AT     "<number> <action> <times> [<call>]". EIO or ENOSPC fails `times` calls from `number` on (0: all of
+ *                   them), or only calls of one name, such as sync or write.
  *                   before, torn or after kills the process at that call; torn does so halfway through a write.
  * TELHA_SHIM_DIRECT "flag" or "write": setting O_DIRECT, or writing with it, fails with EINVAL.
  *
@@ -49,6 +50,8 @@ static int trace_fd = -1;
 static long call_number; /* of the most recent call */
 static long fault_at;
 static long fault_count;
+static long faults_injected;
+static char fault_call[16];
 static int fault_errno;
 static enum { NO_KILL, BEFORE, TORN, AFTER } kill_mode;
 static char *fd_paths[MAX_FILES]; /* the paths of open files under the root, by descriptor */
@@ -63,7 +66,7 @@ __attribute__((constructor)) static void init(void) {
   if (trace_path) {
     trace_fd = (int)syscall(SYS_openat, AT_FDCWD, trace_path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
   }
-  if (fault_spec && sscanf(fault_spec, "%ld %15s %ld", &fault_at, action, &fault_count) == 3) {
+  if (fault_spec && sscanf(fault_spec, "%ld %15s %ld %15s", &fault_at, action, &fault_count, fault_call) >= 3) {
     if (!strcmp(action, "EIO")) fault_errno = EIO;
     if (!strcmp(action, "ENOSPC")) fault_errno = ENOSPC;
     if (!strcmp(action, "before")) kill_mode = BEFORE;
@@ -115,8 +118,10 @@ static int begin_call(const char *call, const char *path) {
   pthread_mutex_lock(&mutex);
   ++call_number;
   if (kill_mode == BEFORE && call_number == fault_at) kill(getpid(), SIGKILL);
-  if (fault_errno && call_number >= fault_at && (fault_count == 0 || call_number < fault_at + fault_count)) {
-    if (call_number == fault_at) {
+  if (fault_call[0] && strcmp(call, fault_call)) return 0;
+  if (fault_errno && call_number >= fault_at && (fault_count == 0 || faults_injected < fault_count)) {
+    if (faults_injected++ == 0) {
+      fault_at = call_number;
       dprintf(2, "shim: call %ld, %s of %s, fails with %d\n", call_number, call, path + root_bytes, fault_errno);
     }
     errno = fault_errno;

@@ -35,9 +35,9 @@ class Shim:
         subprocess.run(command, check=True, timeout=120)
 
     def environment(
-        self, *, trace: Path | None = None, at: int = 0, action: str = "", times: int = 1
+        self, *, trace: Path | None = None, at: int = 0, action: str = "", times: int = 1, call: str = ""
     ) -> dict[str, str]:
-        """Return the variables that load the shim. shim.c describes `at`, `action` and `times`."""
+        """Return the variables that load the shim. shim.c describes `at`, `action`, `times` and `call`."""
         variables = {"LD_PRELOAD": preload(self._library), "TELHA_SHIM_ROOT": str(self._root)}
         if "ASAN_OPTIONS" in os.environ:  # AddressSanitizer cannot start with log_path under the shim
             options = os.environ["ASAN_OPTIONS"].split(":")
@@ -45,5 +45,5 @@ class Shim:
         if trace is not None:
             variables["TELHA_SHIM_TRACE"] = str(trace)
         if action:
-            variables["TELHA_SHIM_AT"] = f"{at} {action} {times}"
+            variables["TELHA_SHIM_AT"] = f"{at} {action} {times} {call}"
         return variables

@@ -1,7 +1,8 @@
 """The `full-disk` and `descriptors` harnesses: space or file descriptors run out while a queue opens, runs or closes.
 
 Writes must raise the documented error. Reads must succeed or raise, and never return partial results. Once the resource
-is available again, the queue must reopen, work, and hold every acknowledged write.
+is available again, the queue must reopen, work, and hold every acknowledged write and all that a concurrent reader
+was told.
 """
 
 from __future__ import annotations

@@ -17,7 +17,7 @@ import telha_queue.transaction  # noqa: F401  # a lazy import would fail once de
 from telha_queue import Queue, QueueConfig
 from telha_queue.errors import JobError
 from tests.rocks.kill_worker import SCOPES, emit
-from tests.torture.crash.workload import Worker
+from tests.torture.crash.workload import Worker, observing
 
 MAX_JOBS = 12_000
 SMALL_LOAD_BYTES = 2 * 2**20
@@ -56,12 +56,13 @@ class Workload:
             emit("opening", name)
             queue = Queue.open(self.path, self.config)
             emit("open", name)
-            worker = Worker(queue, name, f"{self.seed}.{name}")
-            if exhaust is not None:
-                exhaust()
-            if before_close is not None:
-                jobs = self._small_load_jobs
-            self._write(worker, jobs)
+            with observing(queue, self.seed) as observer:
+                worker = Worker(queue, name, f"{self.seed}.{name}", observer)
+                if exhaust is not None:
+                    exhaust()
+                if before_close is not None:
+                    jobs = self._small_load_jobs
+                self._write(worker, jobs)
             worker.check_reads()
             if before_close is not None:
                 before_close()

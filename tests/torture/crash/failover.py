@@ -1,7 +1,8 @@
 """The `failover` harness: eight processes use a shared queue while its owner is killed every second.
 
 Each durability mode gets a third of the jobs. No call may raise, every job must be stored and completed exactly once,
-and the stored event trails must match the acknowledged calls one for one.
+and the stored event trails must match the acknowledged calls one for one. All that concurrent readers were told must
+still be true.
 """
 
 from __future__ import annotations
@@ -17,8 +18,10 @@ from random import Random
 
 from telha_queue import Queue
 from tests.owners import end_owners, owner_pids, wait_exit
+from tests.rocks.kill_ledger import all_jobs
 from tests.torture import children
 from tests.torture.crash.failover_client import entry
+from tests.torture.crash.observer import retractions
 from tests.torture.harness import Harness, Request, Result, total
 
 MODES = ("sync", "group", "os")
@@ -84,13 +87,12 @@ def _ledger_bytes(folder: Path) -> int:
 
 def _verify(folder: Path, jobs: int) -> Result:
     acknowledged = Counter(line for ledger in folder.glob("*.ledger") for line in ledger.read_text().splitlines())
-    stored: Counter[str] = Counter()
+    told = [fact for file in folder.glob("*.told") for fact in file.read_text().split()]
     with Queue.open(folder / "queue") as queue:
         failures = [str(finding) for finding in queue.fsck().findings]
-        after = None
-        while page := queue.list(limit=1000, after=after):
-            stored.update(entry(event.transition, job) for job in page for event in job.events)
-            after = page[-1]
+        records = all_jobs(queue)
+        stored = Counter(entry(event.transition, job) for job in records for event in job.events)
+    failures += retractions(told, records)
     for event in ("enqueued", "completed"):
         payloads = [line.split()[1] for line in stored.elements() if line.startswith(event)]
         if not len(payloads) == len(set(payloads)) == jobs:

@@ -1,28 +1,32 @@
 """A client process of the `failover` harness. It enqueues and works jobs without idempotency keys or error handling.
 
-Each acknowledged transition is appended to a file as `<event> <payload> <job id>`. Payloads are unique.
+Each acknowledged transition is appended to a file as `<event> <payload> <job id>`. Payloads are unique. A second file
+gets the facts that an `Observer` was told.
 """
 
 from __future__ import annotations
 
 import sys
 from collections.abc import Iterable
+from functools import partial
 from pathlib import Path
 from random import Random
 from typing import TextIO
 
 from telha_queue import Failure, JobRecord, JobSpec, Queue, QueueConfig, Scope, Unique
+from tests.torture.crash.observer import Observer
 
 SCOPE = Scope.named("failover")
 BATCH_JOBS = 5
 PAYLOAD_BYTES = 300
+OBSERVED_SHARE = 0.1
 
 
 class Client:
     """Chooses at random among the ways to enqueue, lease and finish a job."""
 
-    def __init__(self, queue: Queue, name: str, ledger: TextIO) -> None:
-        self._queue, self._name, self._ledger = queue, name, ledger
+    def __init__(self, queue: Queue, name: str, ledger: TextIO, observer: Observer) -> None:
+        self._queue, self._name, self._ledger, self._observer = queue, name, ledger, observer
         self._random = Random(name)
 
     def run(self, jobs: int) -> None:
@@ -30,6 +34,8 @@ class Client:
         payloads = [f"{self._name}.{number}".encode().ljust(PAYLOAD_BYTES) for number in range(jobs)]
         while payloads:
             self._record("enqueued", self._enqueue(payloads))
+            if self._random.random() < OBSERVED_SHARE:
+                self._observer.prompt()
             self._work()
         while self._work():
             pass
@@ -103,8 +109,13 @@ def entry(event: str, job: JobRecord) -> str:
 def main(path: str, durability: str, name: str, jobs: str, ledger_path: str) -> None:
     # No lease expires, so a lease whose reply was lost leaves its job unfinished.
     config = QueueConfig(durability=durability, lease_ttl_secs=3600, max_attempts=1000)
-    with Queue.open(path, config, shared=True) as queue, Path(ledger_path).open("w", buffering=1) as ledger:
-        Client(queue, name, ledger).run(int(jobs))
+    with (
+        Queue.open(path, config, shared=True) as queue,
+        Path(ledger_path).open("w", buffering=1) as ledger,
+        Path(ledger_path).with_suffix(".told").open("w") as told,
+        Observer(queue, name, partial(print, file=told), may_defer=False).running() as observer,
+    ):
+        Client(queue, name, ledger, observer).run(int(jobs))
 
 
 if __name__ == "__main__":

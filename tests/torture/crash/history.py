@@ -13,6 +13,7 @@ from uuid import UUID
 from telha_queue import JobRecord, JobState
 from tests.rocks.kill_ledger import UNREPORTED_EVENTS, trail, trail_with_replacements
 from tests.torture.crash.inspector import Inspection
+from tests.torture.crash.observer import retractions
 
 NEVER = 2**62
 UNREPORTED_SUCCESSORS = {"reaped": {"expired", "replaced"}, "settled": {"settled", "dead", "expired", "replaced"}}
@@ -34,7 +35,11 @@ class AcknowledgedCall(NamedTuple):
 class History:
     """All calls of one process, in the order in which they returned."""
 
-    def __init__(self) -> None:
+    def __init__(self, *, has_faults: bool = False) -> None:
+        """With `has_faults`, calls may fail and still take effect, so errors and phantoms are not violations."""
+        self._has_faults = has_faults
+        self._told: list[tuple[int, str]] = []
+        """The facts that the observer has reported, with their positions."""
         self.calls: list[AcknowledgedCall] = []
         self.opened = NEVER
         """The position at which the queue was first open."""
@@ -52,7 +57,10 @@ class History:
             self.opened = min(self.opened, position)
         if fields[0] == "closed":
             self.closed.append(position)
-        if fields[0] in ("failed", "violation") or fields[1:2] == ["err"]:
+        if fields[0] == "told":
+            self._told += [(position, fact) for fact in fields[1:]]
+        has_failed = fields[0] == "failed" or fields[1:2] == ["err"]
+        if fields[0] == "violation" or (has_failed and not self._has_faults):
             self.violations.append(line.strip())
         if fields[1:2] == ["try"]:
             self._in_flight[fields[0]] = (fields[2], position)
@@ -65,7 +73,8 @@ class History:
     def check(self, inspection: Inspection, cut: int, durable_until: int) -> list[str]:
         """Return the violations in the state found after a power cut at position `cut`.
 
-        Calls that returned before `durable_until` must survive. Of the others, only the most recent may be lost.
+        Calls that returned before `durable_until` must survive, and answers from that time must still be true. Of the
+        other calls, only the most recent may be lost.
         """
         lengths = {job_id: len(trail(job)) for job_id, job in inspection.jobs.items()}
         violations = []
@@ -88,7 +97,8 @@ class History:
             violations.append(
                 f"hole: a call that returned at {first_missing} is lost, but one at {last_survivor} is not"
             )
-        return violations + self._phantoms(inspection, cut)
+        violations += retractions([fact for at, fact in self._told if at < durable_until], inspection.jobs.values())
+        return violations if self._has_faults else violations + self._phantoms(inspection, cut)
 
     def _add_result(self, fields: list[str], position: int) -> None:
         operation, start = self._in_flight.pop(fields[0])

@@ -1,21 +1,22 @@
 """The `io-faults` harness: the Nth file system call of a workload fails with EIO or ENOSPC, once or permanently.
 
 The process must not crash or hang, must raise only documented errors, and must keep serving reads. Reopened without
-faults, the queue must hold every acknowledged write. A run opens and closes the queue three times, which also covers
-faults in open and close, and recovery from a transient fault.
+faults, the queue must hold every acknowledged write and all that a concurrent reader was told. A run opens and closes
+the queue three times, which also covers faults in open and close, and recovery from a transient fault.
 """
 
 from __future__ import annotations
 
 from collections import Counter
+from itertools import product
 
 from tests.torture import children, trace
 from tests.torture.crash.ledger import FaultLedger, count_lost_and_phantom
 from tests.torture.harness import Harness, Request, Result, total
 from tests.torture.shim import Shim
 
-FAULTS = (("EIO", 1), ("ENOSPC", 1), ("EIO", 0), ("ENOSPC", 0))
-"""(errno name, number of calls that fail); 0 means all subsequent calls."""
+FAULTS = tuple(product(("EIO", "ENOSPC"), (1, 0), ("", "write", "sync")))
+"""(errno name, number of calls that fail, their name). 0 means all subsequent calls, and "" calls of any name."""
 MODES = ("sync", "group", "os")
 STEPS, SESSIONS = 40, 3
 MEMTABLE_BYTES = 64 * 1024
@@ -55,9 +56,9 @@ class _Sweep:
         children.remove(self._folder)
         return total(results)
 
-    def _fail_at(self, number: int, at: int, error: str, times: int) -> Result:
+    def _fail_at(self, number: int, at: int, error: str, times: int, call: str) -> Result:
         path = self._root / f"queue{number}"
-        environment = self._shim.environment(at=at, action=error, times=times)
+        environment = self._shim.environment(at=at, action=error, times=times, call=call)
         child = children.run("crash.workload", [path, *self._args], self._errors, environment)
         ledger = FaultLedger()
         ledger.add_output(child.lines)

@@ -9,7 +9,8 @@ from pathlib import Path
 
 from telha_queue import Queue, QueueConfig
 from telha_queue.errors import JobError
-from tests.rocks.kill_ledger import Ledger
+from tests.rocks.kill_ledger import Ledger, all_jobs
+from tests.torture.crash.observer import retractions
 
 CALL_EVENTS = ("try", "ok", "no", "err")
 
@@ -23,6 +24,7 @@ class FaultLedger(Ledger):
         self.errors: list[tuple[str, str]] = []
         """(operation, exception name) of each failed call."""
         self.is_done = False
+        self._told: set[str] = set()
         self._unknown = 0
         self._processes = 0
 
@@ -34,6 +36,8 @@ class FaultLedger(Ledger):
             fields = line.split()
             if len(fields) > 1 and fields[1] in CALL_EVENTS:
                 self._add_call(line, fields)
+            elif fields[0] == "told":
+                self._told.update(fields[1:])
             elif fields[0] == "failed":
                 self.errors.append((fields[1], fields[2]))
             elif fields[0] == "violation":
@@ -41,9 +45,10 @@ class FaultLedger(Ledger):
             self.is_done = fields[0] == "done"
 
     def verify(self, path: Path) -> None:
-        """Open the queue in this process, without fault injection, and compare it with the acknowledged calls."""
+        """Open the queue in this process, without fault injection, and compare it with all answers."""
         try:
             with Queue.open(path, QueueConfig(durability="os")) as queue:
+                self.violations += retractions(self._told, all_jobs(queue))[:3]
                 self.check(queue)
         except (AssertionError, JobError) as error:
             self.violations.append(_first_line(error))
@@ -69,7 +74,8 @@ class FaultLedger(Ledger):
 
 def count_lost_and_phantom(violations: list[str]) -> tuple[int, int]:
     """Return the numbers of lost and phantom writes, recognized by the assertion messages of `Ledger`."""
-    lost = sum(any(phrase in text for phrase in ("are gone", "was acknowledged", "has lost")) for text in violations)
+    phrases = "are gone", "was acknowledged", "has lost", "retracted:"
+    lost = sum(any(phrase in text for phrase in phrases) for text in violations)
     return lost, sum("never requested" in text for text in violations)
 
 

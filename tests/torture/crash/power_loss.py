@@ -4,6 +4,9 @@ The shim records a workload's calls, data and acknowledgements in one ordered tr
 images are built. Each image must open, work, and lose only the most recent calls: none in mode `sync`, and none before
 the last WAL sync in mode `group`. Unlike cutting a live process, every cut is reproducible, and the trace is verified
 to be complete by comparing its replay with the real files.
+
+What a concurrent reader was told must survive like an acknowledged call. In every other run of mode `sync`, writes or
+fsyncs start to fail before the cuts.
 """
 
 from __future__ import annotations
@@ -24,7 +27,11 @@ CUTS_PER_RUN = 50
 SHARE_AT_SYNCS = 0.7
 MODES = ("sync", "group", "os")
 THREADS = (1, 4)
+FAULTS = (("EIO", "sync"), ("ENOSPC", "write"))
+"""(errno name, the calls that fail from some point on)"""
 MEMTABLES = (64 * 1024, 1024 * 1024)
+FAULT_POSITIONS = 300, 900
+"""The range of call numbers at which a fault starts: after the first open, and before the end of the first session."""
 STEPS, SESSIONS = 60, 2
 SYNC_STEPS = 200
 """Enough for a WAL in mode `sync` to be prefilled with zeros, given the larger memtable."""
@@ -62,10 +69,13 @@ class _Recording:
     def __init__(self, request: Request, number: int, folder: Path, inspector: Inspector) -> None:
         self._request = request
         self._rng = request.rng("run", number)
-        self._mode = MODES[number % 3]
-        self._threads = THREADS[number // 3 % 2]
+        self._mode = MODES[number % 4 % 3]
+        self._fault = FAULTS[number // 4 % 2] if number % 4 == 3 else None
+        self._threads = THREADS[number // 4 % 2] if self._fault is None else self._rng.choice(THREADS)
         self._memtable = self._rng.choice(MEMTABLES) if number else max(MEMTABLES)
-        self._name = f"run {number} ({self._mode}, {self._threads} threads, memtable {self._memtable})"
+        self._name = (
+            f"run {number} ({self._mode}, {self._threads} threads, memtable {self._memtable}, fault {self._fault})"
+        )
         self._seed = f"{request.seed}.{number}"
         self._folder = folder
         self._queue = folder / "root" / "queue"
@@ -73,7 +83,7 @@ class _Recording:
 
     def run(self, cuts: int) -> Result:
         calls = self._record()
-        history = History()
+        history = History(has_faults=self._fault is not None)
         for position, call in enumerate(calls):
             if call.kind == b"A":
                 history.add_line(call.data.decode(), position)
@@ -96,7 +106,7 @@ class _Recording:
         return Result(
             sum(cut_positions.values()),
             acknowledged,
-            lost=sum("lost:" in failure or "hole:" in failure for failure in failures),
+            lost=sum(any(word in failure for word in ("lost:", "hole:", "retracted:")) for failure in failures),
             phantom=sum("phantom:" in failure for failure in failures),
             aborts=counters.pop("died", 0),
             hangs=counters.pop("hung", 0),
@@ -109,14 +119,18 @@ class _Recording:
         root.mkdir(parents=True)
         steps = max(STEPS, SYNC_STEPS // self._threads) if self._mode == "sync" else STEPS
         args = [self._queue, self._mode, self._memtable, self._seed, self._threads, steps, SESSIONS]
-        environment = Shim(self._folder, root).environment(trace=file)
+        fault = {}
+        if self._fault:
+            action, call = self._fault
+            fault = {"at": self._rng.randrange(*FAULT_POSITIONS), "action": action, "times": 0, "call": call}
+        environment = Shim(self._folder, root).environment(trace=file, **fault)
         child = children.run("crash.workload", args, self._folder / "errors", environment)
         assert child.code == 0, f"the traced workload failed: {child.errors}"
         return list(trace.read(file))
 
     def _choose_cuts(self, calls: list[trace.Call], cuts: int) -> Counter[int]:
         """Choose trace positions for the cuts: most just before or after a sync, the rest anywhere."""
-        syncs = [position for position, call in enumerate(calls) if call.kind == b"S"]
+        syncs = [position for position, call in enumerate(calls) if call.kind in (b"S", b"s")]
         around = [position - before for position in syncs for before in (0, 1)]
         at_syncs = round(cuts * SHARE_AT_SYNCS)
         cut_positions = self._rng.choices(around, k=at_syncs) + self._rng.choices(range(len(calls)), k=cuts - at_syncs)

@@ -8,6 +8,7 @@ from telha_queue import JobRecord, JobSpec, Queue, Scope
 from telha_queue.testing import ManualClock
 from tests.torture.crash.history import History, may_be_unreported
 from tests.torture.crash.inspector import Inspection
+from tests.torture.crash.observer import true_facts
 
 ACME = Scope.named("acme")
 CUT = 100
@@ -111,3 +112,12 @@ def test_accepts_unreported_reap_then_expiry(queue: Queue, clock: ManualClock) -
 )
 def test_unreported_transitions_follow_state_machine(steps: str, allowed: bool) -> None:
     assert may_be_unreported(steps.split()) == allowed
+
+
+def test_answer_to_a_reader_must_survive(results: Results) -> None:
+    (first,), (leased,), _, _ = results
+    history = History(has_faults=True)
+    history.add_line(f"told {' '.join(true_facts([leased]))}", 10)
+    assert history.check(stored(leased), CUT, durable_until=CUT) == []
+    assert history.check(stored(first), CUT, durable_until=10) == []
+    assert len(history.check(stored(first), CUT, durable_until=11)) == 2  # the event and the generation

@@ -3,6 +3,7 @@
 It extends tests/rocks/kill_worker.py with a step limit, repeated open-to-close sessions, and these output lines:
 
     <thread> err <operation> <error> <outcome>    a write raised StorageError
+    told <fact>...                                a concurrent reader's answers; see observer.py
     failed <phase> <error>                        opening, reading or closing raised
     violation <message>                           the workload itself detected a bug
     done                                          all sessions have finished
@@ -13,29 +14,39 @@ from __future__ import annotations
 import sys
 import threading
 from collections.abc import Callable
+from contextlib import AbstractContextManager
+from functools import partial
+from random import Random
 from typing import Any
 from uuid import UUID
 
 from telha_queue import JobSpec, JobState, Queue, QueueConfig
 from telha_queue.errors import InvalidTransition, JobError, LeaseConflict, StorageError
 from tests.rocks.kill_worker import SCOPES, Caller, emit, records_in
-
-DEFERRING_THREADS = ("t2", "t3")
-"""These defer their fsyncs, as the owner of a shared queue does."""
+from tests.torture.crash.observer import Observer, run_deferred
 
 
 class Worker(Caller):
-    """One workload thread. It reports storage errors and continues."""
+    """One workload thread. It reports storage errors and continues. Half of its calls defer their fsyncs."""
 
-    def __init__(self, queue: Queue, name: str, seed: str) -> None:
+    def __init__(self, queue: Queue, name: str, seed: str, observer: Observer) -> None:
         super().__init__(queue, name, seed)
+        self._observer = observer
+        self._deferrals = Random(seed)
         self.acknowledged: dict[bytes, int] = {}
         """The number of events in the newest acknowledged record, by job id."""
 
     def run_and_report(self, operation: str, detail: str, function: Callable[[], Any]) -> Any:
         emit(self.name, "try", operation, detail)
+
+        def observed() -> Any:
+            try:
+                return function()
+            finally:
+                self._observer.prompt()  # before a deferred fsync
+
         try:
-            result = self.run_deferred(function) if self.name in DEFERRING_THREADS else function()
+            result = run_deferred(self.queue, observed) if self._deferrals.random() < 0.5 else observed()
         except (LeaseConflict, InvalidTransition):
             emit(self.name, "no", operation)
             return None
@@ -46,14 +57,6 @@ class Worker(Caller):
         emit(self.name, "ok", operation, *(f"{job.key.hex()} {job.value.hex()}" for job in jobs))
         self.acknowledged.update((job.job_id.bytes, len(job.events)) for job in jobs)
         return result
-
-    def run_deferred(self, function: Callable[[], Any]) -> Any:
-        engine: Any = self.queue._engine
-        engine.defer_sync()
-        try:
-            return function()
-        finally:
-            engine.sync_deferred()
 
     def steps(self, count: int) -> None:
         """Run `count` random steps of one or a few calls each."""
@@ -121,18 +124,23 @@ class Worker(Caller):
             emit("violation", "counts", total, "of", len(self.acknowledged))
 
 
+def observing(queue: Queue, seed: str) -> AbstractContextManager[Observer]:
+    return Observer(queue, seed, partial(emit, "told")).running()
+
+
 def session(path: str, config: QueueConfig, seed: str, threads: int, steps: int) -> None:
     """Open the queue, run the workers, check their reads and close it."""
     emit("opening")
     queue = Queue.open(path, config)
     emit("open")
-    workers = [Worker(queue, f"t{n}", f"{seed}.{n}") for n in range(threads)]
-    running = [threading.Thread(target=worker.steps, args=(steps,)) for worker in workers[1:]]
-    for thread in running:
-        thread.start()
-    workers[0].steps(steps)
-    for thread in running:
-        thread.join()
+    with observing(queue, seed) as observer:
+        workers = [Worker(queue, f"t{n}", f"{seed}.{n}", observer) for n in range(threads)]
+        running = [threading.Thread(target=worker.steps, args=(steps,)) for worker in workers[1:]]
+        for thread in running:
+            thread.start()
+        workers[0].steps(steps)
+        for thread in running:
+            thread.join()
     for worker in workers:
         worker.check_reads()
     emit("closing")
