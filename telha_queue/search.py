@@ -13,6 +13,7 @@ from heapq import merge
 from itertools import takewhile
 from math import inf
 from operator import itemgetter
+from time import thread_time
 from typing import NamedTuple
 
 from telha_queue._internal import arguments as check
@@ -43,6 +44,8 @@ __all__ = ["MAX_SCANNED_JOBS", "JobFilter", "SearchPage"]
 
 MAX_SCANNED_JOBS = 10_000
 """The number of jobs that one call of `Queue.search` examines at most."""
+_MAX_SCAN_CPU_SECS = 2
+"""Ends a search by `text` or `cause` sooner. A job's contents can make it a hundred times as slow to compare."""
 SEARCH_FIELDS = ("since", "until", "id_prefix", "error", "cause", "worker", "header", "idempotency_key", "text")
 """The fields of a `JobFilter` that a listing in key order cannot evaluate."""
 _STATES = (JobState.PENDING, JobState.LEASED, *FINISHED_STATES)
@@ -198,8 +201,10 @@ class Selection:
     def _scan(self, candidates: Candidates, limit: int, max_scanned: float) -> _Scan:
         found: dict[bytes, tuple[bytes, JobRecord]] = {}
         scanned, last = 0, b""
+        is_timed = max_scanned < inf and (self._has_text is not None or self._cause is not None)
+        deadline = thread_time() + _MAX_SCAN_CPU_SECS if is_timed else None
         for position, job in candidates:
-            if len(found) == limit or scanned == max_scanned:
+            if len(found) == limit or scanned == max_scanned or (deadline and scanned and thread_time() > deadline):
                 return _Scan(found, last, scanned)
             scanned, last = scanned + 1, position
             if self.matches(job):

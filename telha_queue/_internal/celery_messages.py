@@ -31,6 +31,10 @@ _OUTCOMES = {
 }
 _MAX_TEXT_CHARS = 2000
 _MAX_SUMMARY_CHARS = 160
+_MAX_VALUES = 2000
+"""In a message, whose body is one string. Parsing many small values takes thirty times their size in memory."""
+_TOO_MANY_VALUES = rb'(?s)(?:(?:[^"\[{,]++|"(?:[^"\\]++|\\.)*+")*+[\[{,]){%d}' % _MAX_VALUES
+_MESSAGE_START = b'{"body":'
 _KWARGS_TOKEN = r"""(?s)'(?P<name>\w+)': |'(?:\\.|[^\\'])*'?|"(?:\\.|[^\\"])*"?|(?P<open>[(\[{])|(?P<close>[)\]}])"""
 
 
@@ -77,7 +81,10 @@ class CeleryTask(NamedTuple):
 
 def task_of(job: JobRecord) -> CeleryTask | None:
     """Return a job's task, or None if its payload is not the message of a Celery task. Loads the payload."""
-    message = _object(job.payload, b'{"body":')
+    payload = job.payload
+    if len(payload) > _MAX_VALUES and payload.startswith(_MESSAGE_START) and re.match(_TOO_MANY_VALUES, payload):
+        return _task_in_headers(job) if ID_HEADER in job.headers and b'"properties":' in payload else None
+    message = _object(payload, _MESSAGE_START)
     headers = message.get("headers")
     if "properties" not in message or not isinstance(headers, dict) or not _text(headers, "task"):
         return None
@@ -94,13 +101,17 @@ def task_of(job: JobRecord) -> CeleryTask | None:
 
 def listed_task(job: JobRecord) -> CeleryTask | None:
     """Like `task_of`, but cheap enough for a list: it loads only small payloads of jobs that have a task id."""
-    if (task_id := job.headers.get(ID_HEADER)) is not None:
+    if ID_HEADER in job.headers:
         with suppress(JobNotFound, PermissionDenied):  # purged since it was listed, or redacted
             if job.payload_bytes <= _MAX_LISTED_BYTES:
                 return task_of(job)
             if _CALL_HEADER in job.headers:
-                return CeleryTask(task_id, job.headers[_CALL_HEADER], **_outcome(job))
+                return _task_in_headers(job)
     return None
+
+
+def _task_in_headers(job: JobRecord) -> CeleryTask:
+    return CeleryTask(job.headers[ID_HEADER], job.headers.get(_CALL_HEADER, f"{job.kind}(…)"), **_outcome(job))
 
 
 def is_running(job: JobRecord) -> bool:

@@ -9,7 +9,7 @@ from contextlib import suppress
 from typing import TYPE_CHECKING, Any, Protocol, TypeVar, cast
 
 from telha_queue._internal.arguments import kind_filter
-from telha_queue.config import MAX_BATCH_JOBS
+from telha_queue.config import MAX_BATCH_JOBS, MAX_KINDS
 from telha_queue.data import MAX_SCAN, Data
 from telha_queue.engines.rules.limits import matches_kind
 from telha_queue.errors import InvalidScope, PermissionDenied, UnsupportedByEngine
@@ -115,14 +115,18 @@ class _View:
             return since_us
         if all(self._source.oldest_ready(hidden, kinds) != since_us for hidden in self._hidden):
             return since_us
-        # Ask by kind, and for each tenant only about the kinds that internal scopes have too.
+        # Ask by kind, and for each tenant only about the kinds that internal scopes have too. If there
+        # are more kinds than tenants, ask by tenant.
         selection, hidden_kinds = kind_filter(kinds), self._hidden_counts()
+        pending = [kind for kind, row in self.counts_by_kind().items() if kind and row[JobState.PENDING]]
+        pending = [kind for kind in pending if not selection or matches_kind(kind, selection)]
         times_us = []
-        for kind, row in self.counts_by_kind().items():
-            if kind and row[JobState.PENDING] and (not selection or matches_kind(kind, selection)):
-                is_shared = kind in hidden_kinds and hidden_kinds[kind][JobState.PENDING]
-                scopes: Sequence[Scope | None] = self.scopes() if is_shared else [None]
-                times_us += [self._source.oldest_ready(each, Exact(kind)) for each in scopes]
+        if len(pending) > MAX_KINDS and len(tenants := self.scopes()) <= len(pending):
+            times_us, pending = [self._source.oldest_ready(each, kinds) for each in tenants], []
+        for kind in pending:
+            is_shared = kind in hidden_kinds and hidden_kinds[kind][JobState.PENDING]
+            scopes: Sequence[Scope | None] = self.scopes() if is_shared else [None]
+            times_us += [self._source.oldest_ready(each, Exact(kind)) for each in scopes]
         return min((at_us for at_us in times_us if at_us is not None), default=None)
 
     def list(
@@ -148,10 +152,11 @@ class _View:
         while True:
             page = self._source.search(which, limit=page_jobs, after=after)
             jobs += self._visible(page.jobs)
+            has_stopped = len(page.jobs) < page_jobs  # at the end, or at a bound on one call's work
             after, page_jobs, scanned = page.after, MAX_BATCH_JOBS, scanned + page.scanned
             if len(jobs) > limit:
                 return SearchPage(jobs[:limit], position_of(jobs[limit - 1]).hex(), scanned)
-            if len(jobs) == limit or after is None or scanned >= MAX_SCANNED_JOBS:
+            if len(jobs) == limit or after is None or has_stopped or scanned >= MAX_SCANNED_JOBS:
                 return SearchPage(jobs, after, scanned)
 
     def _visible(self, jobs: builtins.list[JobRecord]) -> builtins.list[JobRecord]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from difflib import get_close_matches
+from heapq import nsmallest
 from typing import Any, Protocol
 
 from telha_queue.errors import PermissionDenied
@@ -13,6 +14,8 @@ from telha_queue.reports import Pause
 from telha_queue.scope import Scope
 
 _MAX_SUGGESTIONS = 3
+_MAX_COMPARED_NAMES = 100
+"""Comparing two spellings can take a millisecond, and producers choose how many names there are."""
 
 
 class KindCountSource(Protocol):
@@ -67,5 +70,6 @@ def _suggestion(reason: str, name: str, known: list[str]) -> str:
     """Suggest the known names that start with `name`, ignoring case and wildcards, or else similar spellings."""
     stem = name.strip().rstrip("*").casefold()
     similar = sorted((other for other in known if stem and other.casefold().startswith(stem)), key=len)
-    similar = similar[:_MAX_SUGGESTIONS] or get_close_matches(name, known, _MAX_SUGGESTIONS, cutoff=0.75)
+    closest = nsmallest(_MAX_COMPARED_NAMES, known, key=lambda other: len(set(name).symmetric_difference(other)))
+    similar = similar[:_MAX_SUGGESTIONS] or get_close_matches(name, closest, _MAX_SUGGESTIONS, cutoff=0.75)
     return f"; {reason}: did you mean {' or '.join(similar)}?" if similar else ""

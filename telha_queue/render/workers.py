@@ -3,14 +3,15 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
+from itertools import chain
 from typing import Any, NamedTuple, Protocol
 
 from telha_queue._internal.arguments import kind_filter
-from telha_queue.config import MAX_KINDS
+from telha_queue.config import MAX_FILTER_KINDS, MAX_KINDS
 from telha_queue.engines.rules.limits import matches_kind
 from telha_queue.errors import UnsupportedByEngine
-from telha_queue.job import Exact, JobRecord, JobState
+from telha_queue.job import Exact, JobRecord, JobState, KindArgument
 from telha_queue.limits import Limit
 from telha_queue.render import kinds, scopes
 from telha_queue.reports import WORKER_HEARTBEAT_SECS, Pause, WorkerInfo
@@ -22,7 +23,12 @@ MAX_LEASED_JOBS = 500
 """Limit on the leased jobs that a monitor reads to find their holders."""
 _LABELLED_KINDS = 10
 _SAMPLED_JOBS = 200
-_MAX_PENDING_PAGES = 5
+_FEW_KINDS = 10
+"""This many kinds without a listed worker are always examined one by one. More share each scan of the pending jobs."""
+_MEASURED_KINDS, _MEASURED_SCOPES = 200, 20_000
+"""Limits on the lookups of a kind's oldest ready job, and on the scopes that they visit together."""
+_KIND_JOBS, _ALL_KINDS_JOBS = 1000, 50_000
+"""Limits on the pending jobs that are read of one kind, and of all together."""
 _Pauses = set[tuple[Scope | None, str | None]]
 
 
@@ -44,7 +50,7 @@ class WorkerStatusSource(Protocol):
         *,
         state: JobState,
         limit: int,
-        kinds: str | None = None,
+        kinds: KindArgument = None,
         after: bytes | None = None,
         newest: bool = False,
         since: int | None = None,
@@ -60,7 +66,7 @@ class UnservedKind(NamedTuple):
     pending: int
     """The kind's pending jobs in that scope, including any that are not ready yet."""
     wait_us: int
-    """The longest wait of a ready job or, if limits hold the jobs back, of the first due ones in the queue."""
+    """The longest wait of a ready job or, if the kind's jobs were listed instead, of the first due ones."""
 
 
 class LeaseHolder(NamedTuple):
@@ -124,15 +130,12 @@ def unserved_kinds(queue: WorkerStatusSource, scope: Scope | None = None) -> lis
     job has been due for `UNSERVED_AFTER_SECS` (ten seconds), even if a limit holds it back. Paused, delayed and blocked
     jobs are not due. An unexpired lease or a completion in that period shows that the kind has an unlisted worker.
 
-    The call uses `counts_by_kind` and `oldest_ready`, which are cheap to poll at any queue size. For a limited kind
-    with no worker and no ready job, it also lists up to 1,000 pending jobs. Raises UnsupportedByEngine if the server or
-    the queue's owner is an older release.
+    The call uses `counts_by_kind` and `oldest_ready`, which are cheap to poll at any queue size. It lists the first
+    pending jobs instead for a limited kind with no worker and no ready job, and for all but the largest 10 to 200
+    kinds with no worker. Raises UnsupportedByEngine if the server or the queue's owner is an older release.
     """
     now_us = queue.now_us()
-    entries = list(_without_listed_worker(queue, scope))
-    limits = queue.limits() if entries else []
-    pauses = {(pause.scope, pause.kind) for pause in queue.paused()} if limits else set()
-    waiting = [found for entry in entries if (found := _waiting(queue, *entry, limits, pauses, now_us))]
+    waiting = [*_waiting(queue, scope, now_us)]
     if waiting:
         since_us = max(now_us - UNSERVED_AFTER_SECS * 1_000_000, 0)
         completed = queue.list(scope, state=JobState.COMPLETED, since=since_us, limit=_SAMPLED_JOBS)
@@ -166,11 +169,12 @@ def _without_listed_worker(
             everywhere.append(worker)
         else:
             by_scope.setdefault(worker.scope, []).append(worker)
+    everywhere, somewhere = _distinct(everywhere), _distinct(chain.from_iterable(by_scope.values()))
     served_in_part: Counter[str] = Counter()  # pending jobs by kind
     for kind, counts in queue.counts_by_kind(scope).items():
         if not kind or not counts[JobState.PENDING] or _is_served(kind, everywhere):
             continue
-        if any(_is_served(kind, workers) for workers in by_scope.values()):
+        if _is_served(kind, somewhere):
             served_in_part[kind] = counts[JobState.PENDING]
         else:
             yield kind, scope, counts
@@ -188,32 +192,46 @@ def _is_served(kind: str, workers: Iterable[WorkerInfo]) -> bool:
     return any(worker.serves(kind) for worker in workers)
 
 
-def _waiting(
-    queue: WorkerStatusSource,
-    kind: str,
-    scope: Scope | None,
-    counts: dict[JobState, int],
-    limits: Sequence[Limit],
-    pauses: _Pauses,
-    now_us: int,
-) -> UnservedKind | None:
-    """Describe a kind that has no listed worker, unless no job has waited long enough or one is running."""
-    if not counts[JobState.PENDING] or _is_paused(pauses, scope, kind):
-        return None
-    latest_us = now_us - UNSERVED_AFTER_SECS * 1_000_000
-    due_us = queue.oldest_ready(scope, Exact(kind))
-    if due_us is not None and due_us > latest_us:
-        due_us = None
-    if due_us is None and not any(_may_hold_back(limit, scope, kind) for limit in limits):
-        return None
-    if counts[JobState.LEASED]:  # the leases of a dead worker remain until a reaper runs
-        leased = queue.list(scope, state=JobState.LEASED, kinds=Exact(kind), limit=_SAMPLED_JOBS)
-        if not leased or any((job.lease_deadline or 0) > now_us for job in leased):
-            return None
-    if due_us is None:
-        pages = _due_times(queue, kind, scope, counts[JobState.PENDING], pauses, now_us)
-        due_us = next((min(page) for page in pages if page and min(page) <= latest_us), None)
-    return None if due_us is None else UnservedKind(kind, scope, counts[JobState.PENDING], now_us - due_us)
+def _distinct(workers: Iterable[WorkerInfo]) -> list[WorkerInfo]:
+    """Keep one worker for each kind filter, because every kind is compared with each."""
+    return [*{tuple((kind, type(kind)) for kind in each.kinds or ()): each for each in workers}.values()]
+
+
+def _waiting(queue: WorkerStatusSource, selection: Scope | None, now_us: int) -> Iterator[UnservedKind]:
+    """Describe the kinds that have no listed worker, unless no job has waited long enough or one is running."""
+    entries = sorted(_without_listed_worker(queue, selection), key=lambda entry: -entry[2][JobState.PENDING])
+    visited = len(queue.scopes()) if selection is None and entries[_FEW_KINDS:] else 1
+    measured = min(max(_MEASURED_SCOPES // (visited or 1), _FEW_KINDS), _MEASURED_KINDS)
+    limits = queue.limits() if entries else []
+    pauses = {(each.scope, each.kind) for each in queue.paused()} if limits or entries[measured:] else set()
+    unknown: dict[Scope | None, dict[str, int]] = {}  # pending jobs by kind
+    for rank, (kind, scope, counts) in enumerate(entries):
+        if not (pending := counts[JobState.PENDING]) or _is_paused(pauses, scope, kind):
+            continue
+        due_us = queue.oldest_ready(scope, Exact(kind)) if rank < measured else None
+        if due_us is not None and not _is_overdue(due_us, now_us):
+            due_us = None
+        if due_us is None and rank < measured and not any(_may_hold_back(each, scope, kind) for each in limits):
+            continue
+        if counts[JobState.LEASED]:  # the leases of a dead worker remain until a reaper runs
+            leased = queue.list(scope, state=JobState.LEASED, kinds=Exact(kind), limit=_SAMPLED_JOBS)
+            if not leased or any((job.lease_deadline or 0) > now_us for job in leased):
+                continue
+        if due_us is None:
+            unknown.setdefault(scope, {})[kind] = pending
+        else:
+            yield UnservedKind(kind, scope, pending, now_us - due_us)
+    for scope, by_kind in unknown.items():
+        most_jobs = min(_ALL_KINDS_JOBS // len(by_kind) + 1, _KIND_JOBS)
+        unread = [(kind, min(pending, most_jobs)) for kind, pending in by_kind.items()]
+        step = 1 if len(unread) <= _FEW_KINDS else MAX_FILTER_KINDS
+        for start in range(0, len(unread), step):
+            for kind, due_us in _due_times(queue, scope, dict(unread[start : start + step]), pauses, now_us).items():
+                yield UnservedKind(kind, scope, by_kind[kind], now_us - due_us)
+
+
+def _is_overdue(due_us: int, now_us: int) -> bool:
+    return now_us - due_us >= UNSERVED_AFTER_SECS * 1_000_000
 
 
 def _is_paused(pauses: _Pauses, scope: Scope | None, kind: str) -> bool:
@@ -229,25 +247,32 @@ def _may_hold_back(limit: Limit, scope: Scope | None, kind: str) -> bool:
 
 
 def _due_times(
-    queue: WorkerStatusSource, kind: str, scope: Scope | None, pending: int, pauses: _Pauses, now_us: int
-) -> Iterator[list[int]]:
-    """Yield, for each page of a kind's first pending jobs, the times from which only a limit can hold them back."""
+    queue: WorkerStatusSource, scope: Scope | None, unread: dict[str, int], pauses: _Pauses, now_us: int
+) -> dict[str, int]:
+    """Return since when only a limit can have held back each kind's first overdue jobs.
+
+    `unread` is the number of pending jobs to read of each kind.
+    """
+    due: dict[str, int] = {}
     after = None
-    for _ in range(_MAX_PENDING_PAGES):
-        wanted = min(pending, _SAMPLED_JOBS)  # asking for more than exist would scan the jobs of other kinds to the end
-        jobs = queue.list(scope, state=JobState.PENDING, kinds=Exact(kind), limit=wanted, after=after)
-        yield [
-            max(job.created_at, job.not_before or 0)
-            for job in jobs
-            if not (job.is_held or _is_paused(pauses, job.scope, kind))
-            and (job.expires_at is None or job.expires_at > now_us)
-        ]
-        pending -= wanted
-        if len(jobs) < wanted or not pending:
-            return
-        after = jobs[-1].key
-        if _is_paused(pauses, jobs[-1].scope, kind):  # skip the rest of this scope's pending jobs
+    while unread:
+        # Asking for more than exist would scan the jobs of other kinds to the end.
+        wanted = min(sum(unread.values()), _SAMPLED_JOBS)
+        jobs = queue.list(scope, state=JobState.PENDING, kinds=[*map(Exact, unread)], limit=wanted, after=after)
+        for job in jobs:
+            unread[job.kind] -= 1
+            due_us, has_expired = max(job.created_at, job.not_before or 0), (job.expires_at or now_us + 1) <= now_us
+            if _is_overdue(due_us, now_us) and not (
+                job.is_held or has_expired or _is_paused(pauses, job.scope, job.kind)
+            ):
+                due[job.kind] = min(due_us, due.get(job.kind, due_us))
+        if len(jobs) < wanted:
+            break
+        unread = {kind: left for kind, left in unread.items() if left > 0 and kind not in due}
+        after, last_scope = jobs[-1].key, jobs[-1].scope
+        if all(_is_paused(pauses, last_scope, kind) for kind in unread):  # skip the rest of this scope's pending jobs
             after = after[: SCOPE_BYTES + 1].ljust(len(after), b"\xff")
+    return due
 
 
 def scope_label(scope: Scope | None) -> str:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import builtins
 import time
+from bisect import bisect_left
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
 from functools import lru_cache, partial, wraps
@@ -23,7 +24,7 @@ from telha_queue._internal.limit_arguments import limit_name, page_key, throttle
 from telha_queue._internal.operations import OPERATIONS, Check, Operations
 from telha_queue._internal.wakeup_queue import WakeupQueue, always_connected
 from telha_queue.bulk import BulkReport
-from telha_queue.config import QueueConfig
+from telha_queue.config import MAX_FILTER_KINDS, QueueConfig
 from telha_queue.data import MAX_KEY_BYTES, STEPS_FAMILY, Data, Rows
 from telha_queue.doctor.results import Result
 from telha_queue.errors import (
@@ -430,7 +431,7 @@ class Session(Operations):
             schedules = tuple(schedule for schedule in each.schedules if schedule.scope == scope)
             if each.scope is not None:
                 visible.append(each._replace(schedules=schedules))
-            elif kinds := tuple(filter(each.serves, own_kinds)):
+            elif (kinds := _served_kinds(each, own_kinds)) != ():
                 visible.append(each._replace(kinds=kinds, running=None, schedules=schedules))
         return visible
 
@@ -527,6 +528,17 @@ class Session(Operations):
             with suppress(JobNotFound):
                 return self._target.get(scope, job_id)
         raise JobNotFound(job_id)
+
+
+def _served_kinds(info: WorkerInfo, kinds: list[Exact]) -> tuple[str, ...] | None:
+    """Return those of the sorted kinds that a worker serves or, if there are many, its patterns that match one."""
+    if len(kinds) <= MAX_FILTER_KINDS:
+        return tuple(filter(info.serves, kinds))
+    return info.kinds and tuple(
+        pattern
+        for pattern in info.kinds
+        if info._replace(kinds=(pattern,)).serves(kinds[bisect_left(kinds, pattern) % len(kinds)])
+    )
 
 
 def _overrides_in(

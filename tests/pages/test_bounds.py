@@ -2,18 +2,30 @@
 
 from __future__ import annotations
 
+import json
 import tracemalloc
 from collections import Counter
 from contextlib import contextmanager
+from itertools import count
 
 import pytest
 
-from telha_queue import JobSpec, Queue, Unique
+from telha_queue import Exact, JobSpec, Queue, Scope, Unique, search
+from telha_queue._internal.celery_messages import task_of
+from telha_queue.render import pauses, workers
+from telha_queue.render.internal import mark_internal, without_internal
 from telha_queue.schedules import edit_schedule, list_schedules, listing, remove_schedule, set_schedule
+from telha_queue.search import JobFilter
+from telha_queue.server.access import Permission, Principal
+from telha_queue.server.http import kind_labels, work_items
+from telha_queue.server.mcp import tools
 from telha_queue.server.pages import schedules as schedules_page
 from telha_queue.server.pages.contents import MAX_CHARS, contents_of
+from telha_queue.server.session import Session
+from telha_queue.server.throughput import ThroughputCounter
 from tests.conftest import FAST_CONFIG
 from tests.pages.conftest import ACME
+from tests.server.scrapes import scrape
 
 
 @pytest.fixture
@@ -28,7 +40,7 @@ def calls(queue, monkeypatch):
     """The number of calls of the engine's main reads. Request it before `client`."""
     counted = Counter()
 
-    def count(name):
+    def counting(name):
         def call(*args, **kwargs):
             counted[name] += 1
             return method(*args, **kwargs)
@@ -40,7 +52,7 @@ def calls(queue, monkeypatch):
         def __getattr__(self, name, engine=queue._engine):
             return wrappers.get(name) or getattr(engine, name)
 
-    wrappers = {name: count(name) for name in ("get", "list", "counts", "counts_by_kind", "oldest_ready")}
+    wrappers = {name: counting(name) for name in ("get", "list", "counts", "counts_by_kind", "oldest_ready")}
     monkeypatch.setattr(queue, "_engine", Counting())
     return counted
 
@@ -55,8 +67,8 @@ def memory_below(limit_bytes):
         tracemalloc.stop()
 
 
-def store_schedules(queue, count, payload_bytes):
-    for number in range(count):
+def store_schedules(queue, schedules, payload_bytes):
+    for number in range(schedules):
         set_schedule(queue, ACME, f"s{number:03}", JobSpec("report", b"x" * payload_bytes), every_secs=60)
 
 
@@ -110,3 +122,135 @@ def test_a_preview_formats_only_what_it_shows():
         preview = contents_of(data)
     assert (preview.format_name, len(preview.text), preview.is_truncated) == ("JSON", MAX_CHARS, True)
     assert preview.text.startswith("[\n  [\n    [\n")
+
+
+def enqueue_kinds(queue, kinds, prefix="k"):
+    names = [f"{prefix}{number:04}" for number in range(kinds)]
+    for start in range(0, kinds, 1000):
+        queue.enqueue_many(ACME, [*map(JobSpec, names[start : start + 1000])])
+    return names
+
+
+def reader_of(queue, scopes):
+    return Session(queue, Principal("reader", scopes, frozenset([Permission.READ])), ThroughputCounter())
+
+
+def test_kinds_beyond_the_bound_share_one_label(client, queue, clock, make_dead_job, monkeypatch):
+    monkeypatch.setattr(kind_labels, "MAX_KINDS", 4)
+    enqueue_kinds(queue, 4, "old")
+    assert "(other)" not in scrape(client).text
+    for kind in [*enqueue_kinds(queue, 10), "named", "ran"]:
+        queue.enqueue(ACME, kind)
+    queue.complete(queue.lease_next(ACME, Exact("ran"), worker_id="w"))
+    for kind in ("died first", "died last"):
+        make_dead_job(kind)
+        clock.advance(20)
+    queue.announce_worker(None, Exact("named"), worker_id="w", started_at=1)
+
+    metrics = scrape(client)
+    pending = {"named": 1, "ran": 0, "old0000": 1, "old0001": 1, "(other)": 22}
+    assert metrics.by("kind", "jobs", state="pending") == metrics.by("kind", "ready_jobs") == pending
+    assert metrics.by("kind", "unserved") == {"named": 0, "ran": 0, "old0000": 1, "old0001": 1, "(other)": 1}
+    assert metrics.by("kind", "last_death_age_seconds") == {"(other)": pytest.approx(20, abs=0.01)}
+
+
+@pytest.mark.parametrize("is_limited", [False, True])
+def test_many_unserved_kinds_are_all_found_in_few_reads(queue, calls, clock, is_limited):
+    kinds = enqueue_kinds(queue, 1500)
+    queue.enqueue(ACME, "running")
+    if is_limited:
+        queue.set_limit("one", running=1)
+    queue.lease_next(ACME, "running", worker_id="w")
+    blocker = queue.enqueue(ACME, "z delayed", delay_secs=999)
+    queue.enqueue(ACME, "z blocked", depends_on=[blocker.job_id])
+    queue.enqueue(ACME, "z expired", expires_secs=1)
+    queue.enqueue(ACME, "z paused")
+    queue.pause(ACME, "z paused")
+    clock.advance(60)
+    queue.enqueue(ACME, "z new")
+    calls.clear()
+    assert [entry.kind for entry in workers.unserved_kinds(queue)] == kinds
+    assert calls["oldest_ready"] == 200
+    assert calls["list"] < 15
+
+
+def test_many_scopes_lower_the_lookups_of_unserved_kinds(queue, calls, clock, monkeypatch):
+    monkeypatch.setattr(workers, "_MEASURED_SCOPES", 600)
+    for number in range(40):
+        queue.enqueue(Scope.named(f"s{number}"), f"k{number}")
+    clock.advance(60)
+    assert (len(workers.unserved_kinds(queue)), calls["oldest_ready"]) == (40, 15)
+
+
+def test_hiding_internal_scopes_takes_no_read_per_kind(queue, calls):
+    mark_internal(queue, Scope.SYSTEM)
+    queue.enqueue(Scope.SYSTEM, "internal")
+    first = queue.enqueue(ACME, "first")
+    enqueue_kinds(queue, 100)
+    assert without_internal(queue).oldest_ready() == first.created_at
+    assert calls["oldest_ready"] == 3
+
+
+def test_a_tenants_kinds_are_not_repeated_for_every_worker(queue):
+    enqueue_kinds(queue, 1100)
+    for name, kinds in {"all": None, "foreign": [Exact("k"), "z"], "some": ["a", "k00", Exact("k1000")]}.items():
+        queue.announce_worker(None, kinds, worker_id=name, started_at=1)
+    visible = reader_of(queue, frozenset([ACME])).workers(ACME)
+    assert {each.worker_id: each.kinds for each in visible} == {"all": None, "some": ("k00", "k1000")}
+
+
+def test_a_pause_is_compared_with_few_kinds(queue, monkeypatch):
+    enqueue_kinds(queue, 500)
+    queue.enqueue(ACME, "mail")
+    compared, compare = [], pauses.get_close_matches
+
+    def counting(name, known, *args, **kwargs):
+        compared.extend(known)
+        return compare(name, known, *args, **kwargs)
+
+    monkeypatch.setattr(pauses, "get_close_matches", counting)
+    assert pauses.unmatched_warning(queue, ACME, "mial").endswith("did you mean mail?")
+    assert len(compared) == 100
+
+
+def test_the_counts_tool_reads_only_its_page_of_scopes(queue, calls):
+    for number in range(2 * tools.MAX_ITEMS):
+        queue.enqueue(Scope.named(f"s{number}"), "k")
+    result = tools.count_work_items(reader_of(queue, None), tools.Counts())
+    assert (result["total"]["pending"], calls["oldest_ready"]) == (2 * tools.MAX_ITEMS, tools.MAX_ITEMS)
+
+
+@pytest.mark.parametrize("path", ["?kind=join&", "?kind=join&newest=true&", "/{}/dependents?"])
+def test_a_page_of_jobs_with_many_dependencies_ends_early(client, queue, monkeypatch, path):
+    monkeypatch.setattr(work_items, "_PAGE_DEPENDENCIES", 7)
+    parts = [job.job_id for job in queue.enqueue_many(ACME, [JobSpec("part")] * 3)]
+    joins = queue.enqueue_many(ACME, [JobSpec("join", depends_on=parts)] * 5)
+    url = "/v1/work-items" + path.format(parts[0])
+    pages = [client.get(url).json()]
+    while pages[-1]["next"]:
+        pages.append(client.get(f"{url}after={pages[-1]['next']}").json())
+    assert [len(page["items"]) for page in pages] == [2, 2, 1]
+    assert {item["job_id"] for page in pages for item in page["items"]} == {str(job.job_id) for job in joins}
+
+
+def test_a_celery_message_with_too_many_values_is_not_parsed(queue):
+    def task(body, extra, **headers):
+        message = {"body": body, "headers": {"task": "shop.total", "argsrepr": "(1,)", "x": extra}, "properties": {}}
+        job = queue.enqueue(ACME, "celery", json.dumps(message).encode(), headers=headers)
+        with memory_below(3_000_000):
+            return task_of(job)
+
+    assert task(json.dumps([["a\\"]] * 20_000), [0] * 1000).call == "shop.total(1)"
+    assert task("", [[[]]] * 100_000, task_id="t")[:2] == ("t", "celery(…)")  # its body stays hidden
+    assert task("", [[[]]] * 100_000) is None
+
+
+@pytest.mark.parametrize("which", [JobFilter(text="no"), JobFilter(cause="no")])
+def test_a_slow_search_stops_with_a_cursor(queue, make_dead_jobs, monkeypatch, which):
+    mark_internal(queue, Scope.SYSTEM)
+    dead = make_dead_jobs(5, error="no")
+    monkeypatch.setattr(search, "thread_time", count(1).__next__)  # a second for each job
+    first = without_internal(queue).search(which)
+    second = queue.search(which, after=first.after)
+    assert (first.scanned, second.scanned, second.after) == (3, 2, None)
+    assert {*first.jobs, *second.jobs} == {*dead}

@@ -113,7 +113,7 @@ def test_http_and_metrics(jobs, clock, http_client, make_token):
     assert tenant.get("/v1/workers").json() == document | {"unserved": []}
 
     document = tenant.get("/v1/schedules").json()
-    assert document == Schedules(**document).model_dump()
+    assert document == Schedules(**document).model_dump(exclude={"next"})
     [schedule] = document["schedules"]
     assert (schedule["next_at"], schedule["next_job_id"]) == (upcoming.not_before, str(upcoming.job_id))
     assert (schedule["last_run"]["job_id"], schedule["last_run"]["outcome"]) == (str(failed.job_id), "failed")

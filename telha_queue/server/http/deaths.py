@@ -7,6 +7,8 @@ whichever process ended them, and they survive a restart of the server.
 from __future__ import annotations
 
 from collections.abc import Iterator
+from heapq import nlargest
+from operator import itemgetter
 from typing import TypeVar
 
 from telha_queue.job import JobRecord, JobState
@@ -17,6 +19,8 @@ from telha_queue.server.session import Session
 
 KEPT_SECS = 3600
 MAX_PAGES = 5
+_MAX_KEPT = 10_000
+"""Kinds, and scopes. Those with the latest deaths are kept."""
 _OVERLAP_US = 30_000_000
 """A death can commit after a later one, so each read goes back this far before the previous one."""
 _Key = TypeVar("_Key")
@@ -53,4 +57,4 @@ def _dead_since(session: Session, since_us: int) -> Iterator[JobRecord]:
 
 
 def _since(times_us: dict[_Key, int], oldest_us: int) -> dict[_Key, int]:
-    return {key: at_us for key, at_us in times_us.items() if at_us >= oldest_us}
+    return {key: at_us for key, at_us in nlargest(_MAX_KEPT, times_us.items(), itemgetter(1)) if at_us >= oldest_us}

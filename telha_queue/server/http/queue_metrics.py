@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import logging
 import threading
-from collections import Counter
-from collections.abc import Iterator
+from collections import Counter, defaultdict
+from collections.abc import Callable, Iterator
 from types import SimpleNamespace
 from typing import Any
 
@@ -16,6 +16,7 @@ from telha_queue.render.counts import STATES
 from telha_queue.render.internal import without_internal
 from telha_queue.render.workers import unserved_kinds
 from telha_queue.server.http.deaths import Deaths
+from telha_queue.server.http.kind_labels import KindLabels
 from telha_queue.server.http.limit_metrics import limit_gauges
 from telha_queue.server.http.schedule_metrics import ScheduleMetrics
 from telha_queue.server.http.scope_metrics import ScopeMetrics
@@ -39,6 +40,7 @@ class QueueMetrics:
         self._lock = threading.Lock()
         self._deaths = Deaths()
         self._schedules = ScheduleMetrics(self._core)
+        self._labels = KindLabels()
         self._scopes = ScopeMetrics(self._core, max_scopes) if max_scopes else None
 
     def scrape(self, session: Session) -> bytes:
@@ -72,13 +74,16 @@ class QueueMetrics:
     def _queue(self, session: Session) -> Iterator[Any]:
         core, session = self._core, without_internal(session)
         jobs = core.GaugeMetricFamily("telha_queue_jobs", "Jobs in the queue.", labels=["kind", "state"])
-        by_kind = session.counts_by_kind(None)
+        by_kind, label_of, workers = self._counts(session)
         for kind, counts in by_kind.items():
             for state in STATES:
                 jobs.add_metric([kind, str(state)], counts[state])
         yield jobs
         ready = core.GaugeMetricFamily("telha_queue_ready_jobs", "Jobs that could be leased now.", labels=["kind"])
-        for kind, count in (dict.fromkeys(by_kind, 0) | session.ready_counts_by_kind(None)).items():
+        ready_jobs = Counter(dict.fromkeys(by_kind, 0))
+        for kind, count in session.ready_counts_by_kind(None).items():
+            ready_jobs[label_of(kind)] += count
+        for kind, count in ready_jobs.items():
             ready.add_metric([kind], count)
         yield ready
         ready_at_us = session.oldest_ready(None)
@@ -93,11 +98,12 @@ class QueueMetrics:
         timed = sum(pause.until is not None for pause in paused)
         yield core.GaugeMetricFamily("telha_queue_timed_pauses", "Active pauses that end by themselves.", value=timed)
         yield from limit_gauges(core, session)
-        yield core.GaugeMetricFamily("telha_queue_workers", "Workers, busy or idle.", value=len(session.workers()))
+        yield core.GaugeMetricFamily("telha_queue_workers", "Workers, busy or idle.", value=workers)
         unserved = core.GaugeMetricFamily(
             "telha_queue_unserved", "1 if the kind has waiting jobs and no worker in some scope.", labels=["kind"]
         )
-        for kind, flag in (dict.fromkeys(by_kind, 0) | {entry.kind: 1 for entry in unserved_kinds(session)}).items():
+        flags = dict.fromkeys(by_kind, 0) | {label_of(entry.kind): 1 for entry in unserved_kinds(session)}
+        for kind, flag in flags.items():
             unserved.add_metric([kind], flag)
         yield unserved
         attempts = core.CounterMetricFamily(
@@ -114,9 +120,19 @@ class QueueMetrics:
                 "Transactions since the oldest snapshot that keeps vacuum from removing dead rows.",
                 value=xmin_age,
             )
-        yield from self._remembered(session, sum(map(Counter, by_kind.values()), Counter[JobState]()))
+        yield from self._remembered(session, sum(by_kind.values(), Counter[JobState]()), label_of)
 
-    def _remembered(self, session: Session, totals: Counter[JobState]) -> list[Any]:
+    def _counts(self, session: Session) -> tuple[dict[str, Counter[JobState]], Callable[[str], str], int]:
+        """Return the job counts by label, the function that labels a kind, and the number of workers."""
+        by_kind, workers = session.counts_by_kind(None), session.workers()
+        with self._lock:
+            label_of = self._labels.update(by_kind, self._deaths.by_kind, workers)
+        by_label: dict[str, Counter[JobState]] = defaultdict(Counter)
+        for kind, counts in by_kind.items():
+            by_label[label_of(kind)].update(counts)
+        return by_label, label_of, len(workers)
+
+    def _remembered(self, session: Session, totals: Counter[JobState], label_of: Callable[[str], str]) -> list[Any]:
         """Return the metrics that depend on earlier scrapes."""
         ages = self._core.GaugeMetricFamily(
             "telha_queue_last_death_age_seconds",
@@ -126,7 +142,8 @@ class QueueMetrics:
         with self._lock:
             self._deaths.update(session)
             now_us = session.now_us()
-            for kind, at_us in sorted(self._deaths.by_kind.items()):
+            latest_last = sorted(self._deaths.by_kind.items(), key=lambda death: death[1])
+            for kind, at_us in sorted({label_of(kind): at_us for kind, at_us in latest_last}.items()):
                 ages.add_metric([kind], max(now_us - at_us, 0) / 1_000_000)
             if self._scopes is None:
                 return [ages]

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
+from itertools import accumulate
 from typing import Annotated, Any
 from uuid import UUID
 
@@ -11,7 +13,7 @@ from starlette.responses import JSONResponse, Response
 
 from telha_queue._internal import celery_messages
 from telha_queue.causes import cause_of
-from telha_queue.job import JobRecord
+from telha_queue.job import MAX_DEPENDENCIES, JobRecord
 from telha_queue.queue import MAX_LIST
 from telha_queue.render import celery_tasks, describe, lookup, parse, waiting
 from telha_queue.render.paging import JobPage
@@ -31,6 +33,8 @@ router = APIRouter(route_class=ApiRoute, prefix="/v1/work-items", tags=["work it
 JobId = Annotated[
     str, Path(description="A job's UUID, bare or as `work_item:UUID`. GET also accepts its first 8 or more digits.")
 ]
+_PAGE_DEPENDENCIES = 100 * MAX_DEPENDENCIES
+"""A page ends before its jobs have more. A page of the default size always fits."""
 _OCTET_STREAM = "application/octet-stream"
 BINARY_RESPONSE: dict[str, Any] = {"content": {_OCTET_STREAM: {"schema": {"type": "string", "format": "binary"}}}}
 _EMPTY_RESPONSE: dict[str, Any] = {"description": "The job has no result."}
@@ -48,10 +52,10 @@ def list_work_items(session: CurrentSession, query: Annotated[ListQuery, Query()
     """List jobs, ordered by scope, state, priority and age, or search them newest first.
 
     `newest`, and each parameter that implies it, makes the request a search. A search examines at most 10,000 jobs per
-    request, so a page can be short or empty while `next` is set. A job that changes state between two pages may appear
-    twice or be missed.
+    request, so a page can be short or empty while `next` is set. Any page ends before its jobs have more than 100,000
+    dependencies. A job that changes state between two pages may appear twice or be missed.
     """
-    return _page_response(query.page(session, query.kind or None, query.limit))
+    return _page_response(lambda size: query.page(session, query.kind or None, size), query.limit)
 
 
 @router.get("/{job_id}", response_model=models.WholeWorkItem, responses=openapi_errors(404))
@@ -90,7 +94,7 @@ def dependents(
     """List the jobs that have this job in their `depends_on`, ordered by id."""
     job = find_job(session, job_id)
     return _page_response(
-        keyed_page(session.dependents(job.scope, job.job_id, limit=limit, after=key_of(after)), limit)
+        lambda size: keyed_page(session.dependents(job.scope, job.job_id, limit=size, after=key_of(after)), size), limit
     )
 
 
@@ -138,7 +142,12 @@ def job_response(job: JobRecord) -> JSONResponse:
     return JSONResponse(describe.as_json(job, job.scope))
 
 
-def _page_response(page: JobPage) -> JSONResponse:
+def _page_response(read: Callable[[int], JobPage], limit: int) -> JSONResponse:
+    page = read(limit)
+    for fitting, total in enumerate(accumulate(len(job.depends_on) for job in page.jobs)):
+        if total > _PAGE_DEPENDENCIES:
+            page = read(fitting)  # for its cursor, whose form depends on the order
+            break
     items = [
         describe.as_json(job, job.scope)
         | {"cause": cause_of(job) or None}

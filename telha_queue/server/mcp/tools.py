@@ -145,15 +145,15 @@ def show_work_item(session: Session, args: OneWorkItem) -> dict[str, Any]:
 def count_work_items(session: Session, args: Counts) -> dict[str, Any]:
     """Return the totals and limits, with one page of the scopes and of the active pauses."""
     scope_filter = scope_of(session, args.scope)
-    rows = counts.of_scopes(session, selected_scopes(session, scope_filter), session.now_us())
+    scopes = selected_scopes(session, scope_filter)
     paused = session.paused()
     start = int(args.after or 0)
     end = start + MAX_ITEMS
-    has_more = end < max(len(rows), len(paused))
+    has_more = end < max(len(scopes), len(paused))
     return {
-        "total": counts.by_state_name(counts.total_of(rows)),
+        "total": counts.by_state_name(without_internal(session).counts(scope_filter)),
         "ready": _ready_count(session, scope_filter),
-        "scopes": [counts.as_json(row, None) for row in rows[start:end]],
+        "scopes": [counts.as_json(row, None) for row in counts.of_scopes(session, scopes[start:end], session.now_us())],
         "paused": [_with_iso_times(pauses.as_json_of(pause)) for pause in paused[start:end]],
         "limits": [limits.as_json_of(limit) for limit in session.limits()],
         "has_more": has_more,
