@@ -30,6 +30,8 @@ _SCANNED_JOBS_PER_CALL = 200
 _MAX_READS = 5
 _MAX_KEPT_BYTES = 1024
 _PROBLEM_CHARS = 1000
+_MAX_DEFINITION_BYTES = 32 * 1024
+"""`set_schedule` writes less than half as much JSON. A megabyte of small values would take up to half a second."""
 
 Entry = tuple[tuple[Scope, str], JobRecord | UUID]
 """A schedule's scope and name, and its job. Only the id of a large job is kept."""
@@ -120,6 +122,8 @@ def describe(queue: Source, job: JobRecord, record: ScheduleRecord | None = None
     """Describe the schedule that a job stores. Passing its record saves reading the payload."""
     name, is_dead = name_of(job) or "", job.state is JobState.DEAD
     try:
+        if record is None and len(job.payload[:_MAX_DEFINITION_BYTES].partition(b"\n")[0]) == _MAX_DEFINITION_BYTES:
+            raise InvalidArgument("invalid schedule: its definition is larger than any that set_schedule writes")
         record = record or read_record(job)
     except (InvalidArgument, CorruptRecord) as error:
         return StoredSchedule(job.scope, name, "invalid", job, problem=clipped(str(error), _PROBLEM_CHARS))

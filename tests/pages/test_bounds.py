@@ -107,13 +107,23 @@ def test_schedules_that_change_during_a_listing_share_one_more_listing(queue, ca
     assert calls["list"] == 1
 
 
-def test_the_problem_of_a_forged_schedule_is_short(queue):
+@pytest.mark.parametrize("misfire", ["a." * 10_000, [[]] * 200_000], ids=["long", "wide"])
+def test_a_forged_schedule_is_cheap_to_describe(queue, misfire):
     job = set_schedule(queue, ACME, "s", JobSpec("report"), every_secs=60).job
     remove_schedule(queue, ACME, "s")
-    payload = job.payload.replace(b'"one"', b'"%s"' % (b"a." * 50_000))
+    payload = job.payload.replace(b'"one"', json.dumps(misfire).encode())
     queue.enqueue(ACME, job.kind, payload, unique=Unique(job.unique_key))
-    [schedule] = list_schedules(queue)
-    assert (schedule.state, len(schedule.problem)) == ("invalid", 1000)
+    with memory_below(2_000_000):
+        [schedule] = list_schedules(queue)
+    assert schedule.state == "invalid"
+    assert len(schedule.problem) <= 1000
+
+
+def test_the_largest_definition_is_listed(queue):
+    quotes = '"' * 255
+    job = JobSpec(quotes[:128], headers={"a": quotes * 3}, unique=Unique(quotes), group=quotes)
+    stored = set_schedule(queue, ACME, quotes[:128], job, cron="0," * 250 + "0 * * * *")
+    assert list_schedules(queue) == [stored]
 
 
 def test_a_preview_formats_only_what_it_shows():
