@@ -4,17 +4,19 @@ from __future__ import annotations
 
 import json
 import math
-import threading
 import time
 from collections import UserList
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
+from inspect import currentframe
 from itertools import islice
+from traceback import walk_stack
 from typing import Any
 
-from celery import exceptions, group, maybe_signature, signals, states
+from celery import exceptions, group, maybe_signature, states
 from celery.backends.base import KeyValueStoreBackend
 from celery.result import GroupResult, allow_join_result, result_from_tuple
+from celery.utils.functional import regen
 from kombu.exceptions import EncodeError
 from kombu.utils.encoding import ensure_bytes
 from kombu.utils.functional import fxrange
@@ -181,22 +183,30 @@ class Backend(KeyValueStoreBackend):
         chord = self._chord(header_result_args[0])
         if chord.has_failed():  # a frozen chord is applied again
             chord.clear()
-        if isinstance(header_result_args[1], UserList):  # Celery's wrapper of a generator, which reading would exhaust
-            return
-        header = self.app.GroupResult(*header_result_args)
-        members = list(header.results)
+        group_id, results = header_result_args
+        # Celery wraps a generator in a UserList. Reading all of it here would delay the first task until its end.
+        if isinstance(results, UserList) and (header := _header_being_run(group_id)) is not None:
+            header.tasks = regen(self._start_after(header.tasks, group_id, results))
+        else:
+            self._start_chord(group_id, list(results))
+
+    def _start_after(self, tasks: Iterable[Any], group_id: str, results: Iterable[Any]) -> Iterator[Any]:
+        """Yield a generator's tasks for publishing, then start the chord. Celery sets its size only after that."""
+        unread = iter(results)
+        for task in tasks:
+            if (result := next(unread, None)) is not None:  # reading it assigns the ids that the task is published with
+                result.as_tuple()  # likewise for generators inside it
+            yield task
+        self._start_chord(group_id, list(results))
+
+    def _start_chord(self, group_id: str, members: list[Any]) -> None:
         is_nested = any(isinstance(member, GroupResult) for member in members)
-        chord.start(
-            _last_task_id(members),
-            ensure_bytes(self.encode({"result": header.as_tuple()})) if is_nested else None,
-        )
+        header = self.encode({"result": self.app.GroupResult(group_id, members).as_tuple()}) if is_nested else None
+        self._chord(group_id).start(_last_task_id(members), header and ensure_bytes(header))
 
     def set_chord_size(self, group_id: str, chord_size: int) -> None:
         """Celery calls this just before it publishes the header's last task."""
-        chord = self._chord(group_id)
-        chord.set_size(chord_size)
-        if not chord.is_started():
-            _start_with_next_task(chord, group_id)
+        self._chord(group_id).set_size(chord_size)
 
     def add_to_chord(self, chord_id: str, result: Any) -> None:
         self._chord(chord_id).add_member(str(result.id), is_task=not isinstance(result, GroupResult))
@@ -270,17 +280,11 @@ def _retry_secs(policy: Mapping[str, Any]) -> float:
     return min(float(sum(min(pause, longest) for pause in pauses)), limit_secs)
 
 
-def _start_with_next_task(chord: Chord, group_id: str) -> None:
-    """Learn the id of a generator's last task as this thread publishes it. Without it, each part counts all parts."""
-    thread_id = threading.get_ident()
-
-    def on_publish(headers: dict[str, Any], **_: Any) -> None:
-        if threading.get_ident() == thread_id:
-            signals.before_task_publish.disconnect(on_publish)
-            if headers.get("group") == group_id:  # the first task of a chain is not a part
-                chord.start(str(headers["id"]), None)
-
-    signals.before_task_publish.connect(on_publish, weak=False)
+def _header_being_run(group_id: str) -> Any:
+    """Return the argument `header` of the calling `chord.run`, or None. Celery passes a backend only its results."""
+    frames = walk_stack(currentframe())
+    headers = (frame.f_locals.get("header") for frame, _ in frames if frame.f_code.co_name == "run")
+    return next((header for header in headers if isinstance(header, group) and header.id == group_id), None)
 
 
 def _last_task_id(members: list[Any]) -> str | None:

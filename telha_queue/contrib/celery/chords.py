@@ -46,9 +46,6 @@ class Chord:
         """Store the id of the header's last task and the encoded structure of a nested header, where they exist."""
         self._put({_HEADER: header or b""} | ({_AWAITED + last_task_id.encode(): b""} if last_task_id else {}))
 
-    def is_started(self) -> bool:
-        return self._get(_HEADER) is not None
-
     def has_failed(self) -> bool:
         return self._get(_FAILED) is not None
 

@@ -63,18 +63,37 @@ def test_generator_header_is_published_as_it_is_produced_and_counted_once(sent, 
     assert len(counts) == 2
 
 
-@pytest.mark.parametrize("last", ["task", "group", "chain"])
-def test_generator_header_leaves_no_receiver_and_finishes(sent, last):
-    app, receivers = new_app(), list(signals.before_task_publish.receivers)
+@pytest.mark.parametrize("inner", [list, iter])
+@pytest.mark.parametrize("is_lazy", [True, False])
+def test_generator_of_groups_gives_nested_results_in_order(sent, monkeypatch, inner, is_lazy):
+    app, published = new_app(), []
+    orders = [[f"{order}.{item}" for item in range(order % 4)] for order in range(1, 20)]
+    if not is_lazy:
+        monkeypatch.setattr("telha_queue.contrib.celery.backend._header_being_run", lambda _: None)
+
+    def header():
+        yield app.signature("part", ["first"])
+        for order in orders:
+            published.append(len(sent))
+            yield group(inner([app.signature("part", [item]) for item in order]), app=app)
+
+    chord(header(), app.signature("body"), app=app)()
+    assert (published[10] > 0) == is_lazy
+    for request in sent[::-1]:
+        app.backend.on_chord_part_return(request, states.SUCCESS, *request.args)
+    assert sent[-1].args == (["first", *orders],)
+
+
+@pytest.mark.parametrize(("last", "expected"), [("task", [0, 1]), ("group", [0, [1, 2]]), ("chain", [0, 1])])
+def test_generator_header_finishes(sent, last, expected):
+    app = new_app()
     a, b, c = map(app.signature, "abc")
     members = (a, {"task": b, "group": group(b, c, app=app), "chain": b | c}[last])
     chord((member for member in members), app.signature("body"), app=app)()
-    assert signals.before_task_publish.receivers == receivers
     if last == "chain":  # the worker that ran b publishes c
         app.signature(sent.pop().chain[0]).delay()
-    parts = list(range(len(sent)))
     finish(app, sent)
-    assert sorted(sent[-1].args[0]) == parts
+    assert sent[-1].args == (expected,)
 
 
 def test_body_that_cannot_be_published_is_a_callback_error(sent, monkeypatch):
