@@ -39,7 +39,7 @@ class TelhaBackend(BaseTaskBackend):
 
     @property
     def queue(self) -> Queue:
-        """This process's `Queue`. Do not close it. During Django's tests, it is a queue in memory."""
+        """This process's `Queue`. Do not close it. Django's tests get a queue in memory by default."""
         return self._options.open_queue()
 
     @property
@@ -66,6 +66,7 @@ class TelhaBackend(BaseTaskBackend):
             group=task.module_path if kind == common_kind(task.queue_name) else None,  # shows the task in listings
         )
         job, call = handler.enqueue(queue, self.scope, payload), json.loads(payload)
+        self._options.note_enqueued(job.job_id)
         result = build_result(job, task, call["args"], call["kwargs"], self.alias)
         signals.task_enqueued.send(type(self), task_result=result)
         return result
@@ -82,7 +83,7 @@ class TelhaBackend(BaseTaskBackend):
             raise TaskResultDoesNotExist(result_id) from error
 
     def clear(self) -> None:
-        """Discard all tasks of a test run's isolated queue. Raises ImproperlyConfigured for any other queue."""
+        """Discard the tasks that tests have enqueued. Raises ImproperlyConfigured for the project's own queue."""
         self._options.clear_test_queue()
 
     def create_worker(self, queue_names: Collection[str] = (), **settings: Any) -> worker.Worker:

@@ -6,17 +6,19 @@ import os
 import sys
 from collections import defaultdict
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Any
+from uuid import UUID
 
-from django.conf import settings
+from django.conf import Settings, UserSettingsHolder, settings
 from django.core.exceptions import ImproperlyConfigured
 
 from telha_queue import Queue, QueueConfig, Scope, connect
 from telha_queue._internal import arguments as check
 from telha_queue._internal.queue_cache import QueueCache
 from telha_queue.config import MAX_ATTEMPTS
-from telha_queue.errors import JobError
+from telha_queue.errors import InvalidTransition, JobError, JobNotFound
 from telha_queue.testing import memory_queue
 from telha_queue.worker import ErrorRules
 
@@ -39,6 +41,8 @@ _LOCATION_OPTIONS = ("PATH", "ADDRESS", "CONFIG", *_CONNECTION_OPTIONS)
 
 _queues = QueueCache()
 _test_queues: defaultdict[str, QueueCache] = defaultdict(QueueCache)
+_test_jobs: defaultdict[tuple[str, Scope], list[UUID]] = defaultdict(list)
+"""The jobs that tests have enqueued in queues of their own, by location and scope."""
 
 
 def is_testing() -> bool:
@@ -47,6 +51,24 @@ def is_testing() -> bool:
     Django has no public flag for this. `mail.outbox` is no substitute: the locmem backend creates it outside tests too.
     """
     return hasattr(getattr(sys.modules.get("django.test.utils"), "_TestState", None), "saved_data")
+
+
+def _place(options: Mapping[str, Any]) -> str:
+    """Identify the queue that OPTIONS name."""
+    path = options.get("PATH")
+    return os.path.realpath(path) if isinstance(path, (str, os.PathLike)) else str(options.get("ADDRESS")).strip()
+
+
+def _places(holder: Any) -> set[str]:
+    return {_place(backend.get("OPTIONS") or {}) for backend in getattr(holder, "TASKS", {}).values()}
+
+
+def _overriding_places() -> set[str]:
+    """Return the queues that `override_settings` names, except those of the project's own settings."""
+    project = settings._wrapped
+    while isinstance(getattr(project, "default_settings", None), (Settings, UserSettingsHolder)):
+        project = project.default_settings
+    return _places(settings) - _places(project)
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,6 +84,8 @@ class Options:
     rules: ErrorRules
     task_modules: tuple[str, ...]
     isolates_tests: bool
+    test_place: str | None = field(repr=False)
+    """Identifies the queue if a test has chosen it, which exempts it from isolation."""
 
     @property
     def is_isolated(self) -> bool:
@@ -74,11 +98,22 @@ class Options:
             return _test_queues[self.alias].get(self.alias, self._create_in_memory, self.location)
         return _queues.get(self.alias, self._connect, self.location)  # override_settings can change the location
 
+    def note_enqueued(self, job_id: UUID) -> None:
+        """Remember a test's job for `clear_test_queue`."""
+        if self.test_place and is_testing():
+            _test_jobs[self.test_place, self.scope].append(job_id)
+
     def clear_test_queue(self) -> None:
-        """Discard the queue in memory. Raises ImproperlyConfigured if the configured queue is in use."""
-        if not self.is_isolated:
+        """Discard the tasks of this process's tests. Raises ImproperlyConfigured if the project's queue is in use."""
+        if self.is_isolated:
+            _test_queues[self.alias].close()
+        elif self.test_place and is_testing():  # the queue may also hold jobs that no test created
+            for job_id in _test_jobs.pop((self.test_place, self.scope), ()):
+                with suppress(InvalidTransition, JobNotFound):
+                    self.open_queue().cancel(self.scope, job_id)
+                self.open_queue().purge(self.scope, [job_id])
+        else:
             raise ImproperlyConfigured("clear() empties only the isolated queue of a test run; see ISOLATE_TESTS")
-        _test_queues[self.alias].close()
 
     def _create_in_memory(self) -> Queue:
         return memory_queue(config=self.location.get("config") or QueueConfig.from_env())
@@ -92,6 +127,7 @@ def parse_options(alias: str, options: Mapping[str, Any] | None) -> Options:
     given = {name: value for name, value in (options or {}).items() if value is not None}
     try:
         _validate(given)
+        is_chosen_by_test = "ISOLATE_TESTS" not in given and _place(given) in _overriding_places()
         return Options(
             alias,
             {name.lower(): given[name] for name in _LOCATION_OPTIONS if name in given},
@@ -100,7 +136,8 @@ def parse_options(alias: str, options: Mapping[str, Any] | None) -> Options:
             given.get("MAX_ATTEMPTS"),
             ErrorRules(transient=tuple(given.get("RETRY_ON", ())), transient_texts=(), unknown="dead"),
             tuple(given.get("TASK_MODULES", ())),
-            given.get("ISOLATE_TESTS", True),
+            given.get("ISOLATE_TESTS", not is_chosen_by_test),
+            _place(given) if is_chosen_by_test else None,
         )
     except (JobError, ValueError) as error:
         raise ImproperlyConfigured(f"TASKS[{alias!r}]['OPTIONS']: {error}") from None

@@ -1,8 +1,10 @@
 """The queue in memory that replaces the configured one during Django's tests."""
 
 from contextlib import contextmanager
+from uuid import UUID
 
 import pytest
+from django.conf import settings
 from django.core.exceptions import ImproperlyConfigured
 from django.db import transaction
 from django.test.utils import setup_test_environment, teardown_test_environment
@@ -27,7 +29,20 @@ def job_ids(backend):
     return [str(job.job_id) for job in backend.queue.list()]
 
 
-def test_configured_queue_is_left_alone(backend):
+@pytest.fixture
+def configure_project(monkeypatch, configure):
+    """Like `configure`, but the project's own settings have these OPTIONS too."""
+    project = settings.TASKS["default"]
+
+    def configure_project(**given):
+        monkeypatch.setitem(project, "OPTIONS", given)
+        return configure(**given)
+
+    return configure_project
+
+
+def test_configured_queue_is_left_alone(configure_project, location):
+    backend = configure_project(**location)
     real = tasks.echo.enqueue()
     with django_tests():
         result = tasks.echo.enqueue()
@@ -39,13 +54,37 @@ def test_configured_queue_is_left_alone(backend):
     assert job_ids(backend) == [real.id]
 
 
-def test_database_is_ignored_and_config_applies(configure, database, tmp_path):
+def test_database_is_ignored_and_config_applies(configure_project, database, tmp_path):
     address, config = f"postgresql:///shop?host={tmp_path}", QueueConfig(max_payload_bytes=2000)
-    backend = configure(ADDRESS=address, DATABASE="default", CONFIG=config)
+    backend = configure_project(ADDRESS=address, DATABASE="default", CONFIG=config)
     with django_tests(), transaction.atomic():
         assert [tasks.echo.enqueue().id] == job_ids(backend)
         with pytest.raises(PayloadTooLarge):
             tasks.echo.enqueue("x" * 2000)
+
+
+@pytest.mark.parametrize("location", ["directory", "unix"], indirect=True)
+def test_overridden_location_is_used(configure_project, configure, location, tmp_path):
+    configure_project(PATH=tmp_path / "project")
+    backend = configure(**location)
+    foreign = tasks.echo.enqueue()
+    with django_tests():
+        result, finished = tasks.echo.enqueue(), tasks.echo.enqueue()
+        assert job_ids(backend) == [foreign.id, result.id, finished.id]
+        backend.queue.cancel(backend.scope, UUID(finished.id))
+        backend.clear()
+        assert job_ids(backend) == [foreign.id]
+    assert not (tmp_path / "project").exists()
+
+
+@pytest.mark.parametrize(("name", "more"), [("project/", {}), ("link", {}), ("other", {"ISOLATE_TESTS": True})])
+def test_other_overrides_stay_isolated(configure_project, configure, tmp_path, name, more):
+    (tmp_path / "link").symlink_to(tmp_path / "project")
+    configure_project(PATH=tmp_path / "project")
+    with django_tests():
+        backend = configure(PATH=f"{tmp_path}/{name}", MAX_ATTEMPTS=2, **more)
+        assert [tasks.echo.enqueue().id] == job_ids(backend)
+    assert not (tmp_path / name).exists()
 
 
 def test_isolation_can_be_turned_off(configure, location):
