@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from bisect import bisect_left
+from collections import deque
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
 from itertools import takewhile
@@ -29,7 +31,6 @@ _NICKNAMES = {
     "@midnight": "0 0 * * *",
     "@hourly": "0 * * * *",
 }
-_EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 
 
 class Schedule(Protocol):
@@ -47,8 +48,9 @@ class Cron:
 
     The five fields are minute, hour, day, month and weekday. An optional sixth field comes first, and means seconds.
 
-    Daylight saving time is handled as in Debian's cron: a tick in the skipped hour runs right after it, a tick in the
-    repeated hour runs once, and schedules that fire at least hourly continue at their normal rate.
+    When the clock changes, ticks in the skipped time run once, right after it, and a tick in the repeated time runs
+    only the first time. An expression instead keeps its rate, and ticks whenever the clock matches it, if it has all 24
+    hours, or has the minutes of some `*/N` (N < 60) in the affected hour and the next. Its spelling does not matter.
     """
 
     def __init__(self, expression: str, zone: str = "UTC") -> None:
@@ -68,7 +70,8 @@ class Cron:
         self._expression = _NICKNAMES.get(expression.strip().lower(), expression)
         self.text = f"{self._expression} {zone}"
         try:
-            next(self._cronsim.CronSim(self._expression, datetime.now(UTC)))
+            fields = self._cronsim.CronSim(self._expression, datetime.now(UTC))
+            next(fields)
         except self._cronsim.CronSimError as error:
             raise ConfigError(
                 f"invalid cron expression {expression!r}: {error}; "
@@ -76,12 +79,41 @@ class Cron:
             ) from None
         except StopIteration:
             raise ConfigError(f"cron expression {expression!r} matches no date; check its day and weekday") from None
+        hours, minutes = fields.hours, sorted(fields.minutes)
+        is_steady = len(hours) == 24 or (len(minutes) > 1 and minutes == [*range(0, 60, minutes[1])])
+        self._steady_hours = {hour for hour in hours if is_steady and (hour + 1) % 24 in hours}
 
     def after(self, at_us: int) -> Iterator[int]:
-        start = (_EPOCH + timedelta(microseconds=at_us)).astimezone(self._zone)
-        for tick in self._cronsim.CronSim(self._expression, start):
-            if (tick_us := (tick - _EPOCH) // timedelta(microseconds=1)) > at_us:
-                yield tick_us
+        for tick_secs in self._ticks_near(at_us // 1_000_000):
+            if tick_secs * 1_000_000 > at_us:
+                at_us = tick_secs * 1_000_000
+                yield at_us
+
+    def _ticks_near(self, at_secs: int) -> Iterator[int]:
+        """Yield ticks in seconds, in order, with duplicates. The first ones may precede `at_secs`.
+
+        cronsim gets only local times without a zone, because its own rule for clock changes depends on the spelling.
+        """
+        start = self._local(at_secs)
+        start -= timedelta(seconds=self._secs(start, fold=1) - at_secs)  # the clock may be about to go back
+        repeats: deque[int] = deque()
+        for local in self._cronsim.CronSim(self._expression, start):
+            first, second = self._secs(local, fold=0), self._secs(local, fold=1)
+            if first > second:  # the clock skips this time, at some moment between the two
+                if local.hour in self._steady_hours:
+                    continue
+                first = second + bisect_left(range(second, first), local, key=self._local)
+            elif first < second and local.hour in self._steady_hours:
+                repeats.append(second)
+            while repeats and repeats[0] < first:
+                yield repeats.popleft()
+            yield first
+
+    def _local(self, at_secs: int) -> datetime:
+        return datetime.fromtimestamp(at_secs, self._zone).replace(tzinfo=None)
+
+    def _secs(self, local: datetime, fold: int) -> int:
+        return int(local.replace(tzinfo=self._zone, fold=fold).timestamp())
 
 
 class Interval:
