@@ -1,6 +1,6 @@
 """The in-memory engine, used by application tests and as the reference for the compiled engine.
 
-It favours obvious correctness over speed. Rows follow docs/internals/format.md, a linear scan defines the lease order,
+It favours obvious correctness over speed. Rows follow docs/internals/format.md, a scan of lanes gives the lease order,
 writes go through `engines.rules`, and a single lock makes each operation atomic.
 """
 
@@ -42,6 +42,7 @@ from telha_queue.engines.interface import (
     Weights,
 )
 from telha_queue.engines.memory.fairness import RoundRobin
+from telha_queue.engines.memory.lanes import Lane, lane_of
 from telha_queue.engines.memory.monitor import Monitor
 from telha_queue.engines.memory.pauses import Pauses, StoredPause
 from telha_queue.engines.memory.store import MemoryStore
@@ -119,9 +120,8 @@ class MemoryEngine:
         with self._store.writing() as store:
             now_us = max(now_us, self._limits.trimmed_at_us)  # another thread may have overtaken this call
             leased: list[StoredJob] = []
-            for job in self._ready_in_turns(kinds, now_us) if is_fair else self._ready(scope, kinds, now_us):
-                if len(leased) >= n:
-                    break
+            ready = self._ready_in_turns(kinds, now_us) if is_fair else self._ready(scope, kinds, now_us)
+            while len(leased) < n and (job := next(ready, None)):
                 updated = store.step(job.fields, command, now_us)
                 if isinstance(updated, RecordFields):
                     max_bytes -= updated.payload_bytes
@@ -307,7 +307,7 @@ class MemoryEngine:
     def oldest_ready(self, scope: bytes | None, kinds: Kinds, now_us: int) -> int | None:
         with self._monitor.locked():
             call = Call.PRIORITY if scope is None else Call.SCOPED
-            rows = (job.fields for job in self._usage(now_us).unblocked(self._due(scope, kinds, now_us), call))
+            rows = (job.fields for job in self._usage(now_us).unblocked(self._due(scope, kinds, now_us, set()), call))
             return min((max(row.created_at, row.not_before or 0) for row in rows), default=None)
 
     def ready_counts(self, scope: bytes | None, kinds: Kinds, now_us: int) -> dict[str, int]:
@@ -341,7 +341,8 @@ class MemoryEngine:
                 )
                 if any(map(self._limits.has_budget, ready)):
                     return now_us
-            times = map(self._usage(now_us).due_us, self._leasable(scope, kinds, now_us))
+            usage = self._usage(now_us)
+            times = map(usage.due_us, self._leasable(scope, kinds, now_us, usage.closed))
             ends = [pause.until for pause in self._pauses.at(now_us).values()]
             ends += (slot.ends_at for slot in self._limits.reserved_at(now_us))
             return min(filter(None, (*times, *ends)), default=None)
@@ -554,25 +555,25 @@ class MemoryEngine:
     def _usage(self, now_us: int) -> Usage:
         return Usage(self._limits, self._rows, self._pauses, now_us)
 
-    def _leasable(self, scope: bytes | None, kinds: Kinds, now_us: int) -> Iterator[StoredJob]:
+    def _leasable(self, scope: bytes | None, kinds: Kinds, now_us: int, closed: set[Lane]) -> Iterator[StoredJob]:
         """Yield, in priority order, the pending jobs that can be leased once they are due and the limits allow it."""
-        for job in map(self._rows.at, self._rows.live.pending(scope)):
+        for job in map(self._rows.at, self._rows.lanes.pending(scope, closed)):
             row = job.fields
-            if not matches_kind(row.kind, kinds) or is_expired(row, now_us) or row.waits_for:
-                continue
-            if not self._pauses.applies(job.scope, row.kind, now_us):
+            if not matches_kind(row.kind, kinds) or self._pauses.applies(job.scope, row.kind, now_us):
+                closed.add(lane_of(job))
+            elif not is_expired(row, now_us) and not row.waits_for:
                 yield job
 
-    def _due(self, scope: bytes | None, kinds: Kinds, now_us: int) -> Iterator[StoredJob]:
-        return (job for job in self._leasable(scope, kinds, now_us) if (job.fields.not_before or 0) <= now_us)
+    def _due(self, scope: bytes | None, kinds: Kinds, now_us: int, closed: set[Lane]) -> Iterator[StoredJob]:
+        return (job for job in self._leasable(scope, kinds, now_us, closed) if (job.fields.not_before or 0) <= now_us)
 
     def _ready(self, scope: bytes | None, kinds: Kinds, now_us: int) -> Iterator[StoredJob]:
-        call = Call.PRIORITY if scope is None else Call.SCOPED
-        return self._usage(now_us).admit(self._due(scope, kinds, now_us), call)
+        usage, call = self._usage(now_us), Call.PRIORITY if scope is None else Call.SCOPED
+        return usage.admit(self._due(scope, kinds, now_us, usage.closed), call)
 
     def _ready_in_turns(self, kinds: Kinds, now_us: int) -> Iterator[StoredJob]:
         usage, scopes = self._usage(now_us), self._rows.live.scopes()
-        by_scope = {scope: usage.admit(self._due(scope, kinds, now_us), Call.FAIR) for scope in scopes}
+        by_scope = {scope: usage.admit(self._due(scope, kinds, now_us, usage.closed), Call.FAIR) for scope in scopes}
         return self._round_robin.interleave(kinds, by_scope)
 
     def _kinds(self, scope: bytes | None, state: JobState) -> Iterator[str]:

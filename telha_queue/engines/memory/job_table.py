@@ -4,15 +4,12 @@ from __future__ import annotations
 
 from bisect import bisect_left, bisect_right, insort
 from collections.abc import Iterator
-from heapq import merge
 
+from telha_queue.engines.memory.lanes import Lanes
 from telha_queue.engines.rules.store import StoredJob
 from telha_queue.job import FINISHED_STATES, KEY_BYTES, JobState
 from telha_queue.model.record import RecordFields
 from telha_queue.scope import SCOPE_BYTES
-
-LEASE_ORDER_OFFSET = SCOPE_BYTES + 1
-"""Offset of (priority, created_at, job_id) in a key. This suffix defines the lease order across scopes."""
 
 
 class JobTable:
@@ -21,6 +18,7 @@ class JobTable:
     def __init__(self) -> None:
         self.live = SortedRows()
         self.archive = SortedRows()
+        self.lanes = Lanes()
 
     def __getitem__(self, key: bytes) -> RecordFields:
         return (self.archive if key in self.archive else self.live)[key]
@@ -34,12 +32,16 @@ class JobTable:
 
     def add(self, job: StoredJob) -> None:
         (self.archive if job.is_archived else self.live).put(job.key, job.fields)
+        if job.fields.state == JobState.PENDING:
+            self.lanes.update(job, True)
 
     def pop(self, job_id: bytes) -> StoredJob | None:
         """Remove a job and return it, or None if it does not exist."""
         job = self.find(job_id)
         if job is not None:
             (self.archive if job.is_archived else self.live).remove(job.key)
+            if job.fields.state == JobState.PENDING:
+                self.lanes.update(job, False)
         return job
 
     def finished(self) -> Iterator[bytes]:
@@ -54,6 +56,7 @@ class JobTable:
     def clear(self) -> None:
         self.live.clear()
         self.archive.clear()
+        self.lanes = Lanes()
 
 
 class SortedRows:
@@ -88,11 +91,6 @@ class SortedRows:
             first, end = self._range(prefix)
             for index in range(max(first, bisect_right(self._keys, after)), end):
                 yield self._keys[index]
-
-    def pending(self, scope: bytes | None) -> Iterator[bytes]:
-        """Yield the keys of pending jobs in lease order."""
-        scopes = self.scopes() if scope is None else [scope]
-        return merge(*(self.keys(key, JobState.PENDING) for key in scopes), key=lambda key: key[LEASE_ORDER_OFFSET:])
 
     def count(self, scope: bytes | None, state: JobState) -> int:
         ranges = map(self._range, self._prefixes(scope, state))

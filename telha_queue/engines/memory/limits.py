@@ -1,11 +1,15 @@
-"""What the memory engine stores for its limits. All other usage is recomputed from the jobs."""
+"""What the memory engine stores for its limits."""
 
 from __future__ import annotations
 
-from typing import NamedTuple
+from collections import Counter
+from collections.abc import Iterable
 
 from telha_queue.engines.interface import LimitKey, LimitSpec, OverrideSpec
 from telha_queue.engines.memory.job_table import JobTable
+from telha_queue.engines.memory.lanes import LEASE_ORDER_OFFSET, update_index
+from telha_queue.engines.memory.window import Charge, Window
+from telha_queue.engines.rules.budgets import Flow
 from telha_queue.engines.rules.limits import (
     Backlog,
     is_key_of,
@@ -22,36 +26,50 @@ from telha_queue.job import JobState
 from telha_queue.limits import MAX_LIMITS
 
 
-class Charge(NamedTuple):
-    """What one lease takes from a budget."""
-
-    at_us: int
-    key: LimitKey
-    cost: int
-
-
 class StoredLimit:
-    """A limit and the rows of its keys."""
+    """A limit, the rows of its keys, and an index of the unfinished jobs that it matches."""
 
     def __init__(self, spec: LimitSpec) -> None:
         self.spec = spec
         self.overrides: dict[LimitKey, OverrideSpec] = {}
         self.cooldowns: dict[LimitKey, int] = {}
-        self.starts: list[tuple[int, LimitKey]] = []
-        self.charges: dict[tuple[bytes, int], Charge] = {}
-        """By job id and lease generation, oldest first."""
+        self.starts = Window(lambda key: self.spec_of(key).rate_us or 0)
+        self.costs = Window(lambda key: self.spec_of(key).cost_us or 0)
+        self.reindex(())
+
+    def reindex(self, jobs: Iterable[StoredJob]) -> None:
+        self.running = Counter[LimitKey]()
+        self.waiting = Counter[LimitKey]()
+        self.retried: dict[LimitKey, list[bytes]] = {}
+        """Under `ordered`, the places in lease order of the pending jobs that have been leased before."""
+        self.flows: dict[LimitKey, dict[Flow, list[bytes]]] = {}
+        """Under `cost_rate`, the keys of the pending jobs."""
+        for job in jobs:
+            self.index(job, True)
+
+    def index(self, job: StoredJob | None, is_added: bool) -> None:
+        """Add a job to the index, or remove it."""
+        if job is None or (key := job_backlog_key(self.spec, job)) is None:
+            return
+        is_pending, is_limited = job.fields.state == JobState.PENDING, job_limit_key(self.spec, job) is not None
+        if is_pending or (is_limited and job.fields.state == JobState.LEASED):
+            counts = self.waiting if is_pending else self.running
+            counts[key] += 1 if is_added else -1
+            if not counts[key]:
+                del counts[key]
+        if is_pending and is_limited and self.spec.ordered and job.fields.lease_generation > 0:
+            update_index(self.retried, key, job.key[LEASE_ORDER_OFFSET:], is_added)
+        if is_pending and is_limited and self.spec.cost_count:
+            update_index(self.flows.setdefault(key, {}), (job.scope, job.fields.kind), job.key, is_added)
+            if not self.flows[key]:
+                del self.flows[key]
 
     def spec_of(self, key: LimitKey) -> LimitSpec:
         return with_override(self.spec, self.overrides.get(key))
 
-    def recent_starts(self, now_us: int) -> list[tuple[int, LimitKey]]:
-        return [(at_us, key) for at_us, key in self.starts if at_us > now_us - (self.spec_of(key).rate_us or 0)]
-
-    def recent_charges(self, now_us: int) -> dict[tuple[bytes, int], Charge]:
-        return {lease: charge for lease, charge in self.charges.items() if self.end_of(charge) > now_us}
-
-    def end_of(self, charge: Charge) -> int:
-        return charge.at_us + (self.spec_of(charge.key).cost_us or 0)
+    def resize_windows(self) -> None:
+        self.starts.resize()
+        self.costs.resize()
 
     def cooldowns_at(self, now_us: int) -> dict[LimitKey, int]:
         return {key: until_us for key, until_us in self.cooldowns.items() if until_us > now_us}
@@ -80,8 +98,10 @@ class Limits:
         if not keeps_starts(limit.spec, spec):
             limit.starts.clear()
         if not keeps_costs(limit.spec, spec):
-            limit.charges.clear()
+            limit.costs.clear()
         limit.spec = spec
+        limit.resize_windows()
+        limit.reindex(map(self._rows.at, self._rows.live.keys(spec.scope, None)))
         self.by_name = dict(sorted({**self.by_name, spec.name: limit}.items()))
         return True
 
@@ -92,9 +112,11 @@ class Limits:
         limit, key = self.by_name.get(spec.name), (spec.scope, spec.key)
         if limit is None or not is_key_of(limit.spec, key):
             return False
-        if spec == OverrideSpec(spec.name, *key):
-            return limit.overrides.pop(key, None) is not None
-        limit.overrides[key] = spec
+        if spec != OverrideSpec(spec.name, *key):
+            limit.overrides[key] = spec
+        elif limit.overrides.pop(key, None) is None:
+            return False
+        limit.resize_windows()
         return True
 
     def overrides(self, name: str, after: LimitKey | None) -> list[OverrideSpec]:
@@ -121,18 +143,19 @@ class Limits:
         for limit in self.by_name.values():
             if not jobs or not (limit.spec.rate_count or limit.spec.cost_count):
                 continue
-            limit.starts, limit.charges = limit.recent_starts(now_us), limit.recent_charges(now_us)
+            limit.starts.trim(now_us)
+            limit.costs.trim(now_us)
             self.trimmed_at_us = now_us
             for job in jobs:
+                lease = job.fields.job_id, job.fields.lease_generation
                 if (key := job_limit_key(limit.spec, job)) and limit.spec.rate_count:
-                    limit.starts.append((now_us, key))
+                    limit.starts.add(Charge(now_us, key, 1, lease))
                 if key and limit.spec.cost_count:
-                    limit.charges[job.fields.job_id, job.fields.lease_generation] = Charge(now_us, key, job.cost)
+                    limit.costs.add(Charge(now_us, key, job.cost, lease))
 
     def report_cost(self, job_id: bytes, generation: int, cost: int, now_us: int) -> None:
         for limit in self.by_name.values():
-            if (charge := limit.charges.get((job_id, generation))) and limit.end_of(charge) > now_us:
-                limit.charges[job_id, generation] = charge._replace(cost=cost)
+            limit.costs.set_cost((job_id, generation), cost, now_us)
 
     def limits_running(self, scope: bytes, kind: str, group: str | None) -> bool:
         """Whether such a job can occupy a slot that another job waits for."""
@@ -142,5 +165,4 @@ class Limits:
         return any(spec.cost_count and job_limit_key(spec, job) for spec in self.specs())
 
     def _pending_count(self, spec: LimitSpec, key: LimitKey) -> int:
-        pending = map(self._rows.at, self._rows.live.keys(key[0] or spec.scope, JobState.PENDING))
-        return sum(job_backlog_key(spec, job) == key for job in pending)
+        return self.by_name[spec.name].waiting[key]

@@ -182,6 +182,9 @@ class MemoryStore:
     def _replace(self, job_id: bytes, job: StoredJob | None) -> StoredJob | None:
         """Store a job, or delete it if `job` is None. Returns its previous value."""
         previous = self.rows.pop(job_id)
+        for limit in self.limits.by_name.values():
+            limit.index(previous, False)
+            limit.index(job, True)
         if job is not None:
             self.rows.add(job)
             if previous is None:

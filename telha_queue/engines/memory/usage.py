@@ -2,46 +2,52 @@
 
 from __future__ import annotations
 
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Iterable, Iterator
-from functools import cached_property
+from functools import cache, cached_property
+from itertools import islice
 
 from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.engines.interface import KeyUsages, LimitBlocks, LimitKey
-from telha_queue.engines.memory.job_table import LEASE_ORDER_OFFSET, JobTable
+from telha_queue.engines.memory.job_table import JobTable
+from telha_queue.engines.memory.lanes import LEASE_ORDER_OFFSET, Lane, lane_of
 from telha_queue.engines.memory.limits import Limits, StoredLimit
 from telha_queue.engines.memory.pauses import Pauses
 from telha_queue.engines.rules.budgets import Budget, Call, Contender, Level
-from telha_queue.engines.rules.limits import job_backlog_key, job_limit_key, limit_key, sorted_usage
+from telha_queue.engines.rules.limits import job_limit_key, limit_key, sorted_usage
 from telha_queue.engines.rules.store import ReservedSlot, StoredJob
-from telha_queue.job import ID_BYTES, JobState
+from telha_queue.job import ID_BYTES
 from telha_queue.model.transitions import is_expired
 
 
 class Usage:
-    """A disposable copy of the usage of all limits, for one call. Requires the monitor's lock."""
+    """A disposable view of the usage of all limits, for one call. Requires the monitor's lock."""
 
     def __init__(self, limits: Limits, rows: JobTable, pauses: Pauses, now_us: int) -> None:
         reserved = limits.reserved_at(now_us)
-        self._states = {name: _LimitState(limit, rows, reserved, now_us) for name, limit in limits.by_name.items()}
+        self._states = {name: _LimitState(limit, reserved, now_us) for name, limit in limits.by_name.items()}
         self._rows = rows
         self._pauses = pauses
         self._now_us = now_us
         self._budgets: dict[tuple[_LimitState, LimitKey], Budget] = {}
+        self.closed: set[Lane] = set()
+        """The lanes whose further jobs cannot affect the result of `admit`, or the minimum of `due_us`."""
 
     def admit(self, jobs: Iterable[StoredJob], call: Call) -> Iterator[StoredJob]:
         """Yield those of the due jobs that the limits allow, counting each one as leased."""
         for job in jobs:
-            if self._rule_blocks(job):
+            if blocks := self._rule_blocks(job):
+                if any(self._blocks_rest_of_lane(job, rule, holder) for _, rule, _, holder in blocks):
+                    self.closed.add(lane_of(job))
                 continue
             budgets, contender = self._budgets_of(job), _contender(job)
             if any(budget.has_refused(contender) for budget in budgets):
-                continue
-            if all(budget.admits(contender, call, self._is_holder(job)) for budget in budgets):
+                self.closed.add(lane_of(job))
+            elif all(budget.admits(contender, call, self._is_holder(job)) for budget in budgets):
                 for budget in budgets:
                     budget.take(contender)
                 for state, key in self._keys(job):
-                    state.take(key, job, self._now_us)
+                    state.take(key)
                 yield job
 
     def unblocked(self, jobs: Iterable[StoredJob], call: Call) -> list[StoredJob]:
@@ -62,7 +68,8 @@ class Usage:
                 budget = self._budget(state, key)
                 if not budget.fits(contender, Call.PRIORITY, is_holder):
                     kept = budget.kept_for(contender, Call.PRIORITY, is_holder)
-                    until_us = budget.fits_at(contender, is_holder)
+                    spent = ((charge.at_us, charge.cost) for charge in state.limit.costs.recent(key, self._now_us))
+                    until_us = budget.fits_at(contender, is_holder, spent)
                     blocks.append((state.spec.name, "cost", until_us, kept[0].place[-ID_BYTES:] if kept else None))
         order = ("running", "rate", "ordered", "cost", "oversized", "cooldown")
         return sorted(blocks, key=lambda block: (block[0], order.index(block[1])))
@@ -70,10 +77,14 @@ class Usage:
     def due_us(self, job: StoredJob) -> int | None:
         """Return when a job's delay, rates and cooldowns end, or None if it has none or no known end."""
         times = [job.fields.not_before or 0]
-        for _, _, until_us, _ in self._rule_blocks(job):
+        for _, rule, until_us, holder in self._rule_blocks(job):
             if until_us is None:
+                if self._blocks_rest_of_lane(job, rule, holder):
+                    self.closed.add(lane_of(job))
                 return None
             times.append(until_us)
+        if times[0] <= self._now_us and (len(times) > 1 or self._budgets_of(job)):
+            self.closed.add(lane_of(job))
         if self._budgets_of(job) and max(times) <= self._now_us:
             return self._next_budget_change_us
         if any(state.spec.rate_count for state, _ in self._keys(job)):
@@ -85,16 +96,15 @@ class Usage:
         state = self._states.get(name)
         if state is None:
             return []
-        spec = state.spec
-        waiting = Counter(key for job in self._pending if spec.waiting and (key := job_backlog_key(spec, job)))
-        oversized = Counter(
-            key for job in self._due if (key := job_limit_key(spec, job)) and state.is_oversized(key, job)
-        )
+        spec, limit, now_us = state.spec, state.limit, self._now_us
+        waiting = limit.waiting if spec.waiting else Counter()
+        due = filter(self._is_due, map(self._rows.at, self._rows.lanes.pending(None)))
+        oversized = Counter(key for job in due if (key := job_limit_key(spec, job)) and state.is_oversized(key, job))
         rows: KeyUsages = []
-        for key in {*state.running, *state.starts, *state.spent, *state.cooldowns, *waiting, *oversized}:
-            use = state.running[key], len(state.starts[key]), sum(cost for _, cost in state.spent[key])
-            stored = state.cooldowns.get(key), state.limit.overrides.get(key)
-            rows.append((*key, *use, waiting[key], oversized[key], *stored))
+        charged = {*limit.starts.charges, *limit.costs.charges}
+        for key in {*limit.running, *state.reserved, *charged, *limit.cooldowns, *waiting, *oversized}:
+            use = state.running(key), limit.starts.total(key, now_us), limit.costs.total(key, now_us)
+            rows.append((*key, *use, waiting[key], oversized[key], state.cooldown(key), limit.overrides.get(key)))
         return sorted_usage(spec, rows)
 
     def _keys(self, job: StoredJob) -> list[tuple[_LimitState, LimitKey]]:
@@ -103,6 +113,12 @@ class Usage:
     def _rule_blocks(self, job: StoredJob) -> LimitBlocks:
         """Return every block except "cost", which depends on the call and on the other waiting jobs."""
         return [block for state, key in self._keys(job) for block in state.blocks(key, job)]
+
+    def _blocks_rest_of_lane(self, job: StoredJob, rule: str, holder_id: bytes | None) -> bool:
+        if holder_id is None:
+            return rule != "oversized"
+        holder = self._rows.find(holder_id)
+        return holder is None or lane_of(holder) != lane_of(job) or holder.key < job.key
 
     def _refusing_levels(self, job: StoredJob, call: Call) -> set[Level]:
         contender, is_holder = _contender(job), self._is_holder(job)
@@ -121,94 +137,83 @@ class Usage:
 
     def _budget(self, state: _LimitState, key: LimitKey) -> Budget:
         if (state, key) not in self._budgets:
-            waiting = self._contenders[state, key]
-            self._budgets[state, key] = Budget(state.limit.spec_of(key), state.spent[key], waiting, self._awaits_holder)
+            flows, spent = state.limit.flows.get(key, {}), state.limit.costs.total(key, self._now_us)
+            unpaused = (flow for flow in flows if not self._pauses.applies(*flow, self._now_us))
+            waiting = {flow: self._contenders(flows[flow]) for flow in unpaused}
+            self._budgets[state, key] = Budget(state.limit.spec_of(key), spent, waiting, self._awaits_holder)
         return self._budgets[state, key]
 
-    @cached_property
-    def _pending(self) -> list[StoredJob]:
-        return [*map(self._rows.at, self._rows.live.pending(None))]
+    def _is_due(self, job: StoredJob) -> bool:
+        fields = job.fields
+        return (
+            not fields.waits_for and not is_expired(fields, self._now_us) and (fields.not_before or 0) <= self._now_us
+        )
 
-    @cached_property
-    def _due(self) -> list[StoredJob]:
-        jobs = (job for job in self._pending if not job.fields.waits_for and not is_expired(job.fields, self._now_us))
-        return [job for job in jobs if (job.fields.not_before or 0) <= self._now_us]
-
-    @cached_property
-    def _contenders(self) -> defaultdict[tuple[_LimitState, LimitKey], list[Contender]]:
-        contenders = defaultdict(list)
-        for job in self._due:
-            keys = self._keys(job)
-            is_oversized = any(state.is_oversized(key, job) for state, key in keys)
-            if not is_oversized and not self._pauses.applies(job.scope, job.fields.kind, self._now_us):
-                for each in keys:
-                    contenders[each].append(_contender(job))
-        return contenders
+    def _contenders(self, job_keys: list[bytes]) -> Iterator[Contender]:
+        for job in filter(self._is_due, map(self._rows.at, job_keys)):
+            if not any(state.is_oversized(key, job) for state, key in self._keys(job)):
+                yield _contender(job)
 
     @cached_property
     def _next_budget_change_us(self) -> int | None:
         """The next time at which a cost leaves a window, or a job that others may wait behind appears or expires."""
-        times = [
-            min(state.limit.end_of(charge), MAX_TIME_US)
-            for state in self._states.values()
-            for charge in state.limit.charges.values()
-        ]
-        for job in filter(self._budgets_of, self._pending):
+        times: list[int] = []
+        for costs in (state.limit.costs for state in self._states.values()):
+            for key in costs.charges:
+                times += (min(costs.end_of(each), MAX_TIME_US) for each in islice(costs.recent(key, self._now_us), 1))
+        lanes = self._rows.lanes
+        job_keys = lanes.timed.union(keys[0] for keys in lanes.keys.values())  # rates and cooldowns end for whole lanes
+        for job in filter(self._budgets_of, map(self._rows.at, job_keys)):
             times += (job.fields.not_before or 0, job.fields.expires_at or 0)
             times += (until_us or 0 for _, _, until_us, _ in self._rule_blocks(job))
         return min((at_us for at_us in times if at_us > self._now_us), default=None)
 
 
 class _LimitState:
-    """The usage of one limit, by key."""
+    """The usage of one limit, by key, including the jobs that the call has admitted."""
 
-    def __init__(self, limit: StoredLimit, rows: JobTable, reserved: list[ReservedSlot], now_us: int) -> None:
+    def __init__(self, limit: StoredLimit, reserved: list[ReservedSlot], now_us: int) -> None:
         self.limit = limit
         self.spec = spec = limit.spec
-        leased = map(rows.at, rows.live.keys(spec.scope, JobState.LEASED))
-        self.running = Counter(key for job in leased if (key := job_limit_key(spec, job)))
-        self.running.update(key for slot in reserved if (key := limit_key(spec, slot.scope, slot.kind, slot.group)))
-        self.cooldowns = limit.cooldowns_at(now_us) if spec.restricts_leases else {}
-        self.starts = defaultdict[LimitKey, list[int]](list)
-        for at_us, start_key in limit.recent_starts(now_us):
-            self.starts[start_key].append(at_us)
-        self.spent = defaultdict[LimitKey, list[tuple[int, int]]](list)
-        for charge in limit.recent_charges(now_us).values():
-            self.spent[charge.key].append((charge.at_us, charge.cost))
-        self._retried = defaultdict[LimitKey, list[bytes]](list)
-        if spec.ordered:
-            for job in map(rows.at, rows.live.pending(spec.scope)):
-                if job.fields.lease_generation > 0 and (key := job_limit_key(spec, job)):
-                    self._retried[key].append(job.fields.job_id)
+        self.reserved = Counter(key for slot in reserved if (key := limit_key(spec, slot.scope, slot.kind, slot.group)))
+        self._now_us = now_us
+        self._taken = Counter[LimitKey]()
+        self._starts = cache(lambda key: limit.starts.total(key, now_us))
+
+    def running(self, key: LimitKey) -> int:
+        return self.limit.running[key] + self.reserved[key] + self._taken[key]
+
+    def cooldown(self, key: LimitKey) -> int | None:
+        until_us = self.limit.cooldowns.get(key, 0)
+        return until_us if until_us > self._now_us and self.spec.restricts_leases else None
 
     def holder(self, key: LimitKey) -> bytes | None:
         """Return the id of the pending job that holds back the others of an ordered key."""
-        return next(iter(self._retried[key]), None)
+        places = self.limit.retried.get(key, [])[self._taken[key] : self._taken[key] + 1]  # only holders can be taken
+        return places[0][-ID_BYTES:] if places else None
 
     def is_oversized(self, key: LimitKey, job: StoredJob) -> bool:
         return job.cost > (self.limit.spec_of(key).cost_count or job.cost)
 
     def blocks(self, key: LimitKey, job: StoredJob) -> LimitBlocks:
-        spec, starts = self.limit.spec_of(key), self.starts[key]
+        spec = self.limit.spec_of(key)
         blocks: LimitBlocks = []
-        if spec.running and self.running[key] >= spec.running:
+        if spec.running and self.running(key) >= spec.running:
             blocks.append((spec.name, "running", None, None))
-        if spec.rate_count and spec.rate_us and len(starts) >= spec.rate_count:
-            blocks.append((spec.name, "rate", min(starts[-spec.rate_count] + spec.rate_us, MAX_TIME_US), None))
+        if spec.rate_count and spec.rate_us and self._starts(key) >= (room := spec.rate_count - self._taken[key]):
+            at_us = self.limit.starts.charges[key][-room].at_us if room > 0 else self._now_us
+            blocks.append((spec.name, "rate", min(at_us + spec.rate_us, MAX_TIME_US), None))
         if self.holder(key) not in (None, job.fields.job_id):
             blocks.append((spec.name, "ordered", None, self.holder(key)))
         if self.is_oversized(key, job):
             blocks.append((spec.name, "oversized", None, None))
-        if key in self.cooldowns:
-            blocks.append((spec.name, "cooldown", self.cooldowns[key], None))
+        if until_us := self.cooldown(key):
+            blocks.append((spec.name, "cooldown", until_us, None))
         return blocks
 
-    def take(self, key: LimitKey, job: StoredJob, now_us: int) -> None:
+    def take(self, key: LimitKey) -> None:
         """Count a job as leased."""
-        self.running[key] += 1
-        self.starts[key].append(now_us)
-        if self.holder(key) == job.fields.job_id:
-            del self._retried[key][0]
+        self._taken[key] += 1
 
 
 def _line_of(job: StoredJob, level: Level) -> tuple[object, ...]:

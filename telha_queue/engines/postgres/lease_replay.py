@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from math import inf
 
 from telha_queue.engines.interface import Kinds, LimitKey, LimitSpec
-from telha_queue.engines.rules.budgets import Budget, Call, Contender, level_of
+from telha_queue.engines.rules.budgets import Budget, Call, Contender, Flow, level_of
 from telha_queue.engines.rules.limits import limit_key, matches_kind
 
 Lane = tuple[bytes, str, str | None]
@@ -79,11 +79,11 @@ def replay_lease(
         sizes = {lane: limit.spec_of(key).cost_count or 0 for lane, key in limit.keys.items()}
         jobs = {place: lane for place, lane in jobs.items() if costs[place] <= sizes.get(lane, inf)}
     for limit in budgeted:
-        waiting: dict[LimitKey, list[Contender]] = {key: [] for key in limit.room}
+        waiting: dict[LimitKey, dict[Flow, list[Contender]]] = {key: {} for key in limit.room}
         for place, lane in jobs.items():
             if key := limit.keys.get(lane):
-                waiting[key].append(contender(place, lane))
-        own = {key: Budget(limit.spec_of(key), [(0, limit.spent[key])], waiting[key], awaits_holder) for key in waiting}
+                waiting[key].setdefault(lane[:2], []).append(contender(place, lane))
+        own = {key: Budget(limit.spec_of(key), limit.spent[key], waiting[key], awaits_holder) for key in waiting}
         for lane, key in limit.keys.items():
             budgets.setdefault(lane, []).append(own[key])
     for place, lane in jobs.items():

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from enum import Enum, IntEnum, auto
 from typing import NamedTuple
 
 from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.engines.interface import LimitSpec
+
+Flow = tuple[bytes, str]
+"""A scope and a kind."""
 
 
 class Level(IntEnum):
@@ -49,25 +52,24 @@ class Contender(NamedTuple):
 class Budget:
     """One key of a limit with `cost_rate`, during one call.
 
-    `limit` has the key's override applied. `spent` has the time and cost of each lease in the window, oldest first.
-    `waiting` has the key's jobs that are due, unexpired, unpaused and not oversized, in lease order.
+    `limit` has the key's override applied. `spent` is the cost of the leases in the window. `waiting` has the key's
+    jobs that are due, unexpired, unpaused and not oversized, in lease order. Each flow is read only as far as needed.
     """
 
     def __init__(
         self,
         limit: LimitSpec,
-        spent: list[tuple[int, int]],
-        waiting: Iterable[Contender],
+        spent: int,
+        waiting: Mapping[Flow, Iterable[Contender]],
         awaits_holder: Callable[[Contender], bool],
     ) -> None:
         self.level = level_of(limit)
         self._size, self._window_us = limit.cost_count or 0, limit.cost_us or 0
-        self._spent = spent
-        self._room = self._size - sum(cost for _, cost in spent)
+        self._room = self._size - spent
         self._awaits_holder = awaits_holder
-        self._flows: dict[tuple[bytes, str], list[Contender]] = {}
-        for job in waiting:
-            self._flows.setdefault((job.scope, job.kind), []).append(job)
+        self._flows = {flow: iter(jobs) for flow, jobs in waiting.items()}
+        self._heads = {flow: next(jobs, None) for flow, jobs in self._flows.items()}
+        self._taken: set[Contender] = set()
         self._refused_kinds: set[str] = set()
         self._is_closed = False
 
@@ -89,10 +91,13 @@ class Budget:
         """Whether there is room for a job, and for the earlier jobs that it must leave room for."""
         return self._need(job, call, is_holder) <= self._room
 
-    def fits_at(self, job: Contender, is_holder: bool) -> int | None:
-        """Return when enough leaves the window for a job that does not fit in priority order, or None if never."""
+    def fits_at(self, job: Contender, is_holder: bool, spent: Iterable[tuple[int, int]]) -> int | None:
+        """Return when enough leaves the window for a job that does not fit in priority order, or None if never.
+
+        `spent` has the time and cost of each lease in the window, oldest first.
+        """
         missing = self._need(job, Call.PRIORITY, is_holder) - self._room
-        for at_us, cost in self._spent:
+        for at_us, cost in spent:
             missing -= cost
             if missing <= 0:
                 return min(at_us + self._window_us, MAX_TIME_US)
@@ -107,7 +112,7 @@ class Budget:
         """
         if is_holder:
             return []
-        earlier = sorted(flow[0] for flow in self._flows.values() if flow and flow[0] < job)
+        earlier = sorted(head for head in self._heads.values() if head and head < job)
         heads: dict[str, Contender] = {}
         for other in earlier:
             if other.kind != job.kind or (call == Call.SCOPED and other.scope != job.scope):
@@ -125,7 +130,9 @@ class Budget:
     def take(self, job: Contender) -> None:
         """Count a job as leased."""
         self._room -= job.cost
-        self._flows[job.scope, job.kind].remove(job)
+        self._taken.add(job)
+        while self._heads[job.scope, job.kind] in self._taken:
+            self._heads[job.scope, job.kind] = next(self._flows[job.scope, job.kind], None)
 
     def _need(self, job: Contender, call: Call, is_holder: bool) -> int:
         need = job.cost + sum(other.cost for other in self.kept_for(job, call, is_holder))
