@@ -42,3 +42,9 @@ export LD_LIBRARY_PATH=$TELHA_ROCKSDB_PREFIX/lib
 python -c 'import telha_queue; print(telha_queue.build_info())'
 "$TELHA_POSTGRES_BIN/postgres" --version
 python -m pytest "$@"
+
+# On its own, the extra "server" allows an older pydantic than "typed" and "mcp" do.
+if (($# == 0)); then
+    pip install -qq --no-warn-conflicts "$(python scripts/lowest_versions.py server | grep '^pydantic==')"
+    python -m pytest tests/server/test_http{,_enqueue,_bulk,_search}.py
+fi
