@@ -7,7 +7,7 @@ spec:
   scaleTargetRef:
     name: telha-worker
   minReplicaCount: 1 # only a running worker enqueues periodic tasks
-  maxReplicaCount: 4 # each pod can open 24 database connections
+  maxReplicaCount: 3 # with pool_size=2 in the URL, each pod can open 10 database connections, and a rollout doubles that
   triggers:
     - type: prometheus
       metadata:

@@ -11,13 +11,14 @@ from contextlib import ExitStack, closing, suppress
 import pytest
 import yaml
 
-from tests.deploy.guide import TASKS, blocks
+from tests.deploy.guide import GUIDES, TASKS, blocks
 from tests.deploy.manifests import KUBERNETES, container, documents, option, pod
 from tests.polling import wait_until
 from tests.postgres.programs import NotInstalled
 from tests.torture.postgres.network import Namespace, Unavailable
 
 TRIGGER = documents("autoscaling")[0]["spec"]["triggers"][0]["metadata"]
+POOL_SIZE = int(re.search(r"both URLs the parameter `pool_size=(\d+)`", GUIDES)[1])
 TELHA = [sys.executable, "-m", "telha_queue.cli"]
 
 
@@ -43,6 +44,17 @@ def test_manifests_agree():
     assert ingress["tls"][0]["hosts"] == [ingress["rules"][0]["host"]] == [option("server", "--host")]
     applied = set(re.findall(r"deploy/kubernetes/(\S+)", " ".join(*blocks("Install on Kubernetes"))))
     assert applied == {path.name for path in KUBERNETES.iterdir()}
+
+
+def test_connections_fit_a_default_postgresql():
+    workers = documents("autoscaling")[0]["spec"]["maxReplicaCount"] * int(option("worker", "--processes"))
+    servers = documents("server")[0]["spec"]["replicas"]
+    migrations, commands = documents("migrate")[0]["spec"].get("parallelism", 1), 1
+    # maxSurge does not count terminating pods, so all old pods can still be draining when the last new one starts.
+    processes = 2 * (workers + servers) + migrations + commands
+    connections = processes * (POOL_SIZE + 3)  # heartbeats, the listener, and the check after a failed lease
+    assert connections <= 100 - 3  # max_connections less superuser_reserved_connections
+    assert f"at most {connections} [connections]" in GUIDES
 
 
 @pytest.mark.matrix
@@ -100,7 +112,8 @@ def get(name, port_name, path, **headers):
 @pytest.mark.matrix
 def test_containers_answer_probes_and_scrapes(postgres_url, private_network, tmp_path):
     (tmp_path / "tasks.py").write_text(TASKS)
-    environment = {**os.environ, "TELHA_SERVER": postgres_url, "LEDGER": str(tmp_path / "ledger")}
+    url = f"{postgres_url}&pool_size={POOL_SIZE}"
+    environment = {**os.environ, "TELHA_SERVER": url, "LEDGER": str(tmp_path / "ledger")}
 
     def telha(*arguments):
         return subprocess.check_output([*TELHA, *arguments], env=environment, text=True).strip()

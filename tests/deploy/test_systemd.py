@@ -7,7 +7,7 @@ import subprocess
 import pytest
 
 from tests.checks.pages import ROOT
-from tests.deploy.guide import SYSTEMD, blocks, settings
+from tests.deploy.guide import GUIDES, SYSTEMD, blocks, settings
 
 SERVICES = {path.stem: settings(path) for path in SYSTEMD.glob("*.service")}
 
@@ -28,6 +28,11 @@ def test_systemd_accepts_the_units(installed):
     result = subprocess.run(["systemd-analyze", "verify", *units], capture_output=True, text=True, check=False)
     assert result.returncode == 0, result.stderr
     assert [line for line in result.stderr.splitlines() if "telha" in line] == []  # unknown settings only warn
+
+
+def test_guide_enables_a_service_that_makes_the_units_wait_for_the_clock():
+    assert all("time-sync.target" in SERVICES[name]["After"][0] for name in ("telha-server", "telha-worker@"))
+    assert "systemctl enable systemd-time-wait-sync" in GUIDES
 
 
 def test_every_unit_gives_an_owner_the_same_sandbox():

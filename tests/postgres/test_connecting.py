@@ -1,6 +1,7 @@
 """URLs, connection errors, the pool, the clock, forks and interrupts."""
 
 import logging
+import re
 import signal
 import subprocess
 import sys
@@ -16,6 +17,7 @@ from telha_queue._internal.postgres_url import redact
 from telha_queue.engines.postgres import database as database_module
 from telha_queue.engines.postgres.address import parse_url
 from telha_queue.engines.postgres.database import Database
+from tests.checks.pages import page
 from tests.conftest import TIMEOUT_SECS
 from tests.postgres.activity import disconnect, wait_until_blocked
 from tests.postgres.servers import Server, url_of
@@ -130,6 +132,24 @@ def test_privileges(assert_fails, postgres, postgres_url, postgres_schema, role_
         queue.enqueue(SCOPE, "k")
         assert queue.complete(queue.lease_next(SCOPE, worker_id="w")).state == JobState.COMPLETED
         queue.reap_expired()
+
+
+def test_grants_of_the_guide_need_no_privilege_of_public(postgres, postgres_url, postgres_schema, role_url):
+    connect(postgres_url).close()
+    postgres.execute(f"REVOKE ALL ON ALL ROUTINES IN SCHEMA {postgres_schema} FROM PUBLIC")
+    grants = re.findall(r"^(GRANT .*) telha TO app;$", page("docs/guides/postgres.md"), re.MULTILINE)
+    postgres.execute(";".join(f"{grant} {postgres_schema} TO shop" for grant in grants))
+    with connect(role_url) as queue:
+        queue.keep_changes()
+        queue.configure(max_attempts=2)
+        queue.set_limit("api", running=1, rate=(5, 1), cost_rate=(5, 1), waiting=5)
+        queue.pause(SCOPE, kind="other")
+        job = queue.enqueue(SCOPE, "k", unique=Unique("k"))
+        assert queue.complete(queue.lease_next(SCOPE, worker_id="w")).state == JobState.COMPLETED
+        queue.reap_expired()
+        assert queue.counts()[JobState.COMPLETED] == 1
+        assert queue.purge(SCOPE, [job.job_id])[0].job_id == job.job_id
+        assert not queue.fsck().findings
 
 
 def test_owning_an_empty_schema_is_enough(postgres, postgres_schema, role_url):
