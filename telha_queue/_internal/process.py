@@ -1,9 +1,10 @@
-"""Process-level helpers: closing queues at exit, disabling them after fork, and file descriptors."""
+"""Process-level helpers: closing queues at exit, disabling them after fork, descriptors and exit statuses."""
 
 from __future__ import annotations
 
 import atexit
 import os
+import signal
 from contextlib import ExitStack, suppress
 from functools import cache
 from typing import Protocol
@@ -76,6 +77,16 @@ def _abandon_all() -> None:
 
 
 os.register_at_fork(after_in_child=_abandon_all)
+
+
+def describe_exit(code: int) -> str:
+    """Describe a return code, which is negative for a signal."""
+    if code >= 0:
+        return f"exit code {code}"
+    try:
+        return f"signal {signal.Signals(-code).name}"
+    except ValueError:  # a real-time signal
+        return f"signal {-code}"
 
 
 def pidfd_open(pid: int) -> int:

@@ -1,18 +1,18 @@
 """Main program of a child process in the `ProcessPool`. Runs one handler at a time.
 
-The child never opens the queue: job operations go to the worker through a pipe, and the child exits when the pipe
-closes. It survives SIGNALS sent to the process group, because the worker coordinates the shutdown.
+The child never opens the queue: job operations go to the worker through a pipe, and when the pipe closes the child
+dies with its descendants. It survives SIGNALS from a terminal or systemd, because the worker coordinates the shutdown.
 """
 
 from __future__ import annotations
 
+import errno
 import logging
 import os
 import signal
-import sys
 import threading
 import traceback
-from contextlib import suppress
+from multiprocessing import parent_process
 from multiprocessing.connection import Connection
 from queue import SimpleQueue
 from typing import NamedTuple
@@ -21,7 +21,9 @@ from telha_queue.errors import ConfigError, JobError
 from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
 from telha_queue.worker import pipe
+from telha_queue.worker.descendants import kill_group_on_close, kill_with_descendants, track_descendants
 from telha_queue.worker.event_loop import LoopThread
+from telha_queue.worker.forks import ForkBoundary, flush_output
 from telha_queue.worker.hooks import Hooks
 from telha_queue.worker.invoker import Invoker
 from telha_queue.worker.job import Job
@@ -126,8 +128,10 @@ class _Channel:
         try:
             while True:
                 self._dispatch(*pipe.decode_message(self._connection.recv_bytes()))
-        except (EOFError, OSError):
-            os._exit(0)  # the worker has exited, so no result can be delivered
+        except (EOFError, OSError) as error:  # no result can be delivered
+            if getattr(error, "errno", None) != errno.EBADF:  # the worker has exited, and so cannot kill them
+                kill_with_descendants(os.getpid())
+            os._exit(0)
         except BaseException:  # noqa: BLE001  # the process is unreachable without this thread
             _die()
 
@@ -167,6 +171,7 @@ def serve(connection: Connection, settings: ChildSettings, log_level: int) -> No
     """Run jobs until the pipe closes or the worker sends CLOSE."""
     _install_signal_handlers()
     try:
+        track_descendants()
         channel = _Channel(connection)
         channel.send(pipe.encode_message(pipe.HELLO, pipe.NO_JOB))
         logging.basicConfig(level=log_level, handlers=[_PipeLogHandler(channel)], force=True)
@@ -186,17 +191,19 @@ class _Runner:
         self._tasks: dict[str, AnyTask] = {}
 
     def run(self) -> None:
-        pid = os.getpid()
-        while call := self._channel.calls.get():
-            outcomes = self._call(call)
-            if os.getpid() != pid:
-                os._exit(0)  # the handler forked and the fork returned; only the original process reports the outcome
-            _flush_output()
+        call, boundary = self._channel.calls.get(), ForkBoundary()
+        if worker := parent_process():  # only now is it certain to have finished writing to the sentinel
+            kill_group_on_close(worker.sentinel)
+        while call:
+            with boundary:
+                outcomes = self._call(call)
+            flush_output()
             for job, outcome in zip(call, outcomes, strict=True):
                 job.close()
                 self._channel.send(pipe.encode_outcome(job.number, outcome))
+            call = self._channel.calls.get()
         self._invoker.lifespan.close()
-        _flush_output()
+        flush_output()
 
     def _call(self, jobs: list[_ChildJob]) -> list[Outcome]:
         kind, rules = jobs[0].kind, self._settings.rules
@@ -211,15 +218,9 @@ class _Runner:
         except ConfigError as error:  # the jobs are not at fault, so the rules do not apply
             return [Failed(f"the process could not start: {format_error(error)}")] * len(jobs)
         if kind in self._settings.timed_kinds:
+            task._warm_up()
             self._channel.send(pipe.encode_message(pipe.HELLO, jobs[0].number))
         return self._invoker.call(task, jobs)
-
-
-def _flush_output() -> None:
-    """Flush now, because the process may be killed, which discards buffered output."""
-    for stream in (sys.stdout, sys.stderr):
-        with suppress(Exception):  # the handler may have closed the stream
-            stream.flush()
 
 
 def _install_signal_handlers() -> None:

@@ -124,6 +124,9 @@ class MsgpackCodec:
         except TypeError:  # an array is used as a key
             return _msgpack().unpackb(result, strict_map_key=False, object_pairs_hook=_with_tuple_keys)
 
+    def _warm_up(self, keeps_result: bool) -> None:
+        _msgpack()
+
 
 JSON = JsonCodec()
 MSGPACK = MsgpackCodec()

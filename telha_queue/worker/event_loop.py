@@ -6,7 +6,6 @@ The worker never waits for the loop, so a handler that blocks it delays only oth
 from __future__ import annotations
 
 import asyncio
-import os
 import threading
 import time
 from collections.abc import Callable, Coroutine, Iterator, Sequence
@@ -17,6 +16,8 @@ from contextvars import Context, copy_context
 from functools import partial
 from typing import Any, Generic, TypeVar
 
+from telha_queue.worker.cpus import usable_cpus
+from telha_queue.worker.forks import ForkBoundary
 from telha_queue.worker.thread_pool import ThreadPool
 
 T = TypeVar("T")
@@ -34,7 +35,7 @@ class LoopExecutor(ThreadPoolExecutor):  # asyncio accepts no other base class
     """
 
     def __init__(self, concurrency: int) -> None:
-        self.max_threads = concurrency + min(32, (os.cpu_count() or 1) + 4)
+        self.max_threads = concurrency + min(32, usable_cpus() + 4)
         """One per job, plus the size of the standard executor for handlers that make several calls at once."""
         super().__init__(self.max_threads)
         self._pool: ThreadPool[_Call] = ThreadPool("telha-loop-call", self.max_threads, _Call.run)
@@ -74,7 +75,8 @@ class _Call(Future[Any]):
         self.thread_id = threading.get_ident()
         if self.set_running_or_notify_cancel():
             try:
-                result = self._function()
+                with ForkBoundary():
+                    result = self._function()
             except BaseException as error:  # noqa: BLE001  # raised again in the awaiting coroutine
                 self.set_exception(error)
             else:
@@ -92,6 +94,7 @@ class LoopThread:
 
     def __init__(self, concurrency: int = 1) -> None:
         self._executor = LoopExecutor(concurrency)
+        self._boundary = ForkBoundary()
         self._lock = threading.Lock()
         self._loop: asyncio.AbstractEventLoop | None = None
         self._thread_id = 0
@@ -187,7 +190,8 @@ class LoopThread:
         self._thread_id = threading.get_ident()
         asyncio.set_event_loop(loop)
         try:
-            loop.run_forever()
+            with self._boundary:  # closing the loop in a child would unregister the parent's descriptors
+                loop.run_forever()
         finally:
             loop.close()
 
@@ -275,6 +279,7 @@ class EventLoop(LoopThread, Generic[T, R]):
 
     def _finish(self, item: T, task: asyncio.Task[R]) -> None:
         """Report the result, even if the task was cancelled before it started."""
+        self._boundary.check()  # a task that a handler has created may have forked
         del self._tasks[item]
         has_result = not task.cancelled() and task.exception() is None
         self._on_done(item, task.result() if has_result else None)

@@ -77,6 +77,7 @@ class Executor:
         self._worker_id = worker_id
         self._on_capacity = on_capacity
         self._plain_tasks = frozenset(filter(_is_plain, tasks))
+        self._timed_tasks = [task for task in tasks if task.limits.timeout_secs or task.limits.progress_secs]
         self._batch_of: dict[RunningJob, RunningBatch] = {}
         """The batch of each job whose timers may be running. An attribute of the job would form a cycle."""
         self._threads: ThreadPool[RunningJob] = ThreadPool(
@@ -107,8 +108,11 @@ class Executor:
         return self._invoker.lifespan.is_broken
 
     def open_resources(self) -> None:
-        """Open the lifespan's resources, unless they are open. Raises ConfigError."""
+        """Open the lifespan's resources, unless they are open, and warm up the timed tasks. Raises ConfigError."""
         self._invoker.lifespan.open()
+        for task in self._timed_tasks:
+            if not task.limits.is_process:
+                task._warm_up()
 
     def close_resources(self) -> None:
         """Close the lifespan's resources, if they are open."""

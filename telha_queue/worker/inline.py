@@ -7,8 +7,10 @@ only for async resources, and for async middleware around a synchronous handler.
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import ExitStack
+from typing import Any
 
 from telha_queue.config import SCHEDULE_KIND
 from telha_queue.errors import ConfigError, JobNotFound, LeaseConflict
@@ -18,6 +20,7 @@ from telha_queue.scope import Scope
 from telha_queue.worker.backoff import with_backoff
 from telha_queue.worker.batch_collector import batch_size
 from telha_queue.worker.event_loop import LoopThread
+from telha_queue.worker.forks import ForkBoundary
 from telha_queue.worker.hooks import Middleware, ResourceFactory, validate_hooks
 from telha_queue.worker.invoker import Invoker, job_context, log_ignored_error
 from telha_queue.worker.job import Job
@@ -128,11 +131,19 @@ def _run_handler(invoker: Invoker, loop: LoopThread, task: AnyTask, jobs: Sequen
     return job_context().run(asyncio.run, _call_interruptibly(invoker, task, jobs))
 
 
+class _Executor(ThreadPoolExecutor):
+    """Serves `asyncio.to_thread`. The standard executor would make a forked child wait for more calls forever."""
+
+    def submit(self, fn: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Future[Any]:
+        return super().submit(ForkBoundary()(fn), *args, **kwargs)
+
+
 async def _call_interruptibly(invoker: Invoker, task: AnyTask, jobs: Sequence[Job]) -> list[Outcome]:
     """`asyncio.run` delivers Ctrl-C as a cancellation, which must end the run rather than only the attempt.
 
     The handler gets a task of its own, because a failed `TaskGroup` can leave its task marked as cancelling.
     """
+    asyncio.get_running_loop().set_default_executor(_Executor(thread_name_prefix="asyncio"))
     outcomes = await asyncio.create_task(invoker.call_async(task, jobs))
     if (current := asyncio.current_task()) is not None and current.cancelling():
         raise asyncio.CancelledError

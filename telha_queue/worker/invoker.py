@@ -21,6 +21,7 @@ from typing import Any, SupportsIndex, TypeVar
 from telha_queue.config import CONTROL_KINDS, HARD_PAYLOAD_BYTES
 from telha_queue.worker import tracing
 from telha_queue.worker.event_loop import LoopThread
+from telha_queue.worker.forks import ForkBoundary
 from telha_queue.worker.hooks import Hooks, Lifespan, Manager, create_manager
 from telha_queue.worker.job import Job
 from telha_queue.worker.logs import current_job
@@ -77,6 +78,7 @@ class Invoker:
         self._rules = rules
         self._worker_id = worker_id
         self._loop = loop
+        self._boundary = ForkBoundary()
         self.lifespan = Lifespan(hooks, loop)
 
     def call(self, task: AnyTask, jobs: Sequence[Job]) -> list[Outcome]:
@@ -96,24 +98,28 @@ class Invoker:
         current_job.set(job.record)  # no reset needed: the context belongs to this asyncio task and the tasks it starts
         try:
             if tracing.is_enabled():
-                with tracing.span(job.record, self._worker_id):
+                with tracing.span(job.record, self._worker_id), self._boundary:
                     value = await task.run(job)
             else:
                 value = await task.run(job)
         except BaseException as error:  # noqa: BLE001  # even SystemExit must end only the attempt, not the loop
+            self._boundary.check(error)
             return [self._classify(error)]
+        self._boundary.check()
         return [_outcome_of_value(task, job, value) if task.keeps_result else DONE]
 
     def _call_directly(self, task: AnyTask, job: Job) -> Outcome:
         current_job.set(job.record)
         try:
             if tracing.is_enabled():
-                with tracing.span(job.record, self._worker_id):
+                with tracing.span(job.record, self._worker_id), self._boundary:
                     value = task.run(job)
             else:
                 value = task.run(job)
         except BaseException as error:  # noqa: BLE001  # even SystemExit must end only the attempt, not the thread
+            self._boundary.check(error)
             return classify_exception(error, self._rules)
+        self._boundary.check()
         return _outcome_of_return(task, job, value)
 
     async def _call_in_stacks(self, task: AnyTask, jobs: Sequence[Job]) -> list[Outcome]:
@@ -132,8 +138,10 @@ class Invoker:
             else:
                 _run_without_loop(run, batch_context)
         except BaseException as error:  # noqa: BLE001  # even SystemExit must end only the attempts
+            self._boundary.check(error)
             _fail(attempts, error)
-        return [_spare(attempt, await self._exit(task, attempt)) for attempt in reversed(attempts)][::-1]
+        with self._boundary:  # middleware may fork too
+            return [_spare(attempt, await self._exit(task, attempt)) for attempt in reversed(attempts)][::-1]
 
     async def _enter(self, task: AnyTask, attempt: _Attempt) -> None:
         """Enter the job's middleware and decode its payload. An error keeps only this job from the handler."""
@@ -236,9 +244,10 @@ async def _run_handler(task: AnyTask, attempts: Sequence[_Attempt]) -> None:
     columns = {name: _Column(attempt.arguments[name] for attempt in attempts) for name in first.arguments}
     jobs = _Column(attempt.job for attempt in attempts)
     try:
-        returned = task.function(jobs, **columns) if is_batch else task.run(first.job)
-        if task.limits.is_async:
-            returned = await returned
+        with ForkBoundary():  # a child must not exit the middleware, which may commit the parent's transaction
+            returned = task.function(jobs, **columns) if is_batch else task.run(first.job)
+            if task.limits.is_async:
+                returned = await returned
     except BaseException as error:  # noqa: BLE001  # SystemExit would stop the loop, and StopIteration change its type
         for attempt in attempts:
             attempt.error, attempt.is_error_shared = error, len(attempts) > 1

@@ -25,10 +25,11 @@ from multiprocessing.reduction import ForkingPickler
 from queue import SimpleQueue
 from weakref import WeakSet
 
-from telha_queue._internal.process import pidfd_open, reserve_standard_descriptors
+from telha_queue._internal.process import describe_exit, pidfd_open, reserve_standard_descriptors
 from telha_queue.errors import ConfigError, JobError
 from telha_queue.worker import pipe
 from telha_queue.worker.child_process import SIGNALS, ChildSettings, serve
+from telha_queue.worker.descendants import kill_with_descendants
 from telha_queue.worker.environment import protect_standard_modules, require_importable
 from telha_queue.worker.hooks import CLOSE_TIMEOUT_SECS, NO_HOOKS, Hooks
 from telha_queue.worker.logs import current_job
@@ -245,10 +246,13 @@ class _Child:
             log.error("process %d did not close its resources within %g s", self.pid, CLOSE_TIMEOUT_SECS)
 
     def kill(self) -> None:
-        """Send SIGKILL and shut down the pipe. Does not wait for the child or for other holders of the pipe."""
-        self.is_killed = True
+        """Kill the child and its descendants, and shut down the pipe. Waits for none of them."""
         with self._lock:  # `close` must not free the descriptor for reuse in the meantime
-            self._process.kill()
+            was_killed, self.is_killed = self.is_killed, True
+            is_pid_reused = self._process.exitcode is not None and os.path.exists(f"/proc/{self.pid}")
+            if not (was_killed or is_pid_reused):
+                kill_with_descendants(self.pid)
+            self._process.kill()  # the handler may have moved it to another group
             with suppress(OSError):
                 _shutdown(self._connection)
 
@@ -382,16 +386,6 @@ def _shutdown(connection: Connection) -> None:
     """Wake blocked readers and writers, even if other processes hold the far end."""
     with socket.socket(fileno=os.dup(connection.fileno())) as sock:
         sock.shutdown(socket.SHUT_RDWR)
-
-
-def describe_exit(code: int) -> str:
-    """Describe a return code, which is negative for a signal."""
-    if code >= 0:
-        return f"exit code {code}"
-    try:
-        return f"signal {signal.Signals(-code).name}"
-    except ValueError:  # a real-time signal
-        return f"signal {-code}"
 
 
 def _log(job: RunningJob | None, content: bytes) -> None:

@@ -1,7 +1,7 @@
 """The one deadline that bounds every wait for the queue while a worker stops.
 
 A slow queue differs from a stuck one in that it keeps answering. The deadline is therefore the end of the grace period,
-or an idle timeout after the latest answer, whichever is later.
+or an idle timeout after the latest answer, whichever is later. The grace period ends early once no job is left.
 """
 
 from __future__ import annotations
@@ -38,6 +38,10 @@ class StopDeadline:
         """Start the grace period."""
         self._grace_ends_at = time.monotonic() + grace_secs
         self.note_answer()
+
+    def end_grace(self) -> None:
+        """End the grace period, because no handler or outcome needs it any more."""
+        self._grace_ends_at = min(self._grace_ends_at, time.monotonic())
 
     def hurry(self) -> None:
         """End the grace period. Takes no lock."""

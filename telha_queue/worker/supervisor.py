@@ -19,11 +19,11 @@ from contextlib import ExitStack, suppress
 from dataclasses import dataclass
 from typing import Any
 
+from telha_queue._internal.process import describe_exit
 from telha_queue.errors import ConfigError
 from telha_queue.worker.group_status import GroupStatus
 from telha_queue.worker.health import HealthServer
 from telha_queue.worker.logs import PROCESS_VARIABLE
-from telha_queue.worker.process_pool import describe_exit
 from telha_queue.worker.signals import ShutdownSignals
 from telha_queue.worker.status import StatusLine
 from telha_queue.worker.supervisor_link import LINK_VARIABLE, START, START_REPORTING

@@ -15,6 +15,7 @@ A task can still be called like the original function. Type checkers check `enqu
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
+from contextlib import suppress
 from enum import Enum
 from typing import Any, Concatenate, Generic, ParamSpec, Protocol, Self, TypeVar, cast, overload
 from uuid import UUID
@@ -172,6 +173,13 @@ class _Task(Generic[R]):
     def _arguments(self, job: Job) -> dict[str, Any]:
         """Decode the handler's arguments from the payload."""
         return {}
+
+    def _warm_up(self) -> None:
+        """Do the imports and other set-up that would otherwise count against the time limit of the first job."""
+        with suppress(Exception):  # it recurs in that job, which reports it
+            tracing.current_headers()
+            if warm_up := getattr(getattr(self, "codec", None), "_warm_up", None):
+                warm_up(self.keeps_result)
 
     def _spec(self, payload: bytes) -> JobSpec:
         """Build a `JobSpec`, adding the current trace context to its headers."""

@@ -69,6 +69,9 @@ class TypedCodec:
     def decode_result(self, result: bytes) -> Any:
         return self.result_format.decode(result)
 
+    def _warm_up(self, keeps_result: bool) -> None:
+        _ = self._arguments, keeps_result and self.result_format
+
     @property
     def _label(self) -> str:
         return getattr(self._function, "__qualname__", None) or short_repr(self._function)

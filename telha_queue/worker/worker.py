@@ -18,7 +18,7 @@ import logging
 import math
 import os
 import secrets
-import select
+import selectors
 import socket
 import threading
 import time
@@ -45,6 +45,7 @@ from telha_queue.scope import Scope
 from telha_queue.worker.announcer import Announcer
 from telha_queue.worker.cooldowns import Cooldowns
 from telha_queue.worker.counters import Counters
+from telha_queue.worker.cpus import usable_cpus
 from telha_queue.worker.environment import check_green_threads
 from telha_queue.worker.executor import Executor
 from telha_queue.worker.health import HealthServer
@@ -92,7 +93,7 @@ class Worker:
     concurrency: maximum number of running jobs; a batch counts as one. `lanes` reserve part of it for particular kinds.
     prefetch: number of extra jobs to lease in advance; useful when writes are slow, as across a network. It is
         suspended for lanes that serve a kind under a `rate` or `cost_rate`, or a batch task.
-    processes: maximum number of child processes; defaults to the CPU count.
+    processes: maximum number of child processes; defaults to the CPUs that the affinity and cgroup quota allow.
     rules: which exceptions are retried.
     jitter: each backoff is lengthened by a random fraction of at most this value.
     late: passed to `Queue.complete`.
@@ -188,7 +189,7 @@ class Worker:
         capabilities = queue._engine.capabilities
         self._reaper = reaper and not capabilities.remote
         self.counters = Counters([task.kind for task in tasks])
-        cores = math.ceil((os.cpu_count() or 1) / (1 if link is None else link.count))
+        cores = math.ceil(usable_cpus() / (1 if link is None else link.count))
         self._slots = Slots(tasks, lanes, concurrency, prefetch, processes or cores)
         has_process_tasks = any(task.limits.is_process for task in tasks)
         self._max_task_processes = min(processes or cores, concurrency) if has_process_tasks else 0
@@ -335,7 +336,8 @@ class Worker:
         attempt, and its handler's result is discarded. Concurrent callers wait for the same shutdown.
 
         A queue that does not answer is waited for until the grace period ends or, if that is later, for 3 s after its
-        last answer; 5 s for a directory or a unix socket. One that keeps answering gets up to 10 s more.
+        last answer; 5 s for a directory or a unix socket. One that keeps answering gets up to 10 s more. The grace
+        period ends early once the worker holds no job.
         """
         with self._state_lock:
             is_first, self._is_stopped = not self._is_stopped, True
@@ -379,10 +381,11 @@ class Worker:
         self._limited.begin_stop(self._note_read)
         self._poller.join(_POLLER_EXIT_SECS)  # a lease call that takes longer must not delay the releases
         released = self._release_prefetched()
-        self._poller.join(until=deadline.is_grace_over)
+        self._poller.join(until=lambda: deadline.is_grace_over() or self._slots.wait_drained(0))
         released += self._release_prefetched()
         try:
-            deadline.wait(self._slots.wait_drained, until=deadline.is_grace_over)
+            if deadline.wait(self._slots.wait_drained, until=deadline.is_grace_over):
+                deadline.end_grace()
         except BaseException:  # Ctrl-C, or sys.exit() in a signal handler, ends only the grace period
             self.hurry()
             raise
@@ -535,7 +538,11 @@ class Worker:
         self._open_resources()
         self._check_startup_memory()
         self._is_in_run = True
-        with ShutdownSignals(self.hurry) as signals, closing(StatusLine(self)) as status_line:
+        with (
+            ShutdownSignals(self.hurry) as signals,
+            closing(StatusLine(self)) as status_line,
+            selectors.DefaultSelector() as selector,
+        ):
             if link is not None and not link.announce(
                 self, self._health_address, self._is_health_public, self.grace_secs
             ):
@@ -547,15 +554,17 @@ class Worker:
                 arguments = is_idle, wait_for_limits
                 threading.Thread(target=self._report_idle, args=arguments, name="telha-idle", daemon=True).start()
             interval_secs = _DONE_CHECK_SECS if until_idle or max_jobs else _HEALTH_CHECK_SECS
-            descriptors = [source.fileno() for source in (signals, link) if source is not None]
+            selector.register(signals, selectors.EVENT_READ)
+            if link is not None:
+                selector.register(link, selectors.EVENT_READ)
             is_requested = signals.is_received
             while not is_requested and not self._is_stopped and self.is_healthy:
                 if link is None:
                     status_line.refresh()
-                readable, _, _ = select.select(descriptors, [], [], interval_secs)
+                readable = [key.fileobj for key, _ in selector.select(interval_secs)]
                 signals.drain()
                 is_done = is_idle.is_set() or (not self._slots.jobs_left and self._slots.wait_drained(0))
-                is_signalled = signals.is_received or bool(link and link.fileno() in readable)
+                is_signalled = signals.is_received or link in readable
                 is_requested = is_signalled or (is_done and self.is_healthy)
                 if not is_requested and self._slots.jobs_left and self._begin_recycling():
                     interval_secs = _DONE_CHECK_SECS

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any, ParamSpec, TypeVar, overload
 from telha_queue.errors import ConfigError
 from telha_queue.job import JobSpec
 from telha_queue.worker import Job
+from telha_queue.worker.forks import ForkBoundary
 from telha_queue.workflows import waits
 from telha_queue.workflows.children import TaskSpec
 from telha_queue.workflows.gather import gather
@@ -98,7 +99,8 @@ class Flow(_BaseFlow):
         step, value_format = self._begin_step(name, function)
         if step.ended_at is None:
             try:
-                value = function(*args, **kwargs)
+                with ForkBoundary():
+                    value = function(*args, **kwargs)
             except Exception as error:
                 self._replay.fail(step, error)
                 raise
@@ -194,16 +196,19 @@ class AsyncFlow(_BaseFlow):
 
 async def _call(function: Callable[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
     if inspect.iscoroutinefunction(function):
-        return await function(*args, **kwargs)
-    value = await asyncio.to_thread(function, *args, **kwargs)
-    return await value if inspect.isawaitable(value) else value
+        value = function(*args, **kwargs)
+    else:
+        value = await asyncio.to_thread(function, *args, **kwargs)
+    with ForkBoundary():
+        return await value if inspect.isawaitable(value) else value
 
 
 def run_workflow(job: Job, function: Callable[..., R], arguments: Mapping[str, Any]) -> R | None:
     """Call a workflow's function with a `Flow` and its arguments. Returns None if the job was released to wait."""
     replay = Replay(job)
     try:
-        value = function(Flow(replay), **arguments)
+        with ForkBoundary():
+            value = function(Flow(replay), **arguments)
     except BaseException as error:
         if replay.conclude(error):
             return None
@@ -215,7 +220,8 @@ async def run_workflow_async(job: Job, function: Callable[..., Awaitable[R]], ar
     """Like `run_workflow`, for an async function."""
     replay = await asyncio.to_thread(Replay, job)
     try:
-        value = await function(AsyncFlow(replay), **arguments)
+        with ForkBoundary():
+            value = await function(AsyncFlow(replay), **arguments)
     except BaseException as error:
         if replay.conclude(error):
             return None

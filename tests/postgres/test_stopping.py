@@ -104,3 +104,15 @@ def test_worker_stops(fault):
                 fault(server, stack)
                 finish.set()
                 assert not worker.stop(grace_secs=1)
+
+
+@pytest.mark.matrix
+@pytest.mark.parametrize("fault", [shut_down, freeze, lock])
+def test_idle_worker_does_not_wait_for_its_grace_period(fault):
+    with Server() as server, ExitStack() as stack, connect(server.dsn, patience_secs=PATIENCE_SECS) as queue:
+        worker = Worker(queue, tasks=[task("idle")(lambda job: None)], grace_secs=PATIENCE_SECS)
+        with worker:
+            assert worker.wait_idle()
+            fault(server, stack)
+            worker._poller.interrupt()
+            assert worker.stop()

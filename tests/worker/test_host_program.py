@@ -1,7 +1,10 @@
 """Workers in programs that are not a plain script: another thread, a notebook or a zipapp."""
 
+import os
+import resource
 import sys
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack
 from importlib.machinery import ModuleSpec
 from types import ModuleType
 
@@ -48,3 +51,15 @@ def test_process_task_must_be_importable(monkeypatch, module_name, attributes, i
     else:
         with pytest.raises(ConfigError, match="task 'x' must be defined in a module that another process can import"):
             Worker(memory_queue(), tasks=tasks)
+
+
+def test_run_works_with_more_than_1024_descriptors():
+    limits = resource.getrlimit(resource.RLIMIT_NOFILE)
+    if limits[1] < 2048:
+        pytest.skip("the limit on open files is too low")
+    with ExitStack() as stack, memory_queue() as queue:
+        resource.setrlimit(resource.RLIMIT_NOFILE, (limits[1], limits[1]))
+        stack.callback(resource.setrlimit, resource.RLIMIT_NOFILE, limits)
+        for _ in range(1024):
+            stack.callback(os.close, os.open(os.devnull, os.O_RDONLY))
+        assert Worker(queue, tasks=[task("idle")(lambda job: None)]).run(until_idle=True) == 0

@@ -117,7 +117,7 @@ def test_every_coroutine_gets_a_thread(queue, start_worker):
 
 def test_hung_loop_threads_are_replaced_and_reported(queue, clock, start_worker, wait_until, monkeypatch):
     monkeypatch.setattr(event_loop, "CANCEL_TIMEOUT_SECS", 0)
-    monkeypatch.setattr("os.cpu_count", lambda: 1)  # with concurrency=1, the loop has 6 threads
+    monkeypatch.setattr("telha_queue.worker.event_loop.usable_cpus", lambda: 1)  # 6 threads at concurrency=1
     started, proceed = threading.Barrier(7), threading.Event()
 
     @task("hang", timeout_secs=1, max_attempts=1)

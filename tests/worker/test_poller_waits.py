@@ -2,6 +2,8 @@
 
 import threading
 
+import pytest
+
 from telha_queue import Queue, Scope
 from telha_queue.errors import Unauthenticated
 from telha_queue.testing import memory_queue
@@ -23,14 +25,15 @@ def test_finished_job_does_not_end_a_wait_for_every_kind(monkeypatch, wait_until
             assert queue not in wakes
 
 
-def test_worker_stops_although_the_queue_does_not_respond(monkeypatch, wait_until):
+@pytest.mark.parametrize("grace_secs", [0, 3600])
+def test_idle_worker_stops_although_the_queue_does_not_respond(monkeypatch, wait_until, grace_secs):
     resume = threading.Event()
     monkeypatch.setattr("telha_queue.worker.stop_deadline.LOCAL_IDLE_SECS", 0.1)
     for method in ("wait_ready", "wake"):
         monkeypatch.setattr(Queue, method, lambda *args: resume.wait())
     with memory_queue() as queue, Worker(queue, tasks=[task("x")(lambda job: None)]) as worker:
         wait_until(lambda: worker._poller._is_asleep)
-        assert worker.stop(grace_secs=0)
+        assert worker.stop(grace_secs)
         resume.set()
         wait_until(lambda: not worker._poller.is_alive)
 

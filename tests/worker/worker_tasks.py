@@ -181,3 +181,19 @@ def undecorated(job: Job) -> None:
 
 
 named_differently = task("named_differently", process=True)(undecorated)
+
+
+def end_child(ending: str) -> None:
+    if ending == "raise":
+        raise ValueError("from the child")
+    if ending != "return":
+        sys.exit(3 if ending == "exit" else ending)
+
+
+@task("fork_child", process=True, codec=JSON, keeps_result=True)
+def fork_child(job: Job, ending: str) -> int | None:
+    """Return the exit code of a forked child."""
+    if child := os.fork():
+        return os.waitstatus_to_exitcode(os.waitpid(child, 0)[1])
+    end_child(ending)
+    return None
