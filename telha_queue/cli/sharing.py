@@ -13,6 +13,8 @@ from telha_queue.shared import launch
 from telha_queue.shared.protocol import SOCKET_NAME
 
 _SHARED_SETTINGS = frozenset(QueueConfig._fields) - {"lease_ttl_secs"}  # each worker requests its own TTL
+_OWNER_EXIT_SECS = 3.0
+"""How long a finished command waits for an owner that does not respond. One that is closing the store gets longer."""
 
 
 def open_briefly(stack: ExitStack, path: str, create: bool) -> Queue:
@@ -63,5 +65,5 @@ def _join(stack: ExitStack, path: str, create: bool, *, is_passive: bool) -> Que
 
 def _stop_idle_owner(path: str) -> None:
     """Leave no owner behind: the calling script may go on to copy, remove or unmount the directory."""
-    with launch.idle_owner_stopped(path, spares_passive=True):
+    with launch.idle_owner_stopped(path, spares_passive=True, timeout_secs=_OWNER_EXIT_SECS):
         pass

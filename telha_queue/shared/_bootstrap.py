@@ -4,6 +4,8 @@ The package is loaded by location. Adding its parent to `sys.path` would make th
 """
 
 import os
+import select
+import signal
 import sys
 
 
@@ -16,8 +18,22 @@ def _detach() -> None:
     except OSError:
         highest = os.sysconf("SC_OPEN_MAX")
     os.closerange(3, highest + 1)
-    if os.fork():  # init adopts the child, so the application never has to wait for it
-        os._exit(0)
+    signal.signal(signal.SIGCHLD, signal.SIG_DFL)  # if it is ignored, exit statuses are discarded
+    if child := os.fork():  # init adopts the child, so the application never has to wait for it
+        os._exit(_watch_startup(child))
+
+
+def _watch_startup(child: int) -> int:
+    """Return 0 once the socket on stdout is shut down. If the child exits first, return its status as a shell does."""
+    os.close(0)
+    hangup = select.poll()
+    hangup.register(1, select.POLLHUP)
+    while not hangup.poll(10):
+        pid, status = os.waitpid(child, os.WNOHANG)
+        if pid:
+            code = os.waitstatus_to_exitcode(status)
+            return code if code >= 0 else 128 - code
+    return 0
 
 
 def _run(module: str, *arguments: str) -> None:

@@ -223,8 +223,11 @@ class _Heartbeat:
 class Poller:
     """Paces a wait for another process. Polling keeps signal handlers and green threads running."""
 
-    def __init__(self, directory: DirectoryHandle, check: Callable[[], None] = lambda: None) -> None:
-        """`check` runs before each pause, and ends the wait by raising."""
+    def __init__(
+        self, directory: DirectoryHandle, check: Callable[[], None] = lambda: None, timeout_secs: float | None = None
+    ) -> None:
+        """`check` runs before each pause, and ends the wait by raising. `timeout_secs` replaces `TIMEOUT_SECS`."""
+        self._timeout_secs = timeout_secs
         self._check = check
         self._has_warned = False
         self._directory = directory
@@ -238,16 +241,16 @@ class Poller:
         Raises ServerUnreachable after `TIMEOUT_SECS` in which no holder of `Lock.BUSY` was running.
         """
         self._check()
-        now = time.monotonic()
+        now, timeout_secs = time.monotonic(), self._timeout_secs or TIMEOUT_SECS
         self._silent_secs += min(now - self._pause_time, _MAX_PAUSE_SECS)  # this process may have been suspended
         self._pause_time = now
         with ElectionFile.open(self._directory) as file:
-            if file.is_locked(Lock.BUSY) and self._is_busy_holder_running(file):
+            if file.is_locked(Lock.BUSY) and self._is_busy_holder_running(file, timeout_secs):
                 self._silent_secs = 0
-            if self._silent_secs > TIMEOUT_SECS:
+            if self._silent_secs > timeout_secs:
                 raise ServerUnreachable(
                     f"{self._directory.path} is held by {self._name_holder(file, lock)}, which has not responded for "
-                    f"{TIMEOUT_SECS:g} s; resume or end it, and read {LOG_NAME}"
+                    f"{timeout_secs:g} s; resume or end it, and read {LOG_NAME}"
                 )
             if now - self._start_time > _WARNING_SECS and not self._has_warned:
                 self._has_warned = True
@@ -260,11 +263,11 @@ class Poller:
             selector.register(sock, selectors.EVENT_READ)
             return bool(selector.select(pause_secs))
 
-    def _is_busy_holder_running(self, file: ElectionFile) -> bool:
+    def _is_busy_holder_running(self, file: ElectionFile, timeout_secs: float) -> bool:
         if file.is_locked(Lock.HEARTBEAT):  # also detects a frozen control group, or a holder in another container
             previous_ns, self._modified_ns = self._modified_ns, os.fstat(file.fileno()).st_mtime_ns
             return previous_ns != self._modified_ns
-        if self._silent_secs <= TIMEOUT_SECS:  # reading /proc is slow
+        if self._silent_secs <= timeout_secs:  # reading /proc is slow
             return False
         return not any(holder.is_suspended for holder in find_holders(self._directory.join(FILE_NAME), Lock.BUSY))
 

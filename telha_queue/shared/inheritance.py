@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import os
 import resource
+from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
 
@@ -19,7 +20,10 @@ _LIMITS = {
     **dict.fromkeys(("RLIMIT_NOFILE", "RLIMIT_NPROC"), 4096),  # ordinary sessions and services differ above this
 }
 """Each limit, and the value above which it makes no difference."""
-_SYS_IOPRIO_SET = {"x86_64": 251, "aarch64": 30}
+_SYS_IOPRIO = {"x86_64": (252, 251), "aarch64": (31, 30)}
+"""The numbers of ioprio_get and ioprio_set."""
+_DEFAULT_IO_PRIORITIES = (0, 4, 2 << 13 | 4)
+"""How kernels report the default: no class, or the best-effort class at level 4."""
 _IOPRIO_WHO_PROCESS = 1
 _CGROUP_MOUNT = "/sys/fs/cgroup"
 _CGROUP_LIST = "/proc/self/cgroup"
@@ -28,17 +32,21 @@ _CGROUP_LIST = "/proc/self/cgroup"
 def reset_resources() -> None:
     """Lift this process's limits and restore the default priorities, as far as permitted. Call before any thread."""
     os.umask(0o077)
-    for name in _LIMITS:
-        number = getattr(resource, name)
-        for limit in (resource.getrlimit(number)[1], resource.RLIM_INFINITY):
-            with suppress(OSError, ValueError):
-                resource.setrlimit(number, (limit, limit))
+    for name, ample in _LIMITS.items():
+        soft, hard = resource.getrlimit(number := getattr(resource, name))
+        if soft != hard:
+            _attempt(resource.setrlimit, number, (hard, hard))
+        if hard != resource.RLIM_INFINITY and hard < ample:
+            _attempt(resource.setrlimit, number, (resource.RLIM_INFINITY, resource.RLIM_INFINITY))
     with suppress(OSError):
-        os.setpriority(os.PRIO_PROCESS, 0, 0)
+        if os.getpriority(os.PRIO_PROCESS, 0):
+            _attempt(os.setpriority, os.PRIO_PROCESS, 0, 0)
     with suppress(OSError):
-        os.sched_setscheduler(0, os.SCHED_OTHER, os.sched_param(0))
+        if os.sched_getscheduler(0) != os.SCHED_OTHER:
+            _attempt(os.sched_setscheduler, 0, os.SCHED_OTHER, os.sched_param(0))
     with suppress(OSError):  # not every CPU, because the machine may isolate some
-        os.sched_setaffinity(0, os.sched_getaffinity(1))
+        if (cpus := os.sched_getaffinity(1)) != os.sched_getaffinity(0):
+            _attempt(os.sched_setaffinity, 0, cpus)
     with suppress(OSError):
         oom_adjustment = Path("/proc/self/oom_score_adj")
         if int(oom_adjustment.read_text()) > 0:
@@ -46,8 +54,30 @@ def reset_resources() -> None:
     with suppress(ImportError, KeyError, OSError):
         import ctypes
 
-        arguments = _SYS_IOPRIO_SET[os.uname().machine], _IOPRIO_WHO_PROCESS, 0, 0  # this process, the default class
-        ctypes.CDLL(None).syscall(*map(ctypes.c_long, arguments))
+        ioprio_get, ioprio_set = map(ctypes.c_long, _SYS_IOPRIO[os.uname().machine])
+        syscall, this_process = ctypes.CDLL(None).syscall, (ctypes.c_long(_IOPRIO_WHO_PROCESS), ctypes.c_long(0))
+        if syscall(ioprio_get, *this_process) not in _DEFAULT_IO_PRIORITIES:
+            _attempt(syscall, ioprio_set, *this_process, ctypes.c_long(0))
+
+
+def _attempt(function: Callable[..., object], *arguments: object) -> None:
+    """Make a system call that may be refused. A seccomp filter may kill the caller, so there a child tries it first."""
+    with suppress(OSError, ValueError):
+        if _has_seccomp_filter():
+            if (child := os.fork()) == 0:
+                try:
+                    function(*arguments)
+                finally:
+                    os._exit(0)
+            if os.waitpid(child, 0)[1]:
+                return
+        function(*arguments)
+
+
+def _has_seccomp_filter() -> bool:
+    with suppress(OSError):
+        return b"\nSeccomp:\t2" in Path("/proc/self/status").read_bytes()
+    return True  # possibly
 
 
 def allowances() -> Allowances:
@@ -90,5 +120,6 @@ class ControlGroup:
         """Return whether every other process has left the group. False if that is unknown."""
         if self._members is not None:
             with suppress(OSError), self._members.open("rb", buffering=0) as members:
-                return members.read(64) == b"%d\n" % os.getpid()
+                # The session's leader only watches this process start.
+                return {*map(int, members.read(64).split()), os.getsid(0)} == {os.getpid(), os.getsid(0)}
         return False

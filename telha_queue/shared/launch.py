@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import signal
 import socket
 import sys
 import threading
@@ -14,6 +15,7 @@ from typing import NamedTuple, TypeVar
 
 from telha_queue._internal.directory import DirectoryHandle
 from telha_queue._internal.green import green_library
+from telha_queue._internal.process import describe_exit
 from telha_queue.config import QueueConfig
 from telha_queue.engines.rocks.paths import LOCK_NAME, validate_path
 from telha_queue.errors import (
@@ -46,6 +48,10 @@ _GREETING_SECS = 5.0
 _LOCKED_RETRY_SECS = 0.5
 _MAX_CRASHES = 5
 _MAX_OUTPUT_BYTES = 1000
+_SIGNAL_HINTS: dict[int, str] = {
+    signal.SIGSYS: " (check the system call filter, such as systemd's SystemCallFilter)",
+    signal.SIGKILL: " (check the memory limit)",
+}
 
 T = TypeVar("T")
 NewSocket = Callable[[], socket.socket]
@@ -67,7 +73,7 @@ class OwnerInfo(NamedTuple):
 
 
 class _OwnerCrashed(Exception):
-    """A starting owner exited without a report. The argument is its output."""
+    """A starting owner exited without a report. The argument says how."""
 
 
 class Launcher:
@@ -139,8 +145,7 @@ class Launcher:
                     time.sleep(_LOCKED_RETRY_SECS)
                 except _OwnerCrashed as crash:
                     if (crashes := crashes + 1) == _MAX_CRASHES:
-                        reason = str(crash) or f"see {election.LOG_NAME} in that directory"
-                        raise StorageError(f"the owner of {self.directory.path} failed to start: {reason}") from None
+                        raise StorageError(f"the owner of {self.directory.path} failed to start: {crash}") from None
                 poller.pause()
 
     def close(self) -> None:
@@ -286,20 +291,24 @@ class Launcher:
             file.unlock(Lock.MUTEX)
             request = encode((record.settings, self._creates, self._recovers, record.had_owner))
             ours, theirs = map(stack.enter_context, socket.socketpair())
-            path = self.directory.current_path()
+            path, log_bytes = self.directory.current_path(), _log_size(self.directory)
             try:
                 parent = spawn.start_detached(_OWNER_MODULE, path, file.fileno(), theirs.fileno())
             finally:
                 file.close(unlocks=False)  # the owner keeps the lock, even if this process dies
-            stack.callback(spawn.wait, parent)
-            theirs.close()
-            with suppress(ConnectionError):
-                ours.settimeout(election.TIMEOUT_SECS)
-                ours.sendall(request, socket.MSG_NOSIGNAL)
-                ours.shutdown(socket.SHUT_WR)
-            output, _, report = _read_to_end(ours, poller).partition(REPORT_MARK)
+            try:
+                theirs.close()
+                with suppress(ConnectionError):
+                    ours.settimeout(election.TIMEOUT_SECS)
+                    ours.sendall(request, socket.MSG_NOSIGNAL)
+                    ours.shutdown(socket.SHUT_WR)
+                output, _, report = _read_to_end(ours, poller).partition(REPORT_MARK)
+            finally:
+                with suppress(OSError):  # after a crash it has already exited, and its status is unaffected
+                    os.kill(parent, signal.SIGKILL)
+                code = spawn.wait(parent)
         if not report:
-            raise _OwnerCrashed(output[-_MAX_OUTPUT_BYTES:].decode(errors="replace").strip())
+            raise _OwnerCrashed(_describe_crash(code, output + _read_log(self.directory, log_bytes)))
         pid, error = decode(report)
         spawn.reap_later(pid)
         if isinstance(error, StoreLocked):
@@ -339,17 +348,20 @@ def is_in_use(path: str | os.PathLike[str]) -> bool:
 
 
 @contextmanager
-def idle_owner_stopped(path: str | os.PathLike[str], *, spares_passive: bool = False) -> Iterator[None]:
+def idle_owner_stopped(
+    path: str | os.PathLike[str], *, spares_passive: bool = False, timeout_secs: float | None = None
+) -> Iterator[None]:
     """Stop a background owner that has no clients, and let none start during the block. Otherwise do nothing.
 
-    Passive clients count only with `spares_passive`. If the holder of a lock does not respond, the block runs anyway,
-    and a StoreLocked that it raises names that holder.
+    Passive clients count only with `spares_passive`. If the holder of a lock does not respond within `timeout_secs`
+    (see `Poller`), the block runs anyway, and a StoreLocked that it raises names that holder.
     """
     obstacle = None
     with ExitStack() as stack:
         try:
             directory = DirectoryHandle(path)
-            file, poller = stack.enter_context(ElectionFile.open(directory, create=False)), Poller(directory)
+            file = stack.enter_context(ElectionFile.open(directory, create=False))
+            poller = Poller(directory, timeout_secs=timeout_secs)
             while not (has_mutex := file.try_lock(Lock.MUTEX)) and file.is_locked(Lock.OWNER) and not file.is_in_use():
                 poller.pause(lock=Lock.MUTEX)
             if has_mutex and not file.is_in_use() and not (spares_passive and file.is_locked(Lock.PASSIVE)):
@@ -400,6 +412,28 @@ def _read_to_end(sock: socket.socket, poller: Poller) -> bytes:
                     break
                 data += chunk
     return data
+
+
+def _log_size(directory: DirectoryHandle) -> int:
+    with suppress(OSError):
+        return os.lstat(directory.join(election.LOG_NAME)).st_size
+    return 0
+
+
+def _read_log(directory: DirectoryHandle, offset: int) -> bytes:
+    """Return the end of what owners have logged since the log had this size."""
+    size = _log_size(directory)
+    start = max(offset if offset <= size else 0, size - _MAX_OUTPUT_BYTES)  # it may have been rotated
+    flags = os.O_RDONLY | os.O_NOFOLLOW | os.O_NONBLOCK
+    with suppress(OSError), open(os.open(directory.join(election.LOG_NAME), flags), "rb") as log:
+        return os.pread(log.fileno(), _MAX_OUTPUT_BYTES, start)
+    return b""
+
+
+def _describe_crash(code: int, output: bytes) -> str:
+    ending = f"it ended with {describe_exit(code)}{_SIGNAL_HINTS.get(-code, '')}" if code else "it exited"
+    text = output[-_MAX_OUTPUT_BYTES:].decode(errors="replace").strip()
+    return f"{ending}; its last output was: {text}" if text else f"{ending}; it printed nothing"
 
 
 def _installation_id() -> str:

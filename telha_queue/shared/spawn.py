@@ -41,8 +41,8 @@ def python_command(module: str, *arguments: str, detaches: bool = False) -> tupl
 def start_detached(module: str, argument: str, stdin: int, output: int) -> int:
     """Run `module.main(argument)` in a new session, with all signals blocked and only the given standard streams.
 
-    Returns the pid of an intermediate process that exits at once; pass it to `wait`. Raises ConfigError or
-    StorageError.
+    Returns the pid of an intermediate process, which exits when the detached one does or when the socket `output` is
+    shut down in both directions; pass it to `wait`. Raises ConfigError or StorageError.
     """
     _reap_adopted()
     command, environment = python_command(module, argument, detaches=True)
@@ -58,10 +58,13 @@ def start_detached(module: str, argument: str, stdin: int, output: int) -> int:
         raise StorageError(f"cannot start {command[0]} for {argument}: {error.strerror}") from None
 
 
-def wait(pid: int) -> None:
-    """Wait for a child, unless the application has already reaped it."""
-    with suppress(ChildProcessError):
-        posix.waitpid(pid, 0)
+def wait(pid: int) -> int:
+    """Wait for an intermediate process, and return the return code that it passes on; 0 if that is unknown."""
+    try:
+        code = os.waitstatus_to_exitcode(posix.waitpid(pid, 0)[1])
+    except ChildProcessError:  # the application has reaped it
+        return 0
+    return 128 - code if 128 < code < 128 + signal.NSIG else code
 
 
 def reap_later(pid: int) -> None:

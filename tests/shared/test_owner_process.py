@@ -1,6 +1,7 @@
 """The background owner's isolation from the application that starts it."""
 
 import os
+import resource
 import signal
 import subprocess
 import sys
@@ -11,7 +12,7 @@ import pytest
 
 from telha_queue import JobState, Queue, Scope
 from telha_queue.errors import ConfigError, StorageError
-from telha_queue.shared import spawn
+from telha_queue.shared import inheritance, spawn
 from telha_queue.shared.election import LOG_NAME
 from telha_queue.shared.owner import MAX_LOG_BYTES
 from tests.conftest import FAST_CONFIG, TIMEOUT_SECS
@@ -26,6 +27,15 @@ bootstrap["_detach"]()
 bootstrap["_run"](*sys.argv[2:])
 """
 """A bootstrap script for an owner whose snapshots never finish."""
+DYING_OWNER = """
+import faulthandler, os, runpy, sys
+def fail():
+    {failure}
+bootstrap, faulthandler.enable = runpy.run_path({bootstrap!r}), fail
+bootstrap["_detach"]()
+bootstrap["_run"](*sys.argv[2:])
+"""
+"""A bootstrap script for an owner that fails once its output goes to the log."""
 
 
 def test_owner_inherits_nothing_from_the_application(shared_path, tmp_path, monkeypatch):
@@ -131,6 +141,36 @@ def test_output_of_an_owner_that_cannot_start_is_reported(shared_path, tmp_path,
     monkeypatch.setattr(spawn, "BOOTSTRAP", str(tmp_path / "broken.py"))
     with pytest.raises(StorageError, match=r"(?s)failed to start: .*librocksdb.so is missing"):
         Queue.open(shared_path, shared=True)
+
+
+@pytest.mark.parametrize(
+    ("failure", "message"),
+    [
+        ("os.kill(os.getpid(), 9)", r"it ended with signal SIGKILL \(check the memory limit\); it printed nothing$"),
+        ("print('no luck', file=sys.stderr); os._exit(3)", "it ended with exit code 3; its last output was: no luck$"),
+        ("1 / 0", "(?s)it ended with exit code 1; its last output was: .*ZeroDivisionError"),
+    ],
+    ids=["signal", "exit", "exception"],
+)
+@pytest.mark.matrix(keep=["exit"])
+def test_death_of_a_starting_owner_is_explained(shared_path, tmp_path, monkeypatch, failure, message):
+    (script := tmp_path / "dying.py").write_text(DYING_OWNER.format(bootstrap=spawn.BOOTSTRAP, failure=failure))
+    monkeypatch.setattr(spawn, "BOOTSTRAP", str(script))
+    monkeypatch.setattr("telha_queue.shared.launch._MAX_CRASHES", 2)  # the first one's output must not be repeated
+    with pytest.raises(StorageError, match=message):
+        Queue.open(shared_path, FAST_CONFIG, shared=True)
+
+
+def test_owner_makes_no_call_that_would_change_nothing(monkeypatch):
+    attempts = []
+    monkeypatch.setattr(inheritance, "_attempt", lambda function, *arguments: attempts.append(function))
+    monkeypatch.setattr(inheritance, "Path", lambda path: Path("/nonexistent"))
+    monkeypatch.setattr(inheritance, "_SYS_IOPRIO", {})
+    monkeypatch.setattr(resource, "getrlimit", lambda number: (resource.RLIM_INFINITY,) * 2)
+    for name in ("umask", "getpriority", "sched_getscheduler", "sched_getaffinity"):
+        monkeypatch.setattr(os, name, lambda *arguments: 0)
+    inheritance.reset_resources()
+    assert attempts == []
 
 
 @pytest.mark.matrix

@@ -9,6 +9,7 @@ from contextlib import ExitStack, closing
 import pytest
 
 from telha_queue import Queue
+from telha_queue.cli import sharing
 from telha_queue.errors import ServerUnreachable, StoreLocked
 from telha_queue.shared import election
 from telha_queue.shared.election import ElectionFile, Lock, Poller
@@ -112,3 +113,11 @@ def test_running_holder_has_a_heartbeat(shared_path, monkeypatch, needs_cpu):
         assert other.is_locked(Lock.HEARTBEAT)
         file.end_busy()
         assert not any(map(other.is_locked, Lock))
+
+
+@pytest.mark.matrix
+def test_finished_command_gives_up_early_on_a_suspended_owner(shared_path, hold, monkeypatch):
+    hold("OWNER")
+    monkeypatch.setattr(election, "TIMEOUT_SECS", 3600)
+    monkeypatch.setattr(sharing, "_OWNER_EXIT_SECS", 0.1)
+    sharing._stop_idle_owner(str(shared_path))
