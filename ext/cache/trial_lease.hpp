@@ -112,13 +112,21 @@ class TrialLease {
     for (Limit& limit : scheduler_->limits.all) {
       if (!limit.restricts_leases() || !limit.governs(traits)) continue;
       const int64_t room = limit.usage_of(traits).room();
-      if (limit.is_within_scope() && scheduler_->tree.pending_count(limit, traits) == head->job.lane->pending) {
+      if (has_own_key(limit, *head->job.lane)) {
         head->own_room = std::min(head->own_room, room);
       } else {
         rooms_.push_back(&(entry_of(room_by_key_[&limit], limit.key_of(traits)).second = room));
         ++head->room_count;
       }
     }
+  }
+
+  // Whether a lane is known to share its key with no other. Finding out visits each kind in its scope, for every lane.
+  bool has_own_key(const Limit& limit, const Lane& lane) noexcept {
+    constexpr size_t kMaxVisitedKinds = 32;
+    JobTree& tree = scheduler_->tree;
+    return limit.is_within_scope() && tree.scopes.find(lane.flow->scope)->second.size() <= kMaxVisitedKinds &&
+           tree.pending_count(limit, lane.traits()) == lane.pending;
   }
 
   std::span<int64_t*> rooms_of(const Head& head) noexcept {
@@ -156,25 +164,28 @@ class TrialLease {
   bool charge(const Head& head) noexcept {
     if (!budgets_->any()) return true;
     const LaneJob& job = head.job;
-    const JobTraits traits = job.lane->traits();
     if (closed_.contains(job.lane->flow) || closed_.contains(job.lane->flow->kind)) return false;
     const int64_t cost = Budgets::cost_of(job);
-    const auto is_leased = [&](const JobOrder& holder) { return leased_holders_.contains(holder); };
     for (const Budget* budget : head.budgets) {
-      std::vector<LaneJob> earlier;
-      for (const auto& [kind, left] : budget->left) {
-        const LaneJob& other = kind == job.lane->flow->kind ? left.outside : left.first;
-        if (other.lane != nullptr && other.order < job.order) earlier.push_back(other);
-      }
-      if (budgets_->need_behind(&earlier, budget->size, traits, job.order, cost, is_leased).room <= budget->room)
-        continue;
+      if (cost <= budget->room && room_needed(*budget, job, cost) <= budget->room) continue;
       if (budget->level == Level::kFlow) closed_.insert(job.lane->flow);
       if (budget->level == Level::kKind) closed_.insert(job.lane->flow->kind);
       return false;
     }
     for (Budget* budget : head.budgets) budget->room -= cost;
-    if (scheduler_->limits.is_holder(traits, job.order)) leased_holders_.insert(job.order);
+    if (scheduler_->limits.is_holder(job.lane->traits(), job.order)) leased_holders_.insert(job.order);
     return true;
+  }
+
+  // The room for a job and for the earlier ones that stay pending. Visits each kind that has one.
+  int64_t room_needed(const Budget& budget, const LaneJob& job, int64_t cost) noexcept {
+    std::vector<LaneJob> earlier;
+    for (const auto& [kind, left] : budget.left) {
+      const LaneJob& other = kind == job.lane->flow->kind ? left.outside : left.first;
+      if (other.lane != nullptr && other.order < job.order) earlier.push_back(other);
+    }
+    const auto is_leased = [&](const JobOrder& holder) { return leased_holders_.contains(holder); };
+    return budgets_->need_behind(&earlier, budget.size, job.lane->traits(), job.order, cost, is_leased).room;
   }
 
   Scheduler* scheduler_;

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from named_jobs import ACME, GLOBEX, add, lease_all, names
 
-from telha_queue import JobState
+from telha_queue import JobSpec, JobState
 from telha_queue.errors import InvalidArgument, InvalidType
 from telha_queue.limits import WaitReason
 
@@ -59,3 +59,10 @@ def test_invalid_arguments_are_rejected(queue):
             queue.list(**{"ready": True, **options})
     with pytest.raises(InvalidType, match="must be a JobRecord"):
         queue.why_waiting(queue.enqueue(ACME, "sync").job_id)
+
+
+@pytest.mark.parametrize(("limit", "ready"), [({"by": "scope", "running": 7}, 7), ({"by": "group", "running": 1}, 20)])
+def test_many_kinds_share_the_keys_of_a_limit(queue, limit, ready):
+    queue.set_limit("shared", **limit)
+    queue.enqueue_many(GLOBEX, [JobSpec(f"kind{n:02}", group=str(n % 20)) for n in range(40)])
+    assert queue.ready_counts_by_kind(GLOBEX) == {f"kind{n:02}": 1 for n in range(ready)}
