@@ -9,9 +9,9 @@ from typing import NamedTuple
 from telha_queue.config import MAX_BATCH_JOBS, SCHEDULE_KIND
 from telha_queue.errors import CorruptRecord, InvalidArgument, JobNotFound
 from telha_queue.job import Exact, JobRecord, JobState, shown_error
-from telha_queue.schedules.listing import SUPERSEDED, Source
+from telha_queue.schedules.listing import SUPERSEDED, Source, read_bounded_record
 from telha_queue.scope import Scope
-from telha_queue.worker.schedule_record import name_of, read_record
+from telha_queue.worker.schedule_record import name_of
 
 MAX_JOBS = 10_000
 """Of each state."""
@@ -51,7 +51,7 @@ def survey(queue: Source, scope: Scope | None) -> Survey:
             if (job.attempts or due_us < earliest_us) and payloads < MAX_PAYLOADS:
                 payloads += 1
                 with suppress(InvalidArgument, CorruptRecord, JobNotFound):
-                    due_us = max(read_record(job).next_at or now_us, job.created_at)
+                    due_us = max(read_bounded_record(job).next_at or now_us, job.created_at)
             if due_us < earliest_us:
                 earliest_us, overdue = due_us, name
     is_partial = queue.counts(scope, _KIND)[JobState.PENDING] > MAX_JOBS

@@ -122,9 +122,7 @@ def describe(queue: Source, job: JobRecord, record: ScheduleRecord | None = None
     """Describe the schedule that a job stores. Passing its record saves reading the payload."""
     name, is_dead = name_of(job) or "", job.state is JobState.DEAD
     try:
-        if record is None and len(job.payload[:_MAX_DEFINITION_BYTES].partition(b"\n")[0]) == _MAX_DEFINITION_BYTES:
-            raise InvalidArgument("invalid schedule: its definition is larger than any that set_schedule writes")
-        record = record or read_record(job)
+        record = record or read_bounded_record(job)
     except (InvalidArgument, CorruptRecord) as error:
         return StoredSchedule(job.scope, name, "invalid", job, problem=clipped(str(error), _PROBLEM_CHARS))
     run = None if record.run_key is None else queue.get_by_idempotency_key(job.scope, record.run_key)
@@ -143,6 +141,13 @@ def describe(queue: Source, job: JobRecord, record: ScheduleRecord | None = None
         record.skip_reason,
         problem if is_dead or record.next_at is not None else None,
     )
+
+
+def read_bounded_record(job: JobRecord) -> ScheduleRecord:
+    """Like `read_record`, but also raise InvalidArgument for a definition that would take long to parse."""
+    if len(job.payload[:_MAX_DEFINITION_BYTES].partition(b"\n")[0]) == _MAX_DEFINITION_BYTES:
+        raise InvalidArgument("invalid schedule: its definition is larger than any that set_schedule writes")
+    return read_record(job)
 
 
 def stopped_job(queue: Source, scope: Scope, name: str) -> JobRecord | None:
