@@ -106,7 +106,8 @@ def _finished_error() -> JobError:
 class _Channel:
     """The child's end of the pipe, with a thread that reads the worker's messages."""
 
-    def __init__(self, connection: Connection) -> None:
+    def __init__(self, connection: Connection, group: int) -> None:
+        self.group = group
         self._connection = connection
         self._send_lock = threading.Lock()
         self.calls: SimpleQueue[list[_ChildJob]] = SimpleQueue()
@@ -130,7 +131,7 @@ class _Channel:
                 self._dispatch(*pipe.decode_message(self._connection.recv_bytes()))
         except (EOFError, OSError) as error:  # no result can be delivered
             if getattr(error, "errno", None) != errno.EBADF:  # the worker has exited, and so cannot kill them
-                kill_with_descendants(os.getpid())
+                kill_with_descendants(os.getpid(), self.group)
             os._exit(0)
         except BaseException:  # noqa: BLE001  # the process is unreachable without this thread
             _die()
@@ -171,9 +172,8 @@ def serve(connection: Connection, settings: ChildSettings, log_level: int) -> No
     """Run jobs until the pipe closes or the worker sends CLOSE."""
     _install_signal_handlers()
     try:
-        track_descendants()
-        channel = _Channel(connection)
-        channel.send(pipe.encode_message(pipe.HELLO, pipe.NO_JOB))
+        channel = _Channel(connection, track_descendants())
+        channel.send(pipe.encode_message(pipe.HELLO, pipe.NO_JOB, b"%d" % channel.group))
         logging.basicConfig(level=log_level, handlers=[_PipeLogHandler(channel)], force=True)
         _Runner(channel, settings).run()
     except BaseException:  # noqa: BLE001  # exit immediately: leftover handler threads would keep the pipe open
@@ -192,8 +192,8 @@ class _Runner:
 
     def run(self) -> None:
         call, boundary = self._channel.calls.get(), ForkBoundary()
-        if worker := parent_process():  # only now is it certain to have finished writing to the sentinel
-            kill_group_on_close(worker.sentinel)
+        if self._channel.group and (worker := parent_process()):  # only now has it finished writing to the sentinel
+            kill_group_on_close(self._channel.group, worker.sentinel)
         while call:
             with boundary:
                 outcomes = self._call(call)

@@ -1,8 +1,8 @@
 """Kills a task process together with the processes that it has started.
 
-A task process leads a process group, unless the worker has a controlling terminal. There it stays in the worker's
+A task process has its own process group, unless the worker has a controlling terminal. There it stays in the worker's
 group, the only one that can read the terminal and that receives Ctrl-C and Ctrl-Z, and its descendants are found in
-/proc. Either way, a process that has moved to another group or session, such as a queue's owner, is spared.
+/proc. Either way, a descendant that has moved to another group or session, such as a queue's owner, is spared.
 """
 
 from __future__ import annotations
@@ -10,6 +10,7 @@ from __future__ import annotations
 import fcntl
 import os
 import signal
+import sys
 from contextlib import suppress
 from pathlib import Path
 
@@ -17,33 +18,46 @@ _VARIABLE = "TELHA_TASK_PROCESS"
 """The group and id of the task process. It identifies a descendant whose parent has exited."""
 
 
-def track_descendants() -> None:
-    """Prepare the calling process for `kill_with_descendants`."""
+def track_descendants() -> int:
+    """Prepare the calling process for `kill_with_descendants`. Returns its new process group, or 0 if it has none."""
     try:
         os.close(os.open("/dev/tty", os.O_RDONLY | os.O_NONBLOCK))
     except OSError:
-        with suppress(OSError):  # it already leads a session
-            os.setpgid(0, 0)
-    else:
-        os.environ[_VARIABLE] = f"{os.getpgrp()}:{os.getpid()}"
+        with suppress(OSError):  # it leads a session, or cannot start a process
+            return _join_new_group()
+    os.environ[_VARIABLE] = f"{os.getpgrp()}:{os.getpid()}"
+    return 0
 
 
-def kill_group_on_close(pipe: int) -> None:
-    """Have the kernel kill the group that this process leads, if any, once a pipe is closed or written to.
+def _join_new_group() -> int:
+    """A group's leader cannot call `os.setsid`, which a handler may do. Another process therefore creates the group."""
+    leader = os.posix_spawn(sys.executable, [sys.executable, "-ISc", ""], os.environ, setpgroup=0)
+    try:
+        os.setpgid(0, leader)
+    finally:
+        with suppress(OSError):  # SIGCHLD is ignored
+            os.kill(leader, signal.SIGKILL)
+            os.waitpid(leader, 0)
+    return leader
+
+
+def kill_group_on_close(group: int, pipe: int) -> None:
+    """Have the kernel kill a process group once a pipe is closed or written to.
 
     Unlike a thread, this also works while a handler holds the GIL.
     """
-    if os.getpgrp() == os.getpid():
-        with suppress(OSError):  # a sandbox may not implement it
-            fcntl.fcntl(pipe, fcntl.F_SETSIG, signal.SIGKILL)
-            fcntl.fcntl(pipe, fcntl.F_SETOWN, -os.getpid())
-            fcntl.fcntl(pipe, fcntl.F_SETFL, os.O_ASYNC)
+    with suppress(OSError):  # a sandbox may not implement it
+        fcntl.fcntl(pipe, fcntl.F_SETSIG, signal.SIGKILL)
+        fcntl.fcntl(pipe, fcntl.F_SETOWN, -group)
+        fcntl.fcntl(pipe, fcntl.F_SETFL, os.O_ASYNC)
 
 
-def kill_with_descendants(pid: int) -> None:
+def kill_with_descendants(pid: int, group: int) -> None:
     """Send SIGKILL to a task process, which may be the caller or have exited, and to its descendants."""
-    with suppress(OSError):  # there is no such group
-        os.killpg(pid, signal.SIGKILL)
+    if group and not os.path.exists(f"/proc/{group}"):  # its leader has exited, so that would be a reused id
+        _send(-group, signal.SIGKILL)
+    _send(-pid, signal.SIGKILL)  # the handler may have created a group of its own
+    if group:
         return
     stopped: set[int] = set()
     while found := _find_in_own_group(pid) - stopped:

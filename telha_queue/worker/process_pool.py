@@ -195,6 +195,7 @@ class _Child:
         self._job: RunningJob | None = None
         self._job_number = pipe.NO_JOB
         self._has_started = False
+        self._group = 0
         self._exit_reason = ""
         self.is_killed = False
         self.closed = threading.Event()
@@ -251,7 +252,7 @@ class _Child:
             was_killed, self.is_killed = self.is_killed, True
             is_pid_reused = self._process.exitcode is not None and os.path.exists(f"/proc/{self.pid}")
             if not (was_killed or is_pid_reused):
-                kill_with_descendants(self.pid)
+                kill_with_descendants(self.pid, self._group)
             self._process.kill()  # the handler may have moved it to another group
             with suppress(OSError):
                 _shutdown(self._connection)
@@ -316,8 +317,9 @@ class _Child:
             tag, number, content = pipe.decode_message(self._connection.recv_bytes(pipe.MAX_MESSAGE_BYTES))
             job = jobs.get(number)
             if tag == pipe.HELLO:
-                self._has_started = True
-                if job is not None:
+                if not self._has_started:
+                    self._has_started, self._group = True, int(content)
+                elif job is not None:
                     on_start()
             elif tag == pipe.LOG:
                 _log(job, content)

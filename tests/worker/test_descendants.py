@@ -25,6 +25,8 @@ def convert(job):
     sleep, mode = ["sleep", "120"], job.payload.decode()
     if mode == "read":
         Path("line").write_bytes(subprocess.check_output(["head", "-n1", "/dev/tty"]))
+    if mode == "setsid":
+        os.setsid()
     pids = {
         "task": os.getpid(),
         "child": subprocess.Popen(sleep).pid,
@@ -107,3 +109,12 @@ def test_subprocess_reads_the_terminal_and_receives_ctrl_c(start, tmp_path):
     assert os.getpgid(pids["task"]) == os.getpgid(pids["child"]) == os.tcgetpgrp(master)  # which Ctrl-Z suspends
     os.write(master, b"\x03")
     wait_until(lambda: state(pids["child"]) == "Z")
+
+
+@pytest.mark.matrix
+@pytest.mark.parametrize("place", ["service", "terminal"])
+def test_handler_can_start_its_own_session(start, place):
+    program, _, _, pids = start("setsid", place == "terminal")
+    assert os.getsid(pids["task"]) == pids["task"]
+    program.stdin.write(b"timeout\n")
+    wait_until(lambda: [name for name, pid in pids.items() if state(pid) != "Z"] == ["detached"])
