@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import base64
 from collections.abc import Iterable, Iterator
+from itertools import islice
 from typing import Any, NamedTuple
 
 from telha_queue.config import SCHEDULE_KIND
@@ -11,8 +12,10 @@ from telha_queue.errors import UnsupportedByEngine
 from telha_queue.job import JobSpec
 from telha_queue.render import schedules, scopes
 from telha_queue.render.text import plural
-from telha_queue.schedules.listing import Source, StoredSchedule
+from telha_queue.schedules.listing import Entry, Source, StoredSchedule, read_schedules
 from telha_queue.scope import Scope
+
+_MAX_UNSERVED_READS = 200
 
 
 class Row(NamedTuple):
@@ -35,11 +38,31 @@ def rows_of(queue: Source, scope: Scope | None, stored: Iterable[StoredSchedule]
 
 def each_row(queue: Source, scope: Scope | None, stored: Iterable[StoredSchedule]) -> Iterator[Row]:
     """Like `rows_of`, but hold one schedule, and so one payload, at a time."""
-    try:
-        served = [worker.scope for worker in queue.workers(scope) if SCHEDULE_KIND in (worker.kinds or ())]
-    except UnsupportedByEngine:
+    if (served := _served_scopes(queue, scope)) is None:
         return (Row(schedule, None) for schedule in stored)
     return (Row(schedule, served.count(None) + served.count(schedule.scope)) for schedule in stored)
+
+
+def unserved_rows(queue: Source, scope: Scope | None, entries: Iterable[Entry], shown: list[Row]) -> Iterator[Row]:
+    """Yield `shown`, and an active schedule of each other scope that has no worker. Reads a bounded number."""
+    yield from shown
+    served = _served_scopes(queue, scope)
+    if served is None or None in served:
+        return
+    settled = {*served, *(row.schedule.scope for row in shown if row.is_unserved)}
+    unsettled = (entry for entry in entries if entry[0][0] not in settled)
+    for schedule in read_schedules(queue, islice(unsettled, _MAX_UNSERVED_READS)):
+        if (row := Row(schedule, 0)).is_unserved:
+            settled.add(schedule.scope)
+            yield row
+
+
+def _served_scopes(queue: Source, scope: Scope | None) -> list[Scope | None] | None:
+    """Return the scope of each worker that runs schedules, or None if the server is too old to list workers."""
+    try:
+        return [worker.scope for worker in queue.workers(scope) if SCHEDULE_KIND in (worker.kinds or ())]
+    except UnsupportedByEngine:
+        return None
 
 
 def unserved_warning(rows: Iterable[Row]) -> str | None:

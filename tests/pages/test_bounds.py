@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import tracemalloc
 from collections import Counter
 from contextlib import contextmanager
@@ -14,11 +15,12 @@ from telha_queue import Exact, JobSpec, Queue, Scope, Unique, search
 from telha_queue._internal.celery_messages import task_of
 from telha_queue.render import pauses, workers
 from telha_queue.render.internal import mark_internal, without_internal
-from telha_queue.schedules import edit_schedule, list_schedules, listing, remove_schedule, set_schedule
+from telha_queue.schedules import edit_schedule, list_schedules, listing, pause_schedule, remove_schedule, set_schedule
 from telha_queue.search import JobFilter
 from telha_queue.server.access import Permission, Principal
 from telha_queue.server.http import kind_labels, work_items
 from telha_queue.server.mcp import tools
+from telha_queue.server.pages import dead as dead_page
 from telha_queue.server.pages import schedules as schedules_page
 from telha_queue.server.pages.contents import MAX_CHARS, contents_of
 from telha_queue.server.session import Session
@@ -94,6 +96,19 @@ def test_a_page_of_schedules_reads_only_its_own(calls, client, queue, monkeypatc
         (["s004"], None),
     ]
     assert calls["get"] == 5
+
+
+def test_the_warning_about_workers_covers_other_pages_of_schedules(client, queue, monkeypatch):
+    monkeypatch.setattr(schedules_page, "PAGE_ROWS", 1)
+    idle, unserved = Scope.named("idle"), Scope.named("unserved")
+    for scope, name in ((ACME, "a"), (idle, "a"), (unserved, "a"), (unserved, "b")):
+        set_schedule(queue, scope, name, JobSpec("report"), every_secs=60)
+    pause_schedule(queue, idle, "a")
+    pause_schedule(queue, unserved, "a")
+    queue.announce_worker(ACME, Exact("telha.schedule"), worker_id="one", started_at=1)
+    assert "runs the stored schedules of scope unserved" in client.text_of("/schedules")
+    queue.announce_worker(None, Exact("telha.schedule"), worker_id="all", started_at=1)
+    assert "runs the stored schedules of" not in client.text_of("/schedules")
 
 
 def test_schedules_that_change_during_a_listing_share_one_more_listing(queue, calls):
@@ -264,3 +279,11 @@ def test_a_slow_search_stops_with_a_cursor(queue, make_dead_jobs, monkeypatch, w
     second = queue.search(which, after=first.after)
     assert (first.scanned, second.scanned, second.after) == (3, 2, None)
     assert {*first.jobs, *second.jobs} == {*dead}
+
+
+def test_slow_grouping_ends_a_page_of_dead_letters_with_a_cursor(client, make_dead_jobs, monkeypatch):
+    make_dead_jobs(5, error="no")
+    monkeypatch.setattr(dead_page, "thread_time", count(0, 0.2).__next__)
+    assert "A sample: the newest 3 of 5 dead jobs" in client.text_of("/dead")
+    [cursor] = re.findall(r'after=(\w+)" rel="next"', client.get("/dead").text)
+    assert "A sample: the next 2 of 5 dead jobs" in client.text_of(f"/dead?after={cursor}")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 
 from telha_queue.causes import cause_of
 from telha_queue.job import JobRecord, listed_at, position_of
@@ -62,7 +62,7 @@ class Cause:
             self.examples.append(job)
 
 
-def causes_of(dead: Iterable[JobRecord], now_us: int) -> list[Cause]:
+def causes_of(dead: Iterable[JobRecord], now_us: int, text_of: Callable[[JobRecord], str] = cause_of) -> list[Cause]:
     """Group dead jobs by normalized error.
 
     Causes are sorted by their jobs of the last five minutes, then of the last hour, then by all their jobs, so that no
@@ -70,7 +70,7 @@ def causes_of(dead: Iterable[JobRecord], now_us: int) -> list[Cause]:
     """
     causes: dict[str, Cause] = {}
     for job in sorted(dead, key=position_of, reverse=True):  # a search by id or key is in id order
-        text = cause_of(job)
+        text = text_of(job)
         if text not in causes:
             causes[text] = Cause(text)
         causes[text].add(job)

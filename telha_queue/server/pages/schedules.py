@@ -26,13 +26,14 @@ _BLANK = Definition(JobSpec(""))
 def schedule_list(ctx: PageContext) -> Page:
     """Show the next and last run of each stored schedule and periodic task."""
     session, may = ctx.session, ctx.session.principal.may
-    page = page_of(ctx, "stored_page", find_schedules(session, ctx.scope), PAGE_ROWS)
+    found = find_schedules(session, ctx.scope)
+    page = page_of(ctx, "stored_page", found, PAGE_ROWS)
     stored = report.rows_of(session, ctx.scope, map(_without_payload, read_schedules(session, page.rows)))
     return Page(
         "schedules.html",
         {
             "stored": page._replace(rows=stored),
-            "warning": report.unserved_warning(stored),
+            "warning": report.unserved_warning(report.unserved_rows(session, ctx.scope, found, stored)),
             "may_add": may("enqueue"),
             "may_change": may("enqueue") and may("cancel"),
             "schedules": page_of(ctx, "page", periodic.schedules(session, ctx.scope), PAGE_ROWS),
