@@ -115,18 +115,17 @@ class _View:
             return since_us
         if all(self._source.oldest_ready(hidden, kinds) != since_us for hidden in self._hidden):
             return since_us
-        # Ask by kind, and for each tenant only about the kinds that internal scopes have too. If there
-        # are more kinds than tenants, ask by tenant.
-        selection, hidden_kinds = kind_filter(kinds), self._hidden_counts()
+        selection = kind_filter(kinds)
         pending = [kind for kind, row in self.counts_by_kind().items() if kind and row[JobState.PENDING]]
         pending = [kind for kind in pending if not selection or matches_kind(kind, selection)]
-        times_us = []
         if len(pending) > MAX_KINDS and len(tenants := self.scopes()) <= len(pending):
-            times_us, pending = [self._source.oldest_ready(each, kinds) for each in tenants], []
-        for kind in pending:
-            is_shared = kind in hidden_kinds and hidden_kinds[kind][JobState.PENDING]
-            scopes: Sequence[Scope | None] = self.scopes() if is_shared else [None]
-            times_us += [self._source.oldest_ready(each, Exact(kind)) for each in scopes]
+            times_us = [self._source.oldest_ready(each, kinds) for each in tenants]
+        else:  # ask by kind, and for each tenant only about the kinds that internal scopes have too
+            times_us, hidden_kinds = [], self._hidden_counts()
+            for kind in pending:
+                is_shared = kind in hidden_kinds and hidden_kinds[kind][JobState.PENDING]
+                scopes: Sequence[Scope | None] = self.scopes() if is_shared else [None]
+                times_us += [self._source.oldest_ready(each, Exact(kind)) for each in scopes]
         return min((at_us for at_us in times_us if at_us is not None), default=None)
 
     def list(

@@ -25,10 +25,14 @@ _LABELLED_KINDS = 10
 _SAMPLED_JOBS = 200
 _FEW_KINDS = 10
 """This many kinds without a listed worker are always examined one by one. More share each scan of the pending jobs."""
-_MEASURED_KINDS, _MEASURED_SCOPES = 200, 20_000
-"""Limits on the lookups of a kind's oldest ready job, and on the scopes that they visit together."""
-_KIND_JOBS, _ALL_KINDS_JOBS = 1000, 50_000
-"""Limits on the pending jobs that are read of one kind, and of all together."""
+_MEASURED_KINDS = 200
+"""The maximum number of kinds for which `oldest_ready` is called."""
+_MEASURED_SCOPES = 20_000
+"""The maximum number of scopes that those calls visit in total."""
+_KIND_JOBS = 1000
+"""The maximum number of pending jobs to list of one kind."""
+_ALL_KINDS_JOBS = 50_000
+"""The approximate maximum for all kinds of a scope."""
 _Pauses = set[tuple[Scope | None, str | None]]
 
 
@@ -193,17 +197,17 @@ def _is_served(kind: str, workers: Iterable[WorkerInfo]) -> bool:
 
 
 def _distinct(workers: Iterable[WorkerInfo]) -> list[WorkerInfo]:
-    """Keep one worker for each kind filter, because every kind is compared with each."""
+    """Keep one worker for each kind filter. The key has the type, which tells an `Exact` kind from a prefix."""
     return [*{tuple((kind, type(kind)) for kind in each.kinds or ()): each for each in workers}.values()]
 
 
 def _waiting(queue: WorkerStatusSource, selection: Scope | None, now_us: int) -> Iterator[UnservedKind]:
     """Describe the kinds that have no listed worker, unless no job has waited long enough or one is running."""
     entries = sorted(_without_listed_worker(queue, selection), key=lambda entry: -entry[2][JobState.PENDING])
-    visited = len(queue.scopes()) if selection is None and entries[_FEW_KINDS:] else 1
-    measured = min(max(_MEASURED_SCOPES // (visited or 1), _FEW_KINDS), _MEASURED_KINDS)
+    scope_count = len(queue.scopes()) if selection is None and len(entries) > _FEW_KINDS else 1
+    measured = min(max(_MEASURED_SCOPES // (scope_count or 1), _FEW_KINDS), _MEASURED_KINDS)
     limits = queue.limits() if entries else []
-    pauses = {(each.scope, each.kind) for each in queue.paused()} if limits or entries[measured:] else set()
+    pauses = {(each.scope, each.kind) for each in queue.paused()} if limits or len(entries) > measured else set()
     unknown: dict[Scope | None, dict[str, int]] = {}  # pending jobs by kind
     for rank, (kind, scope, counts) in enumerate(entries):
         if not (pending := counts[JobState.PENDING]) or _is_paused(pauses, scope, kind):
@@ -222,12 +226,19 @@ def _waiting(queue: WorkerStatusSource, selection: Scope | None, now_us: int) ->
         else:
             yield UnservedKind(kind, scope, pending, now_us - due_us)
     for scope, by_kind in unknown.items():
-        most_jobs = min(_ALL_KINDS_JOBS // len(by_kind) + 1, _KIND_JOBS)
-        unread = [(kind, min(pending, most_jobs)) for kind, pending in by_kind.items()]
-        step = 1 if len(unread) <= _FEW_KINDS else MAX_FILTER_KINDS
-        for start in range(0, len(unread), step):
-            for kind, due_us in _due_times(queue, scope, dict(unread[start : start + step]), pauses, now_us).items():
-                yield UnservedKind(kind, scope, by_kind[kind], now_us - due_us)
+        yield from _waiting_by_listing(queue, scope, by_kind, pauses, now_us)
+
+
+def _waiting_by_listing(
+    queue: WorkerStatusSource, scope: Scope | None, pending: dict[str, int], pauses: _Pauses, now_us: int
+) -> Iterator[UnservedKind]:
+    """Describe the kinds that have an overdue job among their first pending ones. `pending` counts those by kind."""
+    most_jobs = min(_ALL_KINDS_JOBS // len(pending) + 1, _KIND_JOBS)
+    unread = [(kind, min(count, most_jobs)) for kind, count in pending.items()]
+    step = 1 if len(unread) <= _FEW_KINDS else MAX_FILTER_KINDS
+    for start in range(0, len(unread), step):
+        for kind, due_us in _due_times(queue, scope, dict(unread[start : start + step]), pauses, now_us).items():
+            yield UnservedKind(kind, scope, pending[kind], now_us - due_us)
 
 
 def _is_overdue(due_us: int, now_us: int) -> bool:
@@ -249,7 +260,7 @@ def _may_hold_back(limit: Limit, scope: Scope | None, kind: str) -> bool:
 def _due_times(
     queue: WorkerStatusSource, scope: Scope | None, unread: dict[str, int], pauses: _Pauses, now_us: int
 ) -> dict[str, int]:
-    """Return since when only a limit can have held back each kind's first overdue jobs.
+    """Return when each kind's first overdue jobs became due. Skips blocked, expired and paused jobs.
 
     `unread` is the number of pending jobs to read of each kind.
     """
@@ -261,10 +272,10 @@ def _due_times(
         jobs = queue.list(scope, state=JobState.PENDING, kinds=[*map(Exact, unread)], limit=wanted, after=after)
         for job in jobs:
             unread[job.kind] -= 1
-            due_us, has_expired = max(job.created_at, job.not_before or 0), (job.expires_at or now_us + 1) <= now_us
-            if _is_overdue(due_us, now_us) and not (
-                job.is_held or has_expired or _is_paused(pauses, job.scope, job.kind)
-            ):
+            has_expired = job.expires_at is not None and job.expires_at <= now_us
+            if job.is_held or has_expired or _is_paused(pauses, job.scope, job.kind):
+                continue
+            if _is_overdue(due_us := max(job.created_at, job.not_before or 0), now_us):
                 due[job.kind] = min(due_us, due.get(job.kind, due_us))
         if len(jobs) < wanted:
             break

@@ -194,7 +194,7 @@ class Backend(KeyValueStoreBackend):
         """Yield a generator's tasks for publishing, then start the chord. Celery sets its size only after that."""
         unread = iter(results)
         for task in tasks:
-            if (result := next(unread, None)) is not None:  # reading it assigns the ids that the task is published with
+            if (result := next(unread, None)) is not None:  # reading a result assigns the task's ids
                 result.as_tuple()  # likewise for generators inside it
             yield task
         self._start_chord(group_id, list(results))

@@ -84,7 +84,7 @@ class Options:
     rules: ErrorRules
     task_modules: tuple[str, ...]
     isolates_tests: bool
-    test_place: str | None = field(repr=False)
+    test_place: str | None = field(repr=False)  # an address may contain a password
     """Identifies the queue if a test has chosen it, which exempts it from isolation."""
 
     @property

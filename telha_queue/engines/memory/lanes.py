@@ -1,4 +1,4 @@
-"""The pending jobs of the memory engine by lane, so that a scan can skip all jobs that a limit blocks alike."""
+"""The memory engine's pending jobs by lane, so that a scan can skip the rest of a lane that a limit blocks."""
 
 from __future__ import annotations
 

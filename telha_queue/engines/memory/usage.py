@@ -115,6 +115,7 @@ class Usage:
         return [block for state, key in self._keys(job) for block in state.blocks(key, job)]
 
     def _blocks_rest_of_lane(self, job: StoredJob, rule: str, holder_id: bytes | None) -> bool:
+        """Whether a rule that blocks a job also blocks all later jobs of its lane. The holder may be one of those."""
         if holder_id is None:
             return rule != "oversized"
         holder = self._rows.find(holder_id)
@@ -144,10 +145,8 @@ class Usage:
         return self._budgets[state, key]
 
     def _is_due(self, job: StoredJob) -> bool:
-        fields = job.fields
-        return (
-            not fields.waits_for and not is_expired(fields, self._now_us) and (fields.not_before or 0) <= self._now_us
-        )
+        row, now_us = job.fields, self._now_us
+        return not row.waits_for and not is_expired(row, now_us) and (row.not_before or 0) <= now_us
 
     def _contenders(self, job_keys: list[bytes]) -> Iterator[Contender]:
         for job in filter(self._is_due, map(self._rows.at, job_keys)):
@@ -189,8 +188,8 @@ class _LimitState:
 
     def holder(self, key: LimitKey) -> bytes | None:
         """Return the id of the pending job that holds back the others of an ordered key."""
-        places = self.limit.retried.get(key, [])[self._taken[key] : self._taken[key] + 1]  # only holders can be taken
-        return places[0][-ID_BYTES:] if places else None
+        places, taken = self.limit.retried.get(key, []), self._taken[key]  # only holders can have been taken
+        return places[taken][-ID_BYTES:] if taken < len(places) else None
 
     def is_oversized(self, key: LimitKey, job: StoredJob) -> bool:
         return job.cost > (self.limit.spec_of(key).cost_count or job.cost)

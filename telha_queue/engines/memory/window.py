@@ -39,8 +39,9 @@ class Window:
         """A heap of the times at which the oldest charge of each key leaves."""
 
     def total(self, key: LimitKey, now_us: int) -> int:
-        left = takewhile(lambda charge: self.end_of(charge) <= now_us, self.charges.get(key, ()))
-        return self._totals[key] - sum(charge.cost for charge in left)
+        """Return the cost of a key's charges that are still in the window."""
+        expired = takewhile(lambda charge: self.end_of(charge) <= now_us, self.charges.get(key, ()))
+        return self._totals[key] - sum(charge.cost for charge in expired)
 
     def recent(self, key: LimitKey, now_us: int) -> Iterator[Charge]:
         return (charge for charge in self.charges.get(key, ()) if self.end_of(charge) > now_us)
