@@ -9,12 +9,14 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable
-from typing import NamedTuple
+from typing import NamedTuple, TypeVar
 
 from telha_queue._internal.clock import Clock
 from telha_queue.engines.interface import Engine, Kinds
 from telha_queue.errors import NotEnded, StorageError
 from telha_queue.job import FINISHED_STATES, JobRecord, JobRecords
+
+T = TypeVar("T")
 
 _TICKET_BITS = 64
 _COUNTER_MASK = (1 << _TICKET_BITS) - 1
@@ -70,17 +72,22 @@ def wait_ready(scope: bytes | None, kinds: Kinds, ticket: int, wait_us: int, eng
     engine.ready_ticket(scope)  # raises StoreClosed if close() ended the sleep
 
 
+def _read(read: Callable[..., T], *arguments: bytes) -> T:
+    """Repeat a read that shared an fsync with another caller's failed write, which need not end a wait."""
+    try:
+        return read(*arguments)
+    except StorageError as error:
+        if error.outcome != "unknown":
+            raise
+    return read(*arguments)
+
+
 def wait_until_finished(wait_us: int, scope: bytes, job_id: bytes, engine: Engine) -> JobRecord:
     """Return the job once it is completed or dead. Raises NotEnded on timeout, JobNotFound or StoreClosed."""
     deadline_ns = time.monotonic_ns() + 1000 * wait_us
     while True:
-        ticket = engine.finished_ticket(job_id)
-        try:
-            record = engine.get(scope, job_id)
-        except StorageError as error:
-            if error.outcome != "unknown":
-                raise
-            record = engine.get(scope, job_id)  # the first read met a write that then failed, which need not end a wait
+        ticket = _read(engine.finished_ticket, job_id)
+        record = _read(engine.get, scope, job_id)
         if record.state in FINISHED_STATES:
             return record
         remaining_us = (deadline_ns - time.monotonic_ns()) // 1000
@@ -92,7 +99,7 @@ def wait_until_finished(wait_us: int, scope: bytes, job_id: bytes, engine: Engin
 def sleep_until(at_us: int, engine: Engine, now_us: Clock) -> None:
     """Sleep until the queue's clock reaches `at_us`. Raises StoreClosed if the queue is closed meanwhile."""
     while True:
-        ticket = engine.finished_ticket(_NO_JOB)
+        ticket = _read(engine.finished_ticket, _NO_JOB)
         remaining_us = at_us - now_us()
         if remaining_us <= 0:
             return

@@ -72,3 +72,20 @@ def test_worker_repeats_an_unwritten_outcome(path, caplog, is_async):
         assert job.result(TIMEOUT_SECS) == 7
         app.queue.reopen()
         assert (job.record().state, len(runs)) == (JobState.COMPLETED, 1)
+
+
+@pytest.mark.parametrize("method", ["finished_ticket", "get"])
+def test_wait_outlasts_another_clients_failed_write(path, monkeypatch, method):
+    """The owner replaces every reply that awaits a failed fsync with its error, even that of a ticket."""
+    with Queue.open(path, shared=True) as queue:
+        job = queue.cancel(ACME, queue.enqueue(ACME, "invoice").job_id)
+        read, errors = getattr(type(queue._engine), method), [StorageError("File too large", outcome="unknown")]
+
+        def fail_once(*arguments):
+            if errors:
+                raise errors.pop()
+            return read(*arguments)
+
+        monkeypatch.setattr(type(queue._engine), method, fail_once)
+        assert queue.wait(ACME, job.job_id, 0) == job
+        assert not errors
