@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from operator import attrgetter, itemgetter
@@ -32,6 +33,9 @@ _MAX_KEPT_BYTES = 1024
 _PROBLEM_CHARS = 1000
 _MAX_DEFINITION_BYTES = 32 * 1024
 """`set_schedule` writes less than half as much JSON. A megabyte of small values would take up to half a second."""
+_MAX_STRINGS, _MAX_UNQUOTED_BYTES = 200, 2048
+"""`set_schedule` writes less than half of each. Parsing takes time for each value, however short."""
+_STRING = re.compile(rb'"(?:[^"\\]++|\\.)*+"?')
 
 Entry = tuple[tuple[Scope, str], JobRecord | UUID]
 """A schedule's scope and name, and its job. Only the id of a large job is kept."""
@@ -145,7 +149,8 @@ def describe(queue: Source, job: JobRecord, record: ScheduleRecord | None = None
 
 def read_bounded_record(job: JobRecord) -> ScheduleRecord:
     """Like `read_record`, but also raise InvalidArgument for a definition that would take long to parse."""
-    if len(job.payload[:_MAX_DEFINITION_BYTES].partition(b"\n")[0]) == _MAX_DEFINITION_BYTES:
+    line = job.payload[:_MAX_DEFINITION_BYTES].partition(b"\n")[0]
+    if len(line) == _MAX_DEFINITION_BYTES or len(_STRING.sub(b"", line, _MAX_STRINGS)) > _MAX_UNQUOTED_BYTES:
         raise InvalidArgument("invalid schedule: its definition is larger than any that set_schedule writes")
     return read_record(job)
 

@@ -134,6 +134,19 @@ def test_a_forged_schedule_is_cheap_to_describe(queue, misfire):
     assert len(schedule.problem) <= 1000
 
 
+@pytest.mark.parametrize("value", [[], "", "\\"])
+def test_a_short_definition_of_many_values_is_not_parsed(queue, value):
+    queue.enqueue(ACME, "telha.schedule", json.dumps([value] * 3000).encode(), unique=Unique("telha.schedule:s"))
+    assert "larger than any that set_schedule writes" in list_schedules(queue)[0].problem
+
+
+def test_the_definition_with_most_values_is_listed(queue):
+    headers = {f"h{number}": "[\\" * 25 for number in range(14)}  # a run has two more
+    job = JobSpec("k", headers=headers, unique=Unique("u"), group="g", delay_secs=1 / 3, expires_secs=100 / 3)
+    stored = set_schedule(queue, ACME, "s", job, cron="@daily")
+    assert list_schedules(queue) == [stored]
+
+
 def test_the_largest_definition_is_listed(queue):
     quotes = '"' * 255
     job = JobSpec(quotes[:128], headers={"a": quotes * 3}, unique=Unique(quotes), group=quotes)
