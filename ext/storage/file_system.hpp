@@ -235,11 +235,14 @@ class TrackingFileSystem final : public rocksdb::FileSystemWrapper {
   }
   IOStatus ReopenWritableFile(const std::string& path, const Options& options, WritableFile* out,
                               Debug* debug) override {
+    create_private_file(path);
+    const IOStatus status = map_quota_error([&] { return target()->ReopenWritableFile(path, options, out, debug); });
+    // Recovery reopens a WAL only to release its preallocated space. If it were tracked, the sync mark would come to
+    // include its torn tail, which the next open would report as damage.
+    if (path.ends_with(".log")) return status;
     uint64_t bytes = 0;
     (void)target()->GetFileSize(path, options.io_options, &bytes, debug);
-    create_private_file(path);
-    return track(path, bytes, map_quota_error([&] { return target()->ReopenWritableFile(path, options, out, debug); }),
-                 out);
+    return track(path, bytes, status, out);
   }
   IOStatus NewRandomAccessFile(const std::string& path, const Options& options,
                                std::unique_ptr<rocksdb::FSRandomAccessFile>* out, Debug* debug) override {

@@ -135,3 +135,24 @@ def test_engine_rejects_id_and_scope_of_wrong_length(path, size):
         for call in calls:
             with pytest.raises(ValueError, match="bytes"):
                 call()
+
+
+@pytest.mark.parametrize("durability", ["sync", "group", "os"])
+def test_torn_first_write_is_not_later_reported_as_damage(run_child, durability):
+    """RocksDB keeps a WAL from which recovery has read no record."""
+    program = """
+import contextlib, resource
+def session():
+    return Queue.open(PATH, QueueConfig(durability=sys.argv[2]))
+with session() as queue:
+    queue.enqueue(ACME, "before")
+with contextlib.suppress(StorageError), session() as queue:
+    resource.setrlimit(resource.RLIMIT_FSIZE, (500_000, resource.RLIM_INFINITY))
+    queue.enqueue(ACME, "torn", os.urandom(900_000))
+resource.setrlimit(resource.RLIMIT_FSIZE, (resource.RLIM_INFINITY, resource.RLIM_INFINITY))
+for kind in ("first", "second"):
+    with session() as queue:
+        queue.enqueue(ACME, kind)
+        emit(*(job.kind for job in queue.list()))
+"""
+    assert run_child(program, durability) == ["before first", "before first second"]
