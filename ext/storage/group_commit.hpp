@@ -66,6 +66,9 @@ class GroupCommit {
   // Whether a deferred write may be visible although it is not durable.
   bool has_unsynced() const noexcept { return !is_synced(last_write()); }
 
+  // Whether an error has followed this write, if any, before the fsync of all deferred writes.
+  bool is_lost(uint64_t write) const noexcept { return write != 0 && write <= lost_through_.load(); }
+
   // Whether a visible write will never become durable. reset() clears this.
   bool has_lost_writes() const noexcept { return !is_synced(lost_through_.load()); }
 
@@ -85,7 +88,7 @@ class GroupCommit {
       if (!status.ok() && first_error_.ok()) fail(status);
       if (!status.ok()) failure->set_if_first(status);
     }
-    return writes.first != 0 && writes.first <= lost_through_.load() ? loss_ : rocksdb::Status::OK();
+    return is_lost(writes.first) ? loss_ : rocksdb::Status::OK();
   }
 
   // Clears the sticky error. Call after reopening the database.

@@ -223,7 +223,7 @@ class Store : public StoreClock {
   Status reopen() noexcept {
     if (fork::is_forked_child()) return Status::of(StatusCode::kForked);
     std::unique_lock lock(mutex);
-    return reopen(lock);
+    return reopen(lock, true);
   }
 
   // Call before a writing operation, outside its CallGuard. After a failed write, probes the disk at most once per
@@ -252,10 +252,12 @@ class Store : public StoreClock {
   // is reopened. See storage/write_failure.hpp.
   Status commit(rocksdb::WriteBatch* batch) noexcept {
     if (failure.is_set()) return failure.status();
+    GroupCommit::Deferral* const own = settings.durability == Durability::kSync ? deferral() : nullptr;
+    // The store may have been reopened since this thread's earlier write was lost. This batch's receipt could list it.
+    if (own != nullptr && group_commit_.is_lost(own->first_write)) return sync({own->first_write, own->first_write});
     const WriteObservers::Entry entry = observers.begin(database, batch, last_seen_us());
-    rocksdb::Status rocks_status = settings.durability == Durability::kSync
-                                       ? group_commit_.write(database, batch, deferral())
-                                       : database.write(false, batch);
+    rocksdb::Status rocks_status = settings.durability == Durability::kSync ? group_commit_.write(database, batch, own)
+                                                                            : database.write(false, batch);
     observers.end(entry, rocks_status.ok());
     if (!rocks_status.ok()) {
       failure.set_if_first(rocks_status);
@@ -326,13 +328,14 @@ class Store : public StoreClock {
     }
   }
 
-  // Reopens the store if its memtables hold lost writes, which is the only way to remove them.
+  // Reopens the store if its memtables hold lost writes, which is the only way to remove them. Like reopen_if_failed(),
+  // it tries to resume writes at most once per second.
   [[gnu::cold, gnu::noinline]] void discard_lost_writes() noexcept {
     std::unique_lock lock(mutex);
-    if (group_commit_.has_lost_writes()) (void)reopen(lock);
+    if (group_commit_.has_lost_writes()) (void)reopen(lock, !failure.is_set() || failure.try_begin_retry());
   }
 
-  Status reopen(std::unique_lock<std::mutex>& lock) noexcept {
+  Status reopen(std::unique_lock<std::mutex>& lock, bool resumes_writes) noexcept {
     if (phase_.load() == Phase::kReopening) {
       phase_changed_.wait(lock, [this] { return phase_.load() != Phase::kReopening; });
       if (phase_.load() == Phase::kOpen) return failure.is_set() ? failure.status() : Status{};
@@ -342,7 +345,8 @@ class Store : public StoreClock {
     if (has_clock() && !failure.is_set()) write_shutdown_rows(&database, last_seen_us(), &observers, &failure);
     (void)database.close();
     reset_caches();
-    rocksdb::Status rocks_status = database.open(settings, false, &data_loss);
+    rocksdb::Status rocks_status =
+        resumes_writes ? database.open(settings, false, &data_loss) : failure.status().rocks_status();
     if (rocks_status.ok()) rocks_status = load_observers(&database, data_loss, &observers);
     if (rocks_status.ok()) rocks_status = start_sync_thread();
     Phase next = Phase::kOpen;

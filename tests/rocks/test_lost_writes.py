@@ -103,3 +103,16 @@ defer_write()
 emit(other_thread.submit(queue.wait, ACME, lease.job_id, timeout_secs=0).exception().state)
 """
     assert run_with_disk_faults(PROGRAM + program, "sync", "write") == ["leased"]
+
+
+def test_no_write_follows_a_lost_one_of_the_same_thread(run_with_disk_faults):
+    """The receipt of a call's second write would vouch for its first."""
+    program = """
+defer_write()
+emit(other_thread.submit(answer, SHOWS_WRITE["get"]).result())
+set_faults()
+queue.reopen()
+emit(answer(lambda: queue.enqueue(ACME, "new")), answer(queue._engine.sync_deferred))
+emit(answer(SHOWS_WRITE["list"]), queue.failure)
+"""
+    assert run_with_disk_faults(PROGRAM + program, "sync", "write") == ["unknown", "unknown unknown", "absent None"]

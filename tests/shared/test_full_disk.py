@@ -2,6 +2,7 @@
 
 import asyncio
 import logging
+import os
 import resource
 from contextlib import closing, contextmanager
 
@@ -89,3 +90,15 @@ def test_wait_outlasts_another_clients_failed_write(path, monkeypatch, method):
         monkeypatch.setattr(type(queue._engine), method, fail_once)
         assert queue.wait(ACME, job.job_id, 0) == job
         assert not errors
+
+
+def test_repeated_failures_do_not_each_reopen_the_store_for_writing(path):
+    """The store can be opened under this limit, but no large job fits."""
+    with Queue.open(path, shared=True) as queue:
+        limit_file_size(path, 500_000)
+        outcomes = set()
+        for _ in range(20):
+            with pytest.raises(StorageError) as raised:
+                queue.enqueue(ACME, "large", os.urandom(900_000))
+            outcomes.add(raised.value.outcome)
+        assert (outcomes, queue.list(ACME)) == ({"unknown", "none"}, [])
