@@ -29,7 +29,7 @@ from telha_queue._internal._facade cimport LeaseToken, NewJob
 
 from os import strerror
 
-from telha_queue._internal.long_filter import LongFilter
+from telha_queue.engines.long_filter import LongFilter
 from telha_queue.errors import PayloadTooLarge
 from telha_queue.shared.values import from_fields, to_fields
 

@@ -1,7 +1,7 @@
 # cython: freethreading_compatible=True
 """The compiled hot path of `Queue`: QueueBase, the clock, new jobs and lease tokens. Does not link RocksDB.
 
-Argument validation here is only a fast path for common valid values. Everything else goes to _internal/arguments.py,
+Argument validation here is only a fast path for common valid values. Everything else goes to facade/arguments.py,
 which defines the rules, raises the errors and converts subclasses to their base types. A test checks that both agree.
 """
 
@@ -221,7 +221,7 @@ cdef str HOLD = "hold"
 cdef str REFUSE = "refuse"
 
 
-# Fast paths for the functions of the same names in telha_queue/_internal/arguments.py.
+# Fast paths for the functions of the same names in telha_queue/facade/arguments.py.
 
 
 cpdef object scope_key(scope):
@@ -347,7 +347,7 @@ cpdef object kind_filter(kinds):
 
 
 # These methods are compiled because interpreter overhead would exceed the cost of their validation. Annotation typing
-# is off so that _internal/arguments.py reports wrong types, not Cython. Signatures and docstrings are repeated in
+# is off so that facade/arguments.py reports wrong types, not Cython. Signatures and docstrings are repeated in
 # telha_queue/_internal/_facade.pyi for editors; stubtest and a unit test check that the copies match.
 
 
@@ -633,7 +633,7 @@ cdef LeaseToken _fast_token(JobRecord lease):
 
 
 # Fast-path predicates, which require the GIL and accept exact types only. False does not mean invalid: the caller must
-# fall back to telha_queue/_internal/arguments.py.
+# fall back to telha_queue/facade/arguments.py.
 
 
 cdef inline Bytes _ascii(value) noexcept:
@@ -682,7 +682,7 @@ cdef inline object _spec_type():
 
 cdef object _import_modules():
     global _arguments, _scope, _spec
-    from telha_queue._internal import arguments
+    from telha_queue.facade import arguments
     from telha_queue.job import JobSpec
 
     scope_type = arguments.Scope

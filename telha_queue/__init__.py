@@ -7,7 +7,7 @@ from importlib import import_module as _import_module
 from typing import TYPE_CHECKING
 
 try:
-    from telha_queue._internal import aliases as _aliases  # noqa: F401
+    from telha_queue.facade import aliases as _aliases  # noqa: F401
 except ModuleNotFoundError as error:  # usually a clone that shadows the installed package
     error.add_note(
         f"{__path__[0]} is not compiled for this Python: "
@@ -16,9 +16,9 @@ except ModuleNotFoundError as error:  # usually a clone that shadows the install
     raise
 
 from telha_queue._internal.clock import Clock, GuardedClock
-from telha_queue._internal.connecting import connect, connect_async
 from telha_queue._internal.process import reserve_standard_descriptors as _reserve_standard_descriptors
 from telha_queue.config import QueueConfig
+from telha_queue.facade.connecting import connect, connect_async
 from telha_queue.job import Exact, Failure, JobEvent, JobRecord, JobSpec, JobState, Lease, Outcomes, ReapReport, Unique
 from telha_queue.queue import Queue
 from telha_queue.reports import RestoreReport

@@ -11,12 +11,12 @@ from collections.abc import Callable
 from functools import partial
 from typing import NamedTuple
 
-from telha_queue._internal import arguments as check
 from telha_queue._internal.clock import MAX_TIME_US, Clock
-from telha_queue._internal.waiting import sleep_until
 from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.engines.interface import Engine
 from telha_queue.errors import InvalidArgument, InvalidType, short_repr
+from telha_queue.facade import arguments as check
+from telha_queue.facade.waiting import sleep_until
 from telha_queue.job import FINISHED_STATES, KEY_BYTES, JobRecord, JobRecords, JobState, Outcomes
 from telha_queue.model.transitions import Operation
 from telha_queue.scope import SCOPE_BYTES, Scope, exact_text

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from telha_queue._internal import arguments as check
 from telha_queue.config import MAX_BATCH_BYTES
 from telha_queue.engines.interface import Engine
 from telha_queue.errors import InvalidArgument
+from telha_queue.facade import arguments as check
 
 MAX_FAMILY_BYTES = 64
 MAX_KEY_BYTES = 1024

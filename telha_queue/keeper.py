@@ -13,7 +13,6 @@ from collections.abc import Callable, Iterable
 from heapq import nsmallest
 from typing import Any, Protocol
 
-from telha_queue._internal import arguments as check
 from telha_queue._internal._facade import tokens
 from telha_queue._internal._keeper import Keeper
 from telha_queue._internal.clock import Clock, monotonic_us
@@ -21,6 +20,7 @@ from telha_queue._internal.green import OsCondition, OsThread, green_library, ha
 from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.engines.interface import Engine
 from telha_queue.errors import InvalidType, JobError, JobNotFound, LeaseConflict, StoreClosed, StoreForked
+from telha_queue.facade import arguments as check
 from telha_queue.job import JobRecord, JobState, Lease, Outcomes
 
 MIN_RENEWAL_INTERVAL_US = 1000

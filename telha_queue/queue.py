@@ -22,24 +22,9 @@ from functools import cache
 from typing import TYPE_CHECKING, Any, Self
 from uuid import UUID
 
-from telha_queue._internal import arguments as check
-from telha_queue._internal import limit_arguments as check_limit
-from telha_queue._internal import settings as setting_rules
 from telha_queue._internal._facade import QueueBase, kind_filter, new_jobs, scope_key, token, tokens, worker
-from telha_queue._internal.arguments import Failures
 from telha_queue._internal.clock import MAX_TIME_US, Clock, ForkedClock, GuardedClock
 from telha_queue._internal.process import close_queues_before_stores, reserve_standard_descriptors, unwatch, watch
-from telha_queue._internal.process_settings import ProcessSettings
-from telha_queue._internal.throttling import MayHold, throttle
-from telha_queue._internal.waiting import (
-    MAX_TICKET,
-    LeaseRequest,
-    lease_within,
-    ready_ticket,
-    ticket_time_us,
-    wait_ready,
-    wait_until_finished,
-)
 from telha_queue.bulk import Bulk, BulkReport, action_of
 from telha_queue.config import MAX_BATCH_JOBS, MAX_IDEMPOTENCY_KEY_BYTES, MAX_SECS, QueueConfig
 from telha_queue.data import Data
@@ -53,6 +38,7 @@ from telha_queue.engines.interface import (
     TransactionResult,
     kind_patterns,
 )
+from telha_queue.engines.rules import settings as setting_rules
 from telha_queue.errors import (
     ConfigError,
     InvalidArgument,
@@ -64,6 +50,20 @@ from telha_queue.errors import (
     StoreLocked,
     TooBusy,
     UnsupportedByEngine,
+)
+from telha_queue.facade import arguments as check
+from telha_queue.facade import limit_arguments as check_limit
+from telha_queue.facade.arguments import Failures
+from telha_queue.facade.process_settings import ProcessSettings
+from telha_queue.facade.throttling import MayHold, throttle
+from telha_queue.facade.waiting import (
+    MAX_TICKET,
+    LeaseRequest,
+    lease_within,
+    ready_ticket,
+    ticket_time_us,
+    wait_ready,
+    wait_until_finished,
 )
 from telha_queue.job import (
     ID_BYTES,

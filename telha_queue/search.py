@@ -16,7 +16,6 @@ from operator import itemgetter
 from time import thread_time
 from typing import NamedTuple
 
-from telha_queue._internal import arguments as check
 from telha_queue._internal._facade import scope_key
 from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue._internal.named_tuples import attribute_only
@@ -25,6 +24,7 @@ from telha_queue.config import MAX_BATCH_JOBS, MAX_IDEMPOTENCY_KEY_BYTES
 from telha_queue.engines.interface import Engine
 from telha_queue.engines.rules.limits import matches_kind
 from telha_queue.errors import InvalidArgument, InvalidType, short_repr
+from telha_queue.facade import arguments as check
 from telha_queue.job import (
     FINISHED_STATES,
     ID_BYTES,
@@ -271,7 +271,7 @@ def _timestamp(label: str, at_us: int, now_us: int) -> int:
 
 
 def _text_matcher(text: str) -> Callable[[JobRecord], bool]:
-    from telha_queue._internal.row_text import folded, row_text
+    from telha_queue.facade.row_text import folded, row_text
 
     wanted = folded(text)
     if not wanted.strip():

@@ -6,13 +6,13 @@ from collections.abc import Callable, Iterable
 from typing import Any, NamedTuple, Self
 from uuid import UUID
 
-from telha_queue._internal import arguments as check
 from telha_queue._internal._facade import new_job, new_jobs, scope_key, token
 from telha_queue._internal.named_tuples import field_values
 from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS
 from telha_queue.data import row_key
 from telha_queue.engines.interface import DataWrite, JobGroup, JobRecords, JobUpdate, NewJob, TransactionResult
 from telha_queue.errors import InvalidArgument, PayloadTooLarge
+from telha_queue.facade import arguments as check
 from telha_queue.job import JobRecord, JobSpec, Lease
 from telha_queue.model.transitions import Command, Operation
 from telha_queue.scope import Scope

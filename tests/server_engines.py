@@ -19,13 +19,13 @@ from typing import Any
 import grpc
 import trustme
 
-from telha_queue._internal.wakeup_queue import WakeupQueue
 from telha_queue.client.address import ServerAddress
 from telha_queue.client.engine import ServerEngine
 from telha_queue.client.local_transport import LocalTransport
 from telha_queue.client.transport import Transport
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import Engine
+from telha_queue.facade.wakeup_queue import WakeupQueue
 from telha_queue.queue import Queue
 from telha_queue.server.access import OWNER
 from telha_queue.server.address import Address, Exposure

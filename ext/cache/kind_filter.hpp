@@ -23,7 +23,7 @@ struct KindPattern {
   }
 };
 
-// The patterns of a long filter, built by telha_queue/_internal/long_filter.py: the marker, a SHA-256 digest, the width
+// The patterns of a long filter, built by telha_queue/engines/long_filter.py: the marker, a SHA-256 digest, the width
 // of an entry, and the entries. They are sorted, and no two match the same kind.
 struct KindTable {
   static constexpr char kMarker = '\xff';  // never the size of a pattern

@@ -1,6 +1,6 @@
 """The common valid arguments, which the fast paths of `Queue` and of the shared-mode owner accept without Python code.
 
-False does not mean invalid: the caller must fall back to telha_queue/_internal/arguments.py, which defines the rules
+False does not mean invalid: the caller must fall back to telha_queue/facade/arguments.py, which defines the rules
 and raises the errors.
 """
 

@@ -1,1 +1,1 @@
-"""Private helpers, and the extension modules that are compiled from ext/. Nothing here is public API."""
+"""The extension modules that are compiled from ext/, and utilities that know nothing of jobs. Nothing here is public API."""

@@ -6,10 +6,10 @@ from uuid import UUID
 
 from typing_extensions import disjoint_base
 
-from telha_queue._internal.arguments import Failures
 from telha_queue._internal.clock import ForkedClock
 from telha_queue.engines.interface import Engine, Kinds
 from telha_queue.errors import InvalidArgument
+from telha_queue.facade.arguments import Failures
 from telha_queue.job import JobRecord, JobRecords, JobSpec, KindArgument, Lease, Outcomes, Unique
 from telha_queue.scope import Scope
 

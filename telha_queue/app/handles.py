@@ -7,9 +7,9 @@ from contextlib import suppress
 from typing import Any, Generic, TypeVar
 from uuid import UUID
 
-from telha_queue._internal import arguments as check
 from telha_queue.app.source import QueueSource
 from telha_queue.errors import InvalidType, JobFailed, NotEnded
+from telha_queue.facade import arguments as check
 from telha_queue.job import JobRecord, JobState, shown_error
 from telha_queue.scope import Scope
 from telha_queue.worker.task import Task

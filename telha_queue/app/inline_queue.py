@@ -10,10 +10,10 @@ from contextlib import nullcontext
 from contextvars import copy_context
 from uuid import UUID
 
-from telha_queue._internal import arguments as check
 from telha_queue.config import QueueConfig
 from telha_queue.engines.memory import MemoryEngine
 from telha_queue.errors import NotEnded
+from telha_queue.facade import arguments as check
 from telha_queue.job import FINISHED_STATES, JobRecord
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope

@@ -8,10 +8,10 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Self
 
-from telha_queue._internal.connecting import connect
 from telha_queue._internal.postgres_url import is_postgres_url, may_contain_password
 from telha_queue.config import QueueConfig
 from telha_queue.errors import ConfigError, short_repr
+from telha_queue.facade.connecting import connect
 from telha_queue.queue import Queue
 
 _ADDRESS = re.compile(r"unix:.*|[^/]+:[0-9]+|\s*[a-z][a-z0-9+]*://.*", re.ASCII | re.DOTALL | re.IGNORECASE)

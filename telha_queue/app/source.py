@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from telha_queue._internal.queue_cache import QueueCache
 from telha_queue.app.inline_queue import InlineQueue
 from telha_queue.app.location import Location
 from telha_queue.app.waiting import Waiters
 from telha_queue.errors import InvalidArgument, InvalidType
+from telha_queue.facade.queue_cache import QueueCache
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.worker.logs import current_job as running_record

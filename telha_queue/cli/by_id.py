@@ -10,7 +10,6 @@ from uuid import UUID
 
 import click
 
-from telha_queue._internal import celery_messages
 from telha_queue.cli import exits, tables
 from telha_queue.cli.connection import is_remote, open_queue
 from telha_queue.cli.hints import command_hint
@@ -22,6 +21,7 @@ from telha_queue.errors import (
     PermissionDenied,
     UnsupportedByEngine,
 )
+from telha_queue.facade import celery_messages
 from telha_queue.job import JobRecord, JobState
 from telha_queue.render import celery_tasks, describe, lookup, scopes
 from telha_queue.render.text import printable

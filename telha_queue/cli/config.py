@@ -9,11 +9,11 @@ from typing import Any
 
 import click
 
-from telha_queue._internal import settings as rules
 from telha_queue.cli import tables
 from telha_queue.cli.connection import settings_queue
 from telha_queue.cli.options import create_option, queue_options
 from telha_queue.config import _parse as parse_setting
+from telha_queue.engines.rules import settings as rules
 from telha_queue.errors import ConfigError
 from telha_queue.render.text import duration, printable
 from telha_queue.reports import Setting

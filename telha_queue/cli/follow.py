@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING
 
 import click
 
-from telha_queue._internal import celery_messages
 from telha_queue.causes import headline
 from telha_queue.cli import arguments, exits
 from telha_queue.cli.by_id import find_job_or_task
@@ -19,6 +18,7 @@ from telha_queue.cli.options import queue_options
 from telha_queue.cli.output_file import open_output
 from telha_queue.config import MAX_SECS
 from telha_queue.errors import NotEnded, StoreLocked
+from telha_queue.facade import celery_messages
 from telha_queue.job import JobState
 from telha_queue.render import describe, scopes
 from telha_queue.render.text import printable

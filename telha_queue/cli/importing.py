@@ -19,7 +19,6 @@ from uuid import UUID
 
 import click
 
-from telha_queue._internal.arguments import new_job
 from telha_queue._internal.named_tuples import field_values
 from telha_queue.cli import exits, job_lines, tables
 from telha_queue.cli.connection import open_queue
@@ -40,6 +39,7 @@ from telha_queue.errors import (
     PermissionDenied,
     UniqueConflict,
 )
+from telha_queue.facade.arguments import new_job
 from telha_queue.job import JobRecord, JobSpec, JobState, Outcomes
 from telha_queue.render import scopes
 from telha_queue.render.text import plural

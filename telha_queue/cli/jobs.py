@@ -12,7 +12,6 @@ from uuid import UUID
 
 import click
 
-from telha_queue._internal import celery_messages
 from telha_queue.cli import arguments, exits, tables
 from telha_queue.cli.by_id import change_each, find_job_or_task
 from telha_queue.cli.connection import open_queue
@@ -23,6 +22,7 @@ from telha_queue.cli.tables import now_us
 from telha_queue.cli.workflows import WorkflowParts
 from telha_queue.config import HARD_PAYLOAD_BYTES, MAX_ATTEMPTS
 from telha_queue.errors import JobNotFound
+from telha_queue.facade import celery_messages
 from telha_queue.job import CONFLICTS, POLICIES
 from telha_queue.limits import MAX_COST
 from telha_queue.render import celery_tasks, describe, scopes, waiting, workflows

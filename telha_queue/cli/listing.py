@@ -10,11 +10,11 @@ from uuid import UUID
 
 import click
 
-from telha_queue._internal import celery_messages
 from telha_queue.cli import arguments, exits, filters, tables
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.options import queue_options
 from telha_queue.cli.tables import now_us
+from telha_queue.facade import celery_messages
 from telha_queue.job import JobRecord
 from telha_queue.render import celery_tasks, describe, scopes, waiting
 from telha_queue.render.internal import without_internal

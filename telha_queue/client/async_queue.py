@@ -11,13 +11,13 @@ from collections.abc import Awaitable, Callable, Coroutine, Generator
 from functools import wraps
 from typing import Any, Concatenate, Generic, NoReturn, ParamSpec, Self, TypeVar
 
-from telha_queue._internal.operations import OPERATIONS, AsyncOperations
 from telha_queue._internal.process import unwatch
 from telha_queue.client.async_keeper import TaskKeeper
 from telha_queue.client.greenlets import run
 from telha_queue.config import QueueConfig
 from telha_queue.data import Data
 from telha_queue.errors import InvalidArgument, InvalidType
+from telha_queue.facade.operations import OPERATIONS, AsyncOperations
 from telha_queue.job import JobRecord
 from telha_queue.keeper import LeaseKeeper
 from telha_queue.queue import Queue

@@ -11,7 +11,6 @@ from typing import Any
 
 import grpc
 
-from telha_queue._internal.arguments import timestamp_us
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue._internal.unix_socket import LENGTH_RULE, is_addressable
 from telha_queue.client.address import UNIX, ServerAddress
@@ -24,6 +23,7 @@ from telha_queue.client.local_transport import LocalTransport
 from telha_queue.client.transport import Transport
 from telha_queue.config import ENV_PREFIX, QueueConfig
 from telha_queue.errors import ConfigError, short_repr
+from telha_queue.facade.arguments import timestamp_us
 from telha_queue.queue import Queue
 
 _ADDRESS = re.compile(r"unix:.+|[^/\s]+:[0-9]{1,5}", re.ASCII)

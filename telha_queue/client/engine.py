@@ -12,7 +12,6 @@ from pathlib import Path
 from typing import Any, Never, TypeVar
 from uuid import UUID
 
-from telha_queue._internal import arguments as check
 from telha_queue._internal._wire import pack_jobs, pack_new_jobs, pack_tokens
 from telha_queue.client.transport import Transport
 from telha_queue.data import split_key
@@ -41,6 +40,8 @@ from telha_queue.engines.interface import (
 )
 from telha_queue.engines.separate_calls import finish_in_halves, finish_separately
 from telha_queue.errors import InvalidArgument, InvalidType, JobError, JobNotFound, NotEnded, UnsupportedByEngine
+from telha_queue.facade import arguments as check
+from telha_queue.facade.tickets import TICKET_BITS
 from telha_queue.job import KEY_BYTES, DeadJob, JobRecord, JobState, ReapReport, position_at
 from telha_queue.model.transitions import Command, Operation
 from telha_queue.queue import Queue
@@ -72,7 +73,6 @@ from telha_queue.wire.jobs import new_job_message, outcomes_of, record_of, recor
 from telha_queue.wire.limits import limit_message, limit_of, number_fields, override_of, usages_of
 from telha_queue.wire.messages import METERED
 from telha_queue.wire.settings import configure_request, settings_of
-from telha_queue.wire.tickets import TICKET_BITS
 from telha_queue.wire.values import actor_and_reason, kinds_message, lease_message, scope_of
 from telha_queue.wire.workers import worker_message, worker_of
 

@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING, Any
 
 import grpc
 
-from telha_queue._internal import arguments as check
 from telha_queue._internal._facade import scope_key
 from telha_queue.client.async_engine import AsyncEngine
 from telha_queue.client.async_queue import AsyncQueue
@@ -18,6 +17,7 @@ from telha_queue.client.greenlets import run
 from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.engines.interface import JobRecords
 from telha_queue.errors import InvalidType, JobError
+from telha_queue.facade import arguments as check
 from telha_queue.wire import messages
 from telha_queue.wire.values import kinds_message
 

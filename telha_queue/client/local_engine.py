@@ -22,9 +22,9 @@ from telha_queue.engines.interface import (
     Results,
 )
 from telha_queue.errors import JobError
+from telha_queue.facade.tickets import pack_ticket
 from telha_queue.job import JobRecord
 from telha_queue.shared.protocol import encode_terms
-from telha_queue.wire.tickets import pack_ticket
 
 
 def _forwarded(name: str) -> Callable[..., Any]:

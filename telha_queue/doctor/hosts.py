@@ -6,9 +6,9 @@ from collections.abc import Callable, Sequence
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, Never, cast
 
-from telha_queue._internal.settings import STORABLE
 from telha_queue.doctor.mounts import file_system_type
 from telha_queue.doctor.results import NotApplicable, Unknown
+from telha_queue.engines.rules.settings import STORABLE
 from telha_queue.errors import JobError, UnsupportedByEngine
 from telha_queue.queue import Queue
 from telha_queue.render.disk import DiskUsage, directory_of, directory_usage

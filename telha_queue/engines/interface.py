@@ -19,7 +19,7 @@ from typing import Any, NamedTuple, Protocol
 from telha_queue._internal._facade import LeaseToken as LeaseToken
 from telha_queue._internal._facade import NewJob as NewJob
 from telha_queue._internal._keeper import Renewer
-from telha_queue._internal.long_filter import LongFilter
+from telha_queue.engines.long_filter import LongFilter
 from telha_queue.job import Cause, Exact, JobRecord, JobState, ReapReport, Recovered
 from telha_queue.job import JobRecords as JobRecords
 from telha_queue.job import Outcomes as Outcomes
@@ -499,7 +499,7 @@ class Engine(Protocol):
     def weights(self) -> Weights:
         """Return the weights other than 1, in key order."""
 
-    # Settings. _internal/settings.py has their rules.
+    # Settings. engines/rules/settings.py has their rules.
 
     def configure(self, values: Mapping[str, Any]) -> None:
         """Store validated settings atomically and apply them. None removes one.

@@ -6,13 +6,13 @@ from collections.abc import Callable
 from functools import partial
 from typing import Self, TypeVar
 
-from telha_queue._internal import arguments as check
 from telha_queue._internal.clock import Clock
 from telha_queue.config import QueueConfig
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.engine import ObservingEngine, PostgresEngine
 from telha_queue.engines.postgres.migration import existing_version
 from telha_queue.errors import InvalidArgument
+from telha_queue.facade import arguments as check
 from telha_queue.job import Outcomes, ReapReport
 from telha_queue.postgres.application import TransactionalQueue, run_blocking
 from telha_queue.queue import Leases, Queue

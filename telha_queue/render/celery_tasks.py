@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 from typing import Any, Protocol
 
-from telha_queue._internal.celery_messages import (
+from telha_queue.facade.celery_messages import (
     ID_HEADER,
     CeleryTask,
 )

@@ -6,8 +6,8 @@ import base64
 import codecs
 from typing import Any, NamedTuple
 
-from telha_queue._internal import celery_messages
-from telha_queue._internal.row_text import error_line as error_line
+from telha_queue.facade import celery_messages
+from telha_queue.facade.row_text import error_line as error_line
 from telha_queue.job import UNTIL, DeadJob, JobEvent, JobRecord, JobState, dead_reason_label, shown_error
 from telha_queue.render import scopes
 from telha_queue.render.parse import STATUSES

@@ -8,11 +8,11 @@ from collections.abc import Sequence
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any, Protocol, TypeVar, cast
 
-from telha_queue._internal.arguments import kind_filter
 from telha_queue.config import MAX_BATCH_JOBS, MAX_KINDS
 from telha_queue.data import MAX_SCAN, Data
 from telha_queue.engines.rules.limits import matches_kind
 from telha_queue.errors import InvalidScope, PermissionDenied, UnsupportedByEngine
+from telha_queue.facade.arguments import kind_filter
 from telha_queue.job import Exact, JobRecord, JobState, KindArgument, position_of
 from telha_queue.render.counts import STATES
 from telha_queue.scope import Scope

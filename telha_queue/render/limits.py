@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import Any
 
-from telha_queue._internal.arguments import kind_filter
 from telha_queue._internal.overriding import with_override
 from telha_queue.config import CONTROL_KINDS
 from telha_queue.engines.rules.limits import matches_kind
+from telha_queue.facade.arguments import kind_filter
 from telha_queue.job import JobRecord
 from telha_queue.limits import Limit, LimitOverride, LimitUsage, Rate
 from telha_queue.render import kinds, scopes

@@ -6,8 +6,8 @@ from collections.abc import Iterable
 from typing import Protocol
 from uuid import UUID
 
-from telha_queue._internal.arguments import id_prefix
 from telha_queue.errors import InvalidArgument, JobNotFound, PermissionDenied, short_repr
+from telha_queue.facade.arguments import id_prefix
 from telha_queue.job import JobRecord
 from telha_queue.render import describe, parse
 from telha_queue.scope import Scope

@@ -7,10 +7,10 @@ from collections.abc import Iterable, Iterator
 from itertools import chain
 from typing import Any, NamedTuple, Protocol
 
-from telha_queue._internal.arguments import kind_filter
 from telha_queue.config import MAX_FILTER_KINDS, MAX_KINDS
 from telha_queue.engines.rules.limits import matches_kind
 from telha_queue.errors import UnsupportedByEngine
+from telha_queue.facade.arguments import kind_filter
 from telha_queue.job import Exact, JobRecord, JobState, KindArgument
 from telha_queue.limits import Limit
 from telha_queue.render import kinds, scopes

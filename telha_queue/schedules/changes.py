@@ -11,7 +11,6 @@ from contextlib import contextmanager, suppress
 from typing import Any, Literal, TypeVar, cast
 from uuid import UUID
 
-from telha_queue._internal import arguments as check
 from telha_queue.config import SCHEDULE_KIND
 from telha_queue.errors import (
     BacklogFull,
@@ -26,6 +25,7 @@ from telha_queue.errors import (
     TooBusy,
     UniqueConflict,
 )
+from telha_queue.facade import arguments as check
 from telha_queue.job import JobRecord, JobSpec, JobState, Unique, listed_at
 from telha_queue.queue import Queue
 from telha_queue.render import scopes

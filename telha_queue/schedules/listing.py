@@ -9,11 +9,11 @@ from operator import attrgetter, itemgetter
 from typing import NamedTuple
 from uuid import UUID
 
-from telha_queue._internal import arguments as check
-from telha_queue._internal.operations import Operations
 from telha_queue._internal.text import clipped
 from telha_queue.config import MAX_BATCH_JOBS, SCHEDULE_KIND
 from telha_queue.errors import CorruptRecord, InvalidArgument, JobNotFound, ScheduleNotFound
+from telha_queue.facade import arguments as check
+from telha_queue.facade.operations import Operations
 from telha_queue.job import Exact, JobRecord, JobState, shown_error
 from telha_queue.queue import Queue
 from telha_queue.render import scopes

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from telha_queue._internal.operations import OPERATIONS, Permission
 from telha_queue.errors import InvalidArgument, PermissionDenied
+from telha_queue.facade.operations import OPERATIONS, Permission
 from telha_queue.scope import Scope
 
 __all__ = ["NAME_SEPARATOR", "OWNER", "Permission", "Principal"]

@@ -6,8 +6,8 @@ from collections.abc import Callable, Iterable
 from contextlib import suppress
 from typing import Any
 
-from telha_queue._internal import arguments as check
 from telha_queue.errors import InvalidArgument, JobError, PermissionDenied, UniqueConflict
+from telha_queue.facade import arguments as check
 from telha_queue.job import JobSpec, Unique
 from telha_queue.server.access import Permission, Principal
 from telha_queue.server.redaction import redacted

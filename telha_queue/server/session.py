@@ -1,6 +1,6 @@
 """Sessions: the queue behind one principal's permissions. All authorization happens here.
 
-`telha_queue/_internal/operations.py` declares the permission and the check for each operation. `redaction.py` defines
+`telha_queue/facade/operations.py` declares the permission and the check for each operation. `redaction.py` defines
 what a caller without the read permission sees of a reply.
 """
 
@@ -19,10 +19,6 @@ from uuid import UUID
 
 from telha_queue import Outcomes
 from telha_queue._internal._facade import LeaseToken
-from telha_queue._internal.arguments import blob, integer, worker, worker_schedules
-from telha_queue._internal.limit_arguments import limit_name, page_key, throttle_us
-from telha_queue._internal.operations import OPERATIONS, Check, Operations
-from telha_queue._internal.wakeup_queue import WakeupQueue, always_connected
 from telha_queue.bulk import BulkReport
 from telha_queue.config import MAX_FILTER_KINDS, QueueConfig
 from telha_queue.data import MAX_KEY_BYTES, STEPS_FAMILY, Data, Rows
@@ -36,6 +32,10 @@ from telha_queue.errors import (
     UniqueConflict,
     UnsupportedByEngine,
 )
+from telha_queue.facade.arguments import blob, integer, worker, worker_schedules
+from telha_queue.facade.limit_arguments import limit_name, page_key, throttle_us
+from telha_queue.facade.operations import OPERATIONS, Check, Operations
+from telha_queue.facade.wakeup_queue import WakeupQueue, always_connected
 from telha_queue.job import Exact, Failure, JobRecord, JobSpec, KindArgument, Lease
 from telha_queue.limits import Limit, LimitOverride, LimitUsage, WaitReason
 from telha_queue.queue import MAX_LIST, Queue

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import os
 
-from telha_queue._internal import arguments as check
 from telha_queue.errors import InvalidPath, path_error
+from telha_queue.facade import arguments as check
 from telha_queue.queue import Queue
 from telha_queue.reports import SnapshotReport
 

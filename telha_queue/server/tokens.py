@@ -18,10 +18,10 @@ import time
 from collections.abc import Callable, Iterable
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from telha_queue._internal import arguments as check
 from telha_queue._internal.token_document import DAMAGE_ERRORS, TokenDocument
 from telha_queue._internal.token_document import FILE_NAME as FILE_NAME
 from telha_queue.errors import ConfigError, InvalidArgument, JobError, StorageError, Unauthenticated
+from telha_queue.facade import arguments as check
 from telha_queue.render.parse import scope_of
 from telha_queue.render.scopes import label
 from telha_queue.scope import Scope

@@ -23,7 +23,6 @@ from typing import Any
 
 from telha_queue import __version__
 from telha_queue._internal._loop import Connection, Loop, Route
-from telha_queue._internal.arguments import blob
 from telha_queue._internal.directory import DirectoryHandle
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue._internal.unix_socket import SocketFile
@@ -31,6 +30,7 @@ from telha_queue.config import MAX_BATCH_BYTES
 from telha_queue.engines.rocks import RocksEngine, build_info
 from telha_queue.engines.rocks.snapshots import take_snapshot
 from telha_queue.errors import InvalidPath, JobError, PermissionDenied, StorageError, TooBusy, short_repr
+from telha_queue.facade.arguments import blob
 from telha_queue.queue import Queue
 from telha_queue.shared.election import require_files
 from telha_queue.shared.inheritance import allowances

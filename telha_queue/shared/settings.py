@@ -6,8 +6,8 @@ import os
 from collections.abc import Mapping
 from typing import Any
 
-from telha_queue._internal.settings import STORABLE
 from telha_queue.config import ENV_PREFIX, QueueConfig
+from telha_queue.engines.rules.settings import STORABLE
 from telha_queue.errors import short_repr
 from telha_queue.reports import Setting
 

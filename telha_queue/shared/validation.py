@@ -1,7 +1,7 @@
 """Validation of the engine calls that arrive on the shared-mode socket.
 
 A client's `Queue` has validated them already, but engines trust their arguments, so the owner applies the rules of
-_internal/arguments.py again. A check returns the value to use. The loop reports its TypeError or the like as
+facade/arguments.py again. A check returns the value to use. The loop reports its TypeError or the like as
 InvalidType.
 """
 
@@ -12,13 +12,9 @@ from functools import lru_cache, partial
 from typing import Any
 from uuid import UUID
 
-from telha_queue._internal import arguments as check
-from telha_queue._internal import limit_arguments
 from telha_queue._internal._facade import results_of, worker
 from telha_queue._internal._loop import check_each, check_job, check_jobs, check_optional, check_token
 from telha_queue._internal.clock import MAX_TIME_US
-from telha_queue._internal.long_filter import bounded_cache, decompress
-from telha_queue._internal.settings import validate as validate_settings
 from telha_queue.config import (
     MAX_BATCH_BYTES,
     MAX_BATCH_JOBS,
@@ -44,7 +40,11 @@ from telha_queue.engines.interface import (
     Results,
     kind_patterns,
 )
+from telha_queue.engines.long_filter import bounded_cache, decompress
+from telha_queue.engines.rules.settings import validate as validate_settings
 from telha_queue.errors import InvalidArgument, InvalidType, PayloadTooLarge, short_repr
+from telha_queue.facade import arguments as check
+from telha_queue.facade import limit_arguments
 from telha_queue.job import (
     CONFLICTS,
     DEBOUNCE,

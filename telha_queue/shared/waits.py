@@ -11,11 +11,11 @@ from dataclasses import dataclass, field
 from functools import partial
 
 from telha_queue._internal._loop import Connection
-from telha_queue._internal.wakeup_queue import Waiter, WakeupQueue
 from telha_queue.engines.interface import Kinds, kind_patterns
+from telha_queue.facade.tickets import COUNTER_MASK, TICKET_BITS, pack_ticket, unpack_time_us
+from telha_queue.facade.wakeup_queue import Waiter, WakeupQueue
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
-from telha_queue.wire.tickets import COUNTER_MASK, TICKET_BITS, pack_ticket, unpack_time_us
 
 
 @dataclass

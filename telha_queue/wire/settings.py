@@ -6,7 +6,7 @@ import json
 from collections.abc import Mapping
 from typing import Any
 
-from telha_queue._internal.settings import STORABLE, validate
+from telha_queue.engines.rules.settings import STORABLE, validate
 from telha_queue.errors import ConfigError, short_repr
 from telha_queue.reports import Setting
 from telha_queue.wire import messages

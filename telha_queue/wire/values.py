@@ -10,9 +10,9 @@ from functools import lru_cache
 from typing import TYPE_CHECKING, Any
 from uuid import UUID
 
-from telha_queue._internal.long_filter import MAX_CACHED_FILTERS, LongFilter
 from telha_queue._internal.text import unprintable
 from telha_queue.config import MAX_FILTER_KINDS, MAX_KIND_BYTES, MAX_KINDS
+from telha_queue.engines.long_filter import MAX_CACHED_FILTERS, LongFilter
 from telha_queue.errors import InvalidArgument, InvalidScope
 from telha_queue.job import ID_BYTES, Exact, Lease
 from telha_queue.reports import MAX_ACTOR_BYTES

@@ -5,9 +5,9 @@ from __future__ import annotations
 import threading
 from contextlib import suppress
 
-from telha_queue._internal.limit_matching import LimitSpec, record_limit_key
-from telha_queue._internal.throttling import held_keys
 from telha_queue.errors import JobError
+from telha_queue.facade.limit_matching import LimitSpec, record_limit_key
+from telha_queue.facade.throttling import held_keys
 from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
 from telha_queue.worker.outcome import Requeued

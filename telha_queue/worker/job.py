@@ -15,9 +15,9 @@ from typing import Any
 from uuid import UUID
 
 from telha_queue._internal._worker import JobBase
-from telha_queue._internal.arguments import progress
-from telha_queue._internal.limit_arguments import reported_cost
 from telha_queue.errors import InvalidArgument, JobError, JobNotFound, LeaseConflict, UnsupportedByEngine
+from telha_queue.facade.arguments import progress
+from telha_queue.facade.limit_arguments import reported_cost
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.transaction import Transaction

@@ -12,8 +12,8 @@ import threading
 from collections.abc import Callable
 from contextlib import suppress
 
-from telha_queue._internal.limit_matching import LimitSpec, record_limit_key
 from telha_queue.errors import JobError, StorageError, UnsupportedByEngine
+from telha_queue.facade.limit_matching import LimitSpec, record_limit_key
 from telha_queue.queue import Queue
 from telha_queue.worker.lease_monitor import LeaseMonitor
 from telha_queue.worker.outcome import Outcome

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable
 from uuid import UUID
 
-from telha_queue._internal.operations import Permission
 from telha_queue.config import SIGNAL_KIND
 from telha_queue.errors import ConfigError, JobError, PermissionDenied, UnsupportedByEngine
+from telha_queue.facade.operations import Permission
 from telha_queue.job import Lease
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope

@@ -5,9 +5,9 @@ from __future__ import annotations
 from copy import copy
 from typing import Any, NamedTuple
 
-from telha_queue._internal import arguments as check
 from telha_queue.config import MAX_SECS, QueueConfig
 from telha_queue.errors import ConfigError, InvalidArgument
+from telha_queue.facade import arguments as check
 from telha_queue.job import JobRecord
 from telha_queue.worker.outcome import Failed
 from telha_queue.worker.retry_classification import ErrorRules

@@ -13,7 +13,6 @@ import time
 from collections.abc import Callable, Sequence
 from typing import Any, NamedTuple
 
-from telha_queue._internal.limit_matching import is_metered, kinds_under
 from telha_queue.config import MAX_KINDS
 from telha_queue.errors import (
     InvalidArgument,
@@ -24,6 +23,7 @@ from telha_queue.errors import (
     Unauthenticated,
     UnsupportedByEngine,
 )
+from telha_queue.facade.limit_matching import is_metered, kinds_under
 from telha_queue.job import Exact, JobRecord
 from telha_queue.keeper import LeaseKeeper
 from telha_queue.queue import Queue

@@ -12,11 +12,11 @@ import secrets
 from typing import Any, NamedTuple
 from uuid import UUID
 
-from telha_queue._internal import arguments as check
 from telha_queue._internal._facade import new_job
 from telha_queue._internal.named_tuples import field_values
 from telha_queue.config import CONTROL_KINDS, HARD_PAYLOAD_BYTES, MAX_ATTEMPTS, MAX_US, SCHEDULE_KIND, TRACE_HEADERS
 from telha_queue.errors import ConfigError, InvalidArgument, InvalidType, PayloadTooLarge, short_repr
+from telha_queue.facade import arguments as check
 from telha_queue.job import UNTIL_DONE, JobRecord, JobSpec, Unique
 from telha_queue.worker.cron import Cron, Interval, Schedule, check_misfire
 

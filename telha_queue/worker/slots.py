@@ -15,8 +15,8 @@ from functools import lru_cache, partial
 from itertools import chain
 from typing import NamedTuple
 
-from telha_queue._internal.long_filter import MAX_CACHED_FILTERS
 from telha_queue.config import MAX_BATCH_JOBS, SCHEDULE_KIND
+from telha_queue.engines.long_filter import MAX_CACHED_FILTERS
 from telha_queue.errors import ConfigError
 from telha_queue.job import Exact
 from telha_queue.worker.lanes import Lane, Permits, Share

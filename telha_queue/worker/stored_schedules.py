@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from contextlib import suppress
 
-from telha_queue._internal.operations import Operations
 from telha_queue.config import MAX_BATCH_BYTES, SCHEDULE_KIND
 from telha_queue.errors import (
     BacklogFull,
@@ -19,6 +18,7 @@ from telha_queue.errors import (
     PermissionDenied,
     UniqueConflict,
 )
+from telha_queue.facade.operations import Operations
 from telha_queue.job import JobState
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope

@@ -20,10 +20,10 @@ from enum import Enum
 from typing import Any, Concatenate, Generic, ParamSpec, Protocol, Self, TypeVar, cast, overload
 from uuid import UUID
 
-from telha_queue._internal import arguments as check
 from telha_queue._internal._worker import Binder
 from telha_queue.config import MAX_BATCH_JOBS, MAX_KIND_BYTES
 from telha_queue.errors import ConfigError, InvalidArgument
+from telha_queue.facade import arguments as check
 from telha_queue.job import JobRecord, JobSpec, Unique
 from telha_queue.limits import MAX_COST
 from telha_queue.queue import Queue

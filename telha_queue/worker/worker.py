@@ -26,7 +26,6 @@ from collections.abc import Iterable, Mapping, Sequence
 from contextlib import ExitStack, closing, suppress
 from typing import Any, Self, cast
 
-from telha_queue._internal import arguments as check
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue.config import MAX_FILTER_KINDS
 from telha_queue.errors import (
@@ -39,6 +38,7 @@ from telha_queue.errors import (
     TooBusy,
     Unauthenticated,
 )
+from telha_queue.facade import arguments as check
 from telha_queue.job import JobRecord, JobState
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope

@@ -11,10 +11,10 @@ from contextlib import suppress
 from typing import Any
 from uuid import UUID
 
-from telha_queue._internal import arguments as check
 from telha_queue.config import SIGNAL_KIND, WAKE_KIND
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import InvalidArgument, InvalidTransition, JobNotFound
+from telha_queue.facade import arguments as check
 from telha_queue.job import JobRecord, JobSpec, JobState, Unique
 from telha_queue.worker import JSON, BadPayload, Job, Permanent, task
 from telha_queue.workflows.children import cancel_children

@@ -7,10 +7,10 @@ from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from typing import NoReturn
 
-from telha_queue._internal import arguments as check
 from telha_queue.config import MAX_SECS
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import BacklogFull, InvalidArgument, JobError, PayloadTooLarge
+from telha_queue.facade import arguments as check
 from telha_queue.job import JobSpec
 from telha_queue.transaction import Transaction
 from telha_queue.worker import ErrorRules, Job, Permanent, Released, Retry

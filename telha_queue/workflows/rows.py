@@ -12,7 +12,7 @@ from telha_queue.job import JobRecord
 from telha_queue.scope import Scope
 
 if TYPE_CHECKING:
-    from telha_queue._internal.operations import Operations
+    from telha_queue.facade.operations import Operations
     from telha_queue.queue import Queue
 
     Source = Queue | Operations

@@ -7,8 +7,8 @@ from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 from uuid import UUID
 
-from telha_queue._internal import arguments as check
 from telha_queue.errors import InvalidArgument, InvalidTransition, InvalidType, PermissionDenied, UnsupportedByEngine
+from telha_queue.facade import arguments as check
 from telha_queue.job import JobRecord, JobState
 from telha_queue.scope import Scope
 from telha_queue.worker import JSON

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any
 
-from telha_queue._internal import arguments as check
 from telha_queue.config import SIGNAL_KIND
 from telha_queue.errors import ConfigError, InvalidArgument
+from telha_queue.facade import arguments as check
 from telha_queue.job import Exact, JobRecord, JobState
 from telha_queue.queue import MAX_LIST
 from telha_queue.worker import BadPayload, Job

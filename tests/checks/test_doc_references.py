@@ -8,9 +8,9 @@ from pathlib import Path
 import pytest
 
 from telha_queue import errors, workflows
-from telha_queue._internal import arguments
-from telha_queue._internal.aliases import MOVED_MODULES
 from telha_queue.config import QueueConfig
+from telha_queue.facade import arguments
+from telha_queue.facade.aliases import MOVED_MODULES
 from tests.checks.pages import ROOT, SUFFIXES, page, quoted
 
 PATTERNS = ("*.md", "docs/**/*.md", "ext/**/*.md", "demo/*.md", "bench/**/*.md", "tests/torture/*.md")

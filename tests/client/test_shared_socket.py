@@ -14,11 +14,11 @@ import pytest
 from telha_queue import Failure, JobSpec, JobState, Queue, Scope
 from telha_queue.client.transport import Transport
 from telha_queue.errors import PayloadTooLarge, PermissionDenied, ServerUnreachable, StorageError, Unauthenticated
+from telha_queue.facade.tickets import COUNTER_MASK
 from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
 from telha_queue.shared import protocol
 from telha_queue.shared.protocol import SOCKET_NAME, Channel
-from telha_queue.wire.tickets import COUNTER_MASK
 from tests.client.conftest import ACME, RestartableServer, run_life_cycle
 
 Connect = Callable[..., Any]

@@ -202,7 +202,7 @@ def test_token_revoked_during_wait_receives_no_jobs(served: RestartableServer, m
         served.queue.enqueue(ACME, "mail")
         return True
 
-    monkeypatch.setattr("telha_queue._internal.wakeup_queue.WakeupQueue.wait_as", revoke_and_enqueue)
+    monkeypatch.setattr("telha_queue.facade.wakeup_queue.WakeupQueue.wait_as", revoke_and_enqueue)
     with telha_queue.connect(served.address, token=token) as queue, pytest.raises(Unauthenticated):
         next(iter(LeaseStream(queue, ACME, worker_id="w")))
     assert [job.lease_generation for job in served.queue.list(ACME)] == [0]

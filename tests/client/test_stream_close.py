@@ -6,8 +6,8 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 import telha_queue
-from telha_queue._internal.wakeup_queue import WakeupQueue
 from telha_queue.client import LeaseStream
+from telha_queue.facade.wakeup_queue import WakeupQueue
 from tests.client.conftest import ACME
 from tests.conftest import TIMEOUT_SECS
 

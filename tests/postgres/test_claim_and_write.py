@@ -6,11 +6,11 @@ from unittest.mock import patch
 import pytest
 
 from telha_queue import JobState
-from telha_queue._internal import settings
 from telha_queue.engines.postgres import base, leasing
 from telha_queue.engines.postgres.lease_cache import LeaseCache
 from telha_queue.engines.postgres.rows import ROW_COLUMNS, read_row
 from telha_queue.engines.postgres.write import Write
+from telha_queue.engines.rules import settings
 from telha_queue.errors import CorruptRecord, LeaseConflict, StorageError
 from tests.postgres.engines import NOW, SCOPE, TTL, enqueue, ids_of, lease, open_engine, token_of
 

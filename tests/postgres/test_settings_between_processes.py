@@ -7,8 +7,8 @@ from contextlib import ExitStack
 import pytest
 
 from telha_queue import JobState, Queue, QueueConfig, Scope, connect, connect_async
-from telha_queue._internal import settings as rules
 from telha_queue.copying import copy_queue
+from telha_queue.engines.rules import settings as rules
 from telha_queue.errors import ConfigError
 from telha_queue.reports import Setting
 from tests.polling import wait_until

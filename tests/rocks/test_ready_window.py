@@ -18,8 +18,8 @@ from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, invariant, precondition, rule
 
 from telha_queue import Exact, JobRecord, JobSpec, JobState, Queue, QueueConfig, Scope
-from telha_queue._internal.arguments import kind_filter
 from telha_queue.errors import LeaseConflict
+from telha_queue.facade.arguments import kind_filter
 from telha_queue.testing import ManualClock
 from tests.selection import scaled
 from tests.stats_checks import expected_oldest_ready

@@ -5,7 +5,7 @@ import asyncio
 import pytest
 
 from telha_queue import connect, connect_async
-from telha_queue._internal import settings as rules
+from telha_queue.engines.rules import settings as rules
 from telha_queue.errors import ConfigError, PermissionDenied, UnsupportedByEngine
 from telha_queue.reports import Setting
 from telha_queue.server.access import Permission

@@ -7,9 +7,9 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from telha_queue import JobSpec, Queue, connect
-from telha_queue._internal.wakeup_queue import WakeupQueue
 from telha_queue.client import LeaseStream
 from telha_queue.client.engine import ServerEngine
+from telha_queue.facade.wakeup_queue import WakeupQueue
 from telha_queue.server.access import Permission
 from telha_queue.shared.engine import SharedEngine
 from telha_queue.testing import ManualClock

@@ -7,8 +7,8 @@ import inspect
 
 import pytest
 
-from telha_queue._internal.operations import OPERATIONS, Check, Declaration
 from telha_queue.client import AsyncQueue, engine
+from telha_queue.facade.operations import OPERATIONS, Check, Declaration
 from telha_queue.queue import Queue
 from telha_queue.server.grpc import handlers, requests
 from telha_queue.server.session import Session

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from telha_queue import Exact, JobSpec, Queue, QueueConfig, Scope
-from telha_queue._internal.wakeup_queue import WakeupQueue
+from telha_queue.facade.wakeup_queue import WakeupQueue
 from telha_queue.testing import ManualClock
 from tests.polling import wait_until
 
@@ -71,7 +71,7 @@ def fleet(tmp_path: Path) -> Iterator[Fleet]:
 @pytest.fixture
 def long_rounds(monkeypatch: pytest.MonkeyPatch) -> None:
     """Give a woken waiter time to lease its job on a loaded machine, before more waiters are woken."""
-    monkeypatch.setattr("telha_queue._internal.wakeup_queue._ROUND_SECS", TIMEOUT_SECS)
+    monkeypatch.setattr("telha_queue.facade.wakeup_queue._ROUND_SECS", TIMEOUT_SECS)
 
 
 @pytest.mark.usefixtures("long_rounds")

@@ -9,7 +9,7 @@ from types import SimpleNamespace
 import pytest
 
 from telha_queue import Queue
-from telha_queue._internal import wakeup_queue
+from telha_queue.facade import wakeup_queue
 from telha_queue.shared import service as service_module
 from telha_queue.shared.protocol import encode
 from tests.conftest import FAST_CONFIG, TIMEOUT_SECS

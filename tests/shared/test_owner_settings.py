@@ -7,7 +7,7 @@ from contextlib import closing
 import pytest
 
 from telha_queue import Queue, Scope
-from telha_queue._internal import settings as rules
+from telha_queue.engines.rules import settings as rules
 from telha_queue.errors import ConfigError, UnsupportedByEngine
 from telha_queue.shared import service
 from telha_queue.shared.launch import describe

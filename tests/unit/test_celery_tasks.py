@@ -5,7 +5,7 @@ from unittest.mock import Mock
 import pytest
 
 from telha_queue import JobState, Scope
-from telha_queue._internal import celery_messages
+from telha_queue.facade import celery_messages
 from telha_queue.render import celery_tasks, describe
 from telha_queue.render.internal import without_internal
 from telha_queue.search import JobFilter

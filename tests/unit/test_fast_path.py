@@ -1,4 +1,4 @@
-"""The compiled fast path for argument validation gives the same results and errors as _internal/arguments.py."""
+"""The compiled fast path for argument validation gives the same results and errors as facade/arguments.py."""
 
 from __future__ import annotations
 
@@ -8,9 +8,10 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from telha_queue._internal import _facade, arguments
+from telha_queue._internal import _facade
 from telha_queue._internal.named_tuples import field_values
 from telha_queue.errors import InvalidArgument
+from telha_queue.facade import arguments
 from telha_queue.job import Exact, JobSpec, Lease, Unique
 from telha_queue.scope import Scope
 from telha_queue.testing import START_US, memory_queue

@@ -6,8 +6,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from telha_queue._internal.long_filter import MAX_CACHED_FILTERS, bounded_cache, decompress, shortened
 from telha_queue.engines.interface import kind_pairs
+from telha_queue.engines.long_filter import MAX_CACHED_FILTERS, bounded_cache, decompress, shortened
 from telha_queue.engines.rules.limits import matches_kind
 from telha_queue.errors import InvalidArgument
 

@@ -3,8 +3,8 @@
 import pytest
 
 from telha_queue import JobSpec, JobState, Queue, Scope
-from telha_queue._internal import arguments
 from telha_queue.errors import ConfigError, InvalidArgument
+from telha_queue.facade import arguments
 from telha_queue.render.workers import kinds_label
 from telha_queue.worker import Lane, Worker, task
 from telha_queue.worker.worker import MAX_TASKS

@@ -10,7 +10,6 @@ from typing import Any
 from kombu.transport import virtual
 
 from telha_queue import JobSpec, JobState, Queue, Scope
-from telha_queue._internal import arguments as check
 from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.contrib.celery.bindings import TRANSIENT_SECS, Binding, Bindings
 from telha_queue.contrib.celery.consumers import Consumers
@@ -22,6 +21,7 @@ from telha_queue.contrib.celery.revocations import Revocations
 from telha_queue.contrib.celery.subscription import Callback
 from telha_queue.contrib.celery.transient import drop_abandoned
 from telha_queue.errors import BacklogFull, ConfigError, JobError
+from telha_queue.facade import arguments as check
 from telha_queue.limits import MAX_COST
 
 GROUP_HEADER = "telha_group"

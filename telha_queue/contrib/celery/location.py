@@ -9,8 +9,8 @@ from urllib.parse import parse_qsl, quote, unquote
 
 from telha_queue import Queue, connect
 from telha_queue._internal.extras import install_command
-from telha_queue._internal.queue_cache import QueueCache
 from telha_queue.errors import ConfigError
+from telha_queue.facade.queue_cache import QueueCache
 
 DEFAULT_PATIENCE_SECS = 10
 """Shorter than the default of `connect`, because Celery has its own retries."""

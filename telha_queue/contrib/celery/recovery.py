@@ -10,12 +10,12 @@ from collections.abc import Container, Iterator
 from contextlib import suppress
 
 from telha_queue import JobRecord, JobState, Queue, Scope
-from telha_queue._internal.celery_messages import STARTED
 from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.contrib.celery.leases import log_if_dead
 from telha_queue.contrib.celery.messages import prefix_of
 from telha_queue.contrib.celery.outcomes import WORKER_LOST, Outcome
 from telha_queue.errors import JobNotFound, LeaseConflict, PermissionDenied
+from telha_queue.facade.celery_messages import STARTED
 
 
 class Recovery:

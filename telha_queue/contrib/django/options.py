@@ -15,10 +15,10 @@ from django.conf import Settings, UserSettingsHolder, settings
 from django.core.exceptions import ImproperlyConfigured
 
 from telha_queue import Queue, QueueConfig, Scope, connect
-from telha_queue._internal import arguments as check
-from telha_queue._internal.queue_cache import QueueCache
 from telha_queue.config import MAX_ATTEMPTS
 from telha_queue.errors import InvalidTransition, JobError, JobNotFound
+from telha_queue.facade import arguments as check
+from telha_queue.facade.queue_cache import QueueCache
 from telha_queue.testing import memory_queue
 from telha_queue.worker import ErrorRules
 

@@ -15,7 +15,6 @@ from itertools import islice
 from secrets import randbits
 from typing import Any, Never
 
-from telha_queue._internal import settings as setting_rules
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import (
     MAX_LEASE_BYTES,
@@ -48,6 +47,7 @@ from telha_queue.engines.memory.pauses import Pauses, StoredPause
 from telha_queue.engines.memory.store import MemoryStore
 from telha_queue.engines.memory.usage import Usage
 from telha_queue.engines.rules import enqueue, owned_rows, retention, updates
+from telha_queue.engines.rules import settings as setting_rules
 from telha_queue.engines.rules.budgets import Call
 from telha_queue.engines.rules.limits import key_order, matches_kind
 from telha_queue.engines.rules.store import JobKey, KeyType, StoredJob, get

@@ -6,7 +6,6 @@ import os
 from collections.abc import Mapping
 from typing import Any, Never
 
-from telha_queue._internal import settings as setting_rules
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import Capabilities
 from telha_queue.engines.postgres.change_feed import ChangeFeed
@@ -20,6 +19,7 @@ from telha_queue.engines.postgres.statistics import Statistics
 from telha_queue.engines.postgres.waits import Waits
 from telha_queue.engines.postgres.workers import Workers
 from telha_queue.engines.rules import owned_rows
+from telha_queue.engines.rules import settings as setting_rules
 from telha_queue.errors import UnsupportedByEngine
 from telha_queue.reports import FsckReport, Setting
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from functools import lru_cache
 
-from telha_queue._internal.long_filter import MAX_CACHED_FILTERS
 from telha_queue.engines.interface import Kinds
+from telha_queue.engines.long_filter import MAX_CACHED_FILTERS
 
 
 @lru_cache(maxsize=MAX_CACHED_FILTERS)

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from telha_queue._internal.long_filter import MAX_CACHED_FILTERS, LongFilter
 from telha_queue.engines.interface import Kinds
+from telha_queue.engines.long_filter import MAX_CACHED_FILTERS, LongFilter
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.failures import sqlstate
 from telha_queue.engines.postgres.filters import kind_bounds

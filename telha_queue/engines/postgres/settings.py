@@ -8,9 +8,9 @@ import time
 from collections.abc import Mapping
 from typing import Any
 
-from telha_queue._internal import settings as rules
 from telha_queue.config import CONTROL_KINDS, QueueConfig
 from telha_queue.engines.postgres.database import Database
+from telha_queue.engines.rules import settings as rules
 from telha_queue.errors import ConfigError, JobError, ServerUnreachable
 from telha_queue.model.transitions import Policy, policy_for
 from telha_queue.reports import Setting

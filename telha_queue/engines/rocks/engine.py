@@ -9,7 +9,6 @@ from contextlib import AbstractContextManager
 from heapq import nlargest
 from typing import Any
 
-from telha_queue._internal import settings as setting_rules
 from telha_queue._internal._rocks import Store, raise_if_forked
 from telha_queue._internal.green import green_library, poll
 from telha_queue.config import QueueConfig
@@ -21,6 +20,7 @@ from telha_queue.engines.rocks.pause_rows import read_pauses
 from telha_queue.engines.rocks.scope_names import ScopeCache
 from telha_queue.engines.rocks.snapshots import take_snapshot
 from telha_queue.engines.rules import owned_rows
+from telha_queue.engines.rules import settings as setting_rules
 from telha_queue.engines.rules.workers import WorkerRegistry
 from telha_queue.job import JobRecords, id_range
 from telha_queue.reports import FsckReport, Pause, Setting, SnapshotReport, WorkerInfo

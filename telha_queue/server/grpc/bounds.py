@@ -11,8 +11,8 @@ from typing import Any, NamedTuple
 from google.protobuf.descriptor import FieldDescriptor
 from google.protobuf.message import DecodeError
 
-from telha_queue._internal.long_filter import MAX_CACHED_FILTERS
 from telha_queue.config import MAX_BATCH_JOBS, MAX_FILTER_KINDS
+from telha_queue.engines.long_filter import MAX_CACHED_FILTERS
 from telha_queue.errors import InvalidArgument
 from telha_queue.job import ID_BYTES
 from telha_queue.wire.values import MAX_FILTER_BYTES

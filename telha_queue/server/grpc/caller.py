@@ -7,8 +7,8 @@ from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, nullcontext
 from typing import Any, NamedTuple
 
-from telha_queue._internal.wakeup_queue import always_connected
 from telha_queue.errors import StorageError
+from telha_queue.facade.wakeup_queue import always_connected
 from telha_queue.job import KindArgument
 from telha_queue.scope import Scope
 from telha_queue.server.grpc.requests import arguments

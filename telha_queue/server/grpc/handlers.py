@@ -9,9 +9,9 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import Any
 
-from telha_queue._internal.operations import OPERATIONS
 from telha_queue.config import MAX_BATCH_BYTES
 from telha_queue.errors import InvalidArgument, JobError, NotEnded, StorageError, TooBusy
+from telha_queue.facade.operations import OPERATIONS
 from telha_queue.job import JobRecord, JobState, KindArgument
 from telha_queue.reports import FsckReport, Pause, SnapshotReport
 from telha_queue.scope import Scope

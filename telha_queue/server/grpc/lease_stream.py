@@ -15,9 +15,9 @@ import grpc
 
 from telha_queue._internal._facade import LeaseToken, tokens
 from telha_queue._internal._wire import pack_tokens, unpack_tokens
-from telha_queue._internal.wakeup_queue import Waiter
 from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS
 from telha_queue.errors import InvalidArgument, JobError
+from telha_queue.facade.wakeup_queue import Waiter
 from telha_queue.job import JobRecord
 from telha_queue.server.grpc.caller import DISCONNECT_POLL_SECS, SHUTDOWN_POLL_SECS, Caller
 from telha_queue.wire.jobs import jobs_message

@@ -11,8 +11,8 @@ from fastapi import APIRouter, Path, Query
 from pydantic import Field
 from starlette.responses import JSONResponse, Response
 
-from telha_queue._internal import celery_messages
 from telha_queue.causes import cause_of
+from telha_queue.facade import celery_messages
 from telha_queue.job import MAX_DEPENDENCIES, JobRecord
 from telha_queue.queue import MAX_LIST
 from telha_queue.render import celery_tasks, describe, lookup, parse, waiting

@@ -11,10 +11,10 @@ from typing import Any, NamedTuple
 
 from pydantic import BaseModel, Field
 
-from telha_queue._internal import celery_messages
-from telha_queue._internal.operations import OPERATIONS
 from telha_queue.causes import cause_of
 from telha_queue.errors import InvalidArgument, UnsupportedByEngine
+from telha_queue.facade import celery_messages
+from telha_queue.facade.operations import OPERATIONS
 from telha_queue.job import JobRecord
 from telha_queue.render import counts, describe, limits, lookup, parse, pauses, waiting, workflows
 from telha_queue.render.internal import without_internal

@@ -8,9 +8,9 @@ from typing import Any
 
 from markupsafe import Markup, escape
 
-from telha_queue._internal import celery_messages
-from telha_queue._internal.row_text import row_text
 from telha_queue.causes import headline
+from telha_queue.facade import celery_messages
+from telha_queue.facade.row_text import row_text
 from telha_queue.job import listed_at
 from telha_queue.render import kinds, limits, pauses, schedules, scopes, workers, workflows
 from telha_queue.render.describe import error_line, state_of, status_note, task_note

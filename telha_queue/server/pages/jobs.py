@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from uuid import UUID
 
-from telha_queue._internal import celery_messages
 from telha_queue.errors import InvalidArgument, JobNotFound
+from telha_queue.facade import celery_messages
 from telha_queue.job import JobRecord, JobState, shown_error
 from telha_queue.render import describe, lookup, parse, waiting
 from telha_queue.render.text import size

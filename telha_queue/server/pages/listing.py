@@ -5,10 +5,10 @@ from __future__ import annotations
 from contextlib import suppress
 from typing import NamedTuple
 
-from telha_queue._internal import celery_messages
 from telha_queue.bulk import ACTIONS
 from telha_queue.causes import cause_of
 from telha_queue.errors import InvalidArgument, JobNotFound
+from telha_queue.facade import celery_messages
 from telha_queue.job import JobRecord, JobState, listed_at
 from telha_queue.render import celery_tasks, parse, waiting
 from telha_queue.render.paging import JobPage

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from telha_queue._internal.celery_messages import is_running
+from telha_queue.facade.celery_messages import is_running
 from telha_queue.job import JobRecord, JobState
 
 WIDTH = 1000

@@ -15,11 +15,11 @@ from pathlib import Path
 from typing import Any
 
 from telha_queue import JobRecord, Queue, QueueConfig, Scope
-from telha_queue._internal import arguments as check
 from telha_queue._internal._facade import token
 from telha_queue._internal.unix_socket import connect
 from telha_queue.engines.interface import DataWrite, FailureInfo, JobGroup, JobUpdate, LimitSpec, NewJob, OverrideSpec
 from telha_queue.errors import JobError, StorageError
+from telha_queue.facade import arguments as check
 from telha_queue.job import DEBOUNCE, Cause, JobState
 from telha_queue.model.transitions import Command, Operation
 from telha_queue.shared.protocol import METHODS, SOCKET_NAME, Channel, encode, greet

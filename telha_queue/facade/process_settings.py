@@ -6,8 +6,8 @@ import logging
 import threading
 from typing import Any
 
-from telha_queue._internal.settings import to_config
 from telha_queue.config import QueueConfig
+from telha_queue.engines.rules.settings import to_config
 from telha_queue.reports import Setting
 
 _OVERRIDING_SOURCES = ("stored", "peer", "adjusted")

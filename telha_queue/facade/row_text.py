@@ -12,13 +12,13 @@ from contextlib import suppress
 from functools import lru_cache
 from typing import NamedTuple
 
-from telha_queue._internal.celery_messages import CeleryTask, listed_task, task_of
 from telha_queue._internal.json_objects import decode_without_duplicates
-from telha_queue._internal.scope_text import label
 from telha_queue._internal.text import clipped, size
 from telha_queue.causes import headline
 from telha_queue.config import MAX_INLINE_BYTES
 from telha_queue.errors import PermissionDenied
+from telha_queue.facade.celery_messages import CeleryTask, listed_task, task_of
+from telha_queue.facade.scope_text import label
 from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec, JobState, dead_reason_label, shown_error
 from telha_queue.scope import Scope
 

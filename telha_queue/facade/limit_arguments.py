@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from telha_queue._internal import arguments as check
 from telha_queue.config import MAX_KIND_BYTES, MAX_KINDS
 from telha_queue.engines.interface import LimitKey, LimitSpec, OverrideSpec
 from telha_queue.errors import InvalidArgument, InvalidType, short_repr
+from telha_queue.facade import arguments as check
 from telha_queue.job import KindArgument
 from telha_queue.limits import (
     LIMIT_KEYS,

@@ -3,8 +3,9 @@
 import sys
 
 from telha_queue import job, queue, reports
-from telha_queue._internal import arguments, clock
+from telha_queue._internal import clock
 from telha_queue.engines import interface
+from telha_queue.facade import arguments
 from telha_queue.model import transitions
 
 MOVED_MODULES = {

@@ -18,12 +18,12 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
 from telha_queue._internal._facade import kind_filter
-from telha_queue._internal.waiting import ticket_time_us
 from telha_queue.engines.rules.budgets import Level, level_of
+from telha_queue.facade.tickets import COUNTER_MASK, pack_ticket, unpack_time_us
+from telha_queue.facade.waiting import ticket_time_us
 from telha_queue.job import JobState, KindArgument
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
-from telha_queue.wire.tickets import COUNTER_MASK, pack_ticket, unpack_time_us
 
 _ROUND_SECS = 0.02
 """How long woken waiters get to lease the ready jobs before more are woken."""

@@ -15,7 +15,6 @@ from typing import TypeVar
 from uuid import UUID
 
 from telha_queue._internal.clock import MAX_TIME_US, Clock
-from telha_queue._internal.long_filter import shortened
 from telha_queue._internal.named_tuples import field_names, field_values
 from telha_queue._internal.text import unprintable
 from telha_queue.config import (
@@ -39,6 +38,7 @@ from telha_queue.config import (
     QueueConfig,
 )
 from telha_queue.engines.interface import Engine, FailureInfo, Kinds, LeaseToken, NewJob, kind_patterns
+from telha_queue.engines.long_filter import shortened
 from telha_queue.errors import InvalidArgument, InvalidScope, InvalidType, PayloadTooLarge, short_repr
 from telha_queue.job import (
     BATCH_REFERENCE_PREFIX,

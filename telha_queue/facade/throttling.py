@@ -6,9 +6,9 @@ from collections.abc import Callable, Iterable
 from typing import Protocol, cast
 
 from telha_queue._internal.clock import MAX_TIME_US
-from telha_queue._internal.limit_matching import is_metered, record_limit_key
 from telha_queue.engines.interface import Engine, LeaseToken, LimitKey, LimitSpec
 from telha_queue.errors import InvalidArgument
+from telha_queue.facade.limit_matching import is_metered, record_limit_key
 from telha_queue.job import JobRecord
 from telha_queue.limits import THROTTLE_ACTOR, THROTTLE_DETAIL
 
