@@ -22,7 +22,7 @@ from telha_queue.errors import InvalidType
 from telha_queue.job import JobRecord, JobState, KindArgument
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
-from telha_queue.worker.inline import WorkerLost, run_due
+from telha_queue.worker.execution.inline import WorkerLost, run_due
 
 __all__ = [
     "ManualClock",

@@ -21,14 +21,14 @@ from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.testing import ManualClock, run_due
 from telha_queue.worker import TYPED, Worker, task
-from telha_queue.worker.backoff import Backoff
-from telha_queue.worker.cron import Recurrence
-from telha_queue.worker.permissions import (
+from telha_queue.worker.execution.backoff import Backoff
+from telha_queue.worker.leasing.permissions import (
     may_enqueue,
     require_workflow_permissions,
     require_workflow_support,
     scope_for_token,
 )
+from telha_queue.worker.scheduling.cron import Recurrence
 from telha_queue.worker.task import AnyTask
 from telha_queue.workflows import CONTROL_TASKS, AsyncFlow, Flow
 

@@ -10,8 +10,8 @@ from types import UnionType
 from typing import Annotated, Any, Union, get_args, get_origin
 
 from telha_queue.errors import ConfigError, JobError
+from telha_queue.worker.codecs.signatures import evaluate, is_async_handler, signature_of
 from telha_queue.worker.job import Job
-from telha_queue.worker.signatures import evaluate, is_async_handler, signature_of
 from telha_queue.worker.task import Task
 from telha_queue.workflows import AsyncFlow, Flow, run_workflow, run_workflow_async
 

@@ -16,9 +16,9 @@ from telha_queue.app.source import QueueSource, as_scope
 from telha_queue.errors import InvalidArgument, JobNotFound, short_repr
 from telha_queue.job import JobSpec, Unique
 from telha_queue.scope import Scope
-from telha_queue.worker import tracing
 from telha_queue.worker.codecs import ResultCodec
 from telha_queue.worker.logs import current_job as running_record
+from telha_queue.worker.monitoring import tracing
 from telha_queue.worker.task import Task, TaskWrapper
 from telha_queue.workflows import AsyncFlow, Flow, TaskSpec
 

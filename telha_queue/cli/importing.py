@@ -45,7 +45,7 @@ from telha_queue.render import scopes
 from telha_queue.render.text import plural
 from telha_queue.schedules.changes import merge_schedule
 from telha_queue.scope import Scope
-from telha_queue.worker.schedule_record import decode_record, name_in
+from telha_queue.worker.scheduling.schedule_record import decode_record, name_in
 
 if TYPE_CHECKING:
     from telha_queue.queue import Queue

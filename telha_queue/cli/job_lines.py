@@ -11,7 +11,6 @@ from functools import lru_cache
 from typing import Any, NamedTuple
 from uuid import UUID
 
-from telha_queue._internal.job_fields import job_ids, job_of, typed
 from telha_queue._internal.json_objects import decode_without_duplicates
 from telha_queue.config import SCHEDULE_KIND
 from telha_queue.errors import InvalidArgument, short_repr
@@ -19,6 +18,7 @@ from telha_queue.job import FINISHED_STATES, UNTIL, JobRecord, JobSpec, JobState
 from telha_queue.render import describe, parse, scopes
 from telha_queue.render.text import iso_time
 from telha_queue.scope import Scope
+from telha_queue.worker.codecs.job_fields import job_ids, job_of, typed
 
 _CONTROL_BYTES = re.compile(rb"[\x00-\x08\x0b\x0c\x0e-\x1f]")
 _MAX_ESCAPE_CHARS = len(r"\u0000")

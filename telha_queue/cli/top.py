@@ -23,7 +23,7 @@ from telha_queue.render import counts, pauses, schedules
 from telha_queue.render.internal import without_internal
 from telha_queue.render.text import clipped, duration, printable
 from telha_queue.render.workers import MAX_LEASED_JOBS, LeaseHolder, holders_of, kinds_label, rows_of, scope_label
-from telha_queue.worker.status_client import WorkerUnreachable, fetch_status
+from telha_queue.worker.monitoring.status_client import WorkerUnreachable, fetch_status
 
 if TYPE_CHECKING:
     from rich.console import RenderableType

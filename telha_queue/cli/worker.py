@@ -29,7 +29,7 @@ if TYPE_CHECKING:
     from telha_queue.app import App
     from telha_queue.queue import Queue
     from telha_queue.worker import Worker
-    from telha_queue.worker.supervisor_link import SupervisorLink
+    from telha_queue.worker.processes.supervisor_link import SupervisorLink
 
 MAX_PROCESSES = 512
 
@@ -98,7 +98,7 @@ def worker(
     A REF is MODULE:NAME, or a name in the tasks' module, or the name of a built-in exception.
     """
     from telha_queue.worker.logs import enable_loggers
-    from telha_queue.worker.supervisor_link import SupervisorLink, current_link
+    from telha_queue.worker.processes.supervisor_link import SupervisorLink, current_link
 
     configure_logging(log_format)
     QueueConfig.from_env()  # reject misspelled variables, which connecting to a server would not check
@@ -130,7 +130,7 @@ def worker(
 
 def _supervise(processes: int) -> int:
     """Run this same command line, with the interpreter's options, in each worker process."""
-    from telha_queue.worker.supervisor import Supervisor
+    from telha_queue.worker.processes.supervisor import Supervisor
 
     if not 1 <= processes <= MAX_PROCESSES:
         raise CommandError(f"--processes must be from 1 to {MAX_PROCESSES}, not {processes}")
@@ -181,7 +181,7 @@ def _open(stack: ExitStack, app: App | None, path: str | None, create: bool, tar
 
 def _build_worker(queue: Queue, app: App | None, source: object, settings: dict[str, Any], flags: list[str]) -> Worker:
     from telha_queue.worker import BytesTask, Task, Worker
-    from telha_queue.worker.permissions import may_enqueue
+    from telha_queue.worker.leasing.permissions import may_enqueue
 
     if isinstance(source, (BytesTask, Task)):
         source = [source]

@@ -11,7 +11,7 @@ from telha_queue.errors import CorruptRecord, InvalidArgument, JobNotFound
 from telha_queue.job import Exact, JobRecord, JobState, shown_error
 from telha_queue.schedules.listing import SUPERSEDED, Source, read_bounded_record
 from telha_queue.scope import Scope
-from telha_queue.worker.schedule_record import name_of
+from telha_queue.worker.scheduling.schedule_record import name_of
 
 MAX_JOBS = 10_000
 """Of each state."""

@@ -16,7 +16,7 @@ from telha_queue.schedules.changes import (
     set_schedule,
 )
 from telha_queue.schedules.listing import StoredSchedule, get_schedule, list_schedules
-from telha_queue.worker.schedule_record import Definition
+from telha_queue.worker.scheduling.schedule_record import Definition
 
 __all__ = [
     "Definition",

@@ -19,7 +19,7 @@ from telha_queue.queue import Queue
 from telha_queue.render import scopes
 from telha_queue.render.schedules import LastRun, run_of
 from telha_queue.scope import Scope
-from telha_queue.worker.schedule_record import Definition, ScheduleRecord, key_of, name_of, read_record
+from telha_queue.worker.scheduling.schedule_record import Definition, ScheduleRecord, key_of, name_of, read_record
 
 Source = Queue | Operations
 """A queue or a server session."""

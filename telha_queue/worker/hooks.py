@@ -15,9 +15,9 @@ from contextlib import (
 from typing import Any, NamedTuple
 
 from telha_queue.errors import ConfigError, short_repr
-from telha_queue.worker.event_loop import LoopThread
+from telha_queue.worker.execution.event_loop import LoopThread
+from telha_queue.worker.execution.outcome import summarize
 from telha_queue.worker.job import NO_RESOURCES, Job, Resources
-from telha_queue.worker.outcome import summarize
 
 Manager = AbstractContextManager[Any] | AbstractAsyncContextManager[Any]
 Middleware = Callable[[Job], Manager | Iterator[Any] | AsyncIterator[Any]]

@@ -7,9 +7,9 @@ from typing import Any
 
 from telha_queue._internal._worker import Histogram
 from telha_queue._internal.extras import import_extra
-from telha_queue.worker.counters import BOUNDS_SECS, ENDINGS
-from telha_queue.worker.group_status import GroupStatus
-from telha_queue.worker.status import WorkerView
+from telha_queue.worker.monitoring.counters import BOUNDS_SECS, ENDINGS
+from telha_queue.worker.monitoring.group_status import GroupStatus
+from telha_queue.worker.monitoring.status import WorkerView
 
 
 class WorkerCollector:

@@ -23,8 +23,17 @@ from telha_queue.queue import Queue
 from telha_queue.reports import MAX_SCHEDULE_BYTES, WorkerSchedule
 from telha_queue.scope import Scope
 from telha_queue.ticks import SCHEDULE_HEADER, SKIPPED_PREFIX, TICK_HEADER, tick_key
-from telha_queue.worker.cron import LATE_US, Cron, Interval, Recurrence, Schedule, lateness, missed_ticks, ticks_around
-from telha_queue.worker.outcome import Failed, Outcome, Requeued, format_error
+from telha_queue.worker.execution.outcome import Failed, Outcome, Requeued, format_error
+from telha_queue.worker.scheduling.cron import (
+    LATE_US,
+    Cron,
+    Interval,
+    Recurrence,
+    Schedule,
+    lateness,
+    missed_ticks,
+    ticks_around,
+)
 from telha_queue.worker.task import AnyTask, BytesTask, Task, unwrap_task
 
 T = TypeVar("T")

@@ -9,7 +9,7 @@ from telha_queue.config import MAX_SECS, QueueConfig
 from telha_queue.errors import ConfigError, InvalidArgument
 from telha_queue.facade import arguments as check
 from telha_queue.job import JobRecord
-from telha_queue.worker.outcome import Failed
+from telha_queue.worker.execution.outcome import Failed
 from telha_queue.worker.retry_classification import ErrorRules
 from telha_queue.worker.task import AnyTask, check_timeout
 

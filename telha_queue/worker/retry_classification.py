@@ -15,7 +15,7 @@ from telha_queue.config import MAX_SECS
 from telha_queue.errors import BacklogFull, ConfigError, LeaseConflict, StorageError
 from telha_queue.facade.limit_arguments import limit_name
 from telha_queue.limits import MAX_THROTTLE_SECS
-from telha_queue.worker.outcome import Failed, Outcome, Requeued, error_message, format_error
+from telha_queue.worker.execution.outcome import Failed, Outcome, Requeued, error_message, format_error
 
 
 class Permanent(Exception):

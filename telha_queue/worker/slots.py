@@ -19,8 +19,8 @@ from telha_queue.config import MAX_BATCH_JOBS, SCHEDULE_KIND
 from telha_queue.engines.long_filter import MAX_CACHED_FILTERS
 from telha_queue.errors import ConfigError
 from telha_queue.job import Exact
+from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.lanes import Lane, Permits, Share
-from telha_queue.worker.running_job import RunningJob
 from telha_queue.worker.task import AnyTask
 
 MAX_WAITING_OUTCOMES = 1000

@@ -28,12 +28,12 @@ from telha_queue.job import JobRecord, JobSpec, Unique
 from telha_queue.limits import MAX_COST
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
-from telha_queue.worker import tracing
-from telha_queue.worker.backoff import Backoff
 from telha_queue.worker.codecs import BadPayload, Codec, CodecFactory, ResultCodec
-from telha_queue.worker.cron import Recurrence
+from telha_queue.worker.codecs.signatures import is_async_handler, payload_signature, single_job_function
+from telha_queue.worker.execution.backoff import Backoff
 from telha_queue.worker.job import Job
-from telha_queue.worker.signatures import is_async_handler, payload_signature, single_job_function
+from telha_queue.worker.monitoring import tracing
+from telha_queue.worker.scheduling.cron import Recurrence
 
 P = ParamSpec("P")
 R = TypeVar("R")

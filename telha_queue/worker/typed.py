@@ -10,10 +10,10 @@ from typing import TYPE_CHECKING, Any
 
 from telha_queue._internal.extras import import_extra
 from telha_queue.errors import ConfigError, InvalidType, short_repr
-from telha_queue.worker.signatures import defining_function, evaluate
+from telha_queue.worker.codecs.signatures import defining_function, evaluate
 
 if TYPE_CHECKING:
-    from telha_queue.worker.typed_format import TypedFormat
+    from telha_queue.worker.codecs.typed_format import TypedFormat
 
 
 class Typed:
@@ -78,14 +78,14 @@ class TypedCodec:
 
     @cached_property
     def _arguments(self) -> TypedFormat:
-        from telha_queue.worker.typed_format import TypedFormat
+        from telha_queue.worker.codecs.typed_format import TypedFormat
 
         return self._build(TypedFormat.of_arguments, {name: self._annotation(name) for name in self._parameters})
 
     @cached_property
     def result_format(self) -> TypedFormat:
         """The format of the return value. Raises ConfigError for an unusable annotation."""
-        from telha_queue.worker.typed_format import TypedFormat
+        from telha_queue.worker.codecs.typed_format import TypedFormat
 
         return self._build(TypedFormat.of_value, self._annotation("return"))
 
@@ -122,7 +122,7 @@ def raw_annotations(function: Callable[..., Any]) -> dict[str, Any]:
 
 
 def _explain(error: ValueError, skipped_levels: int = 0) -> str:
-    from telha_queue.worker.typed_format import explain
+    from telha_queue.worker.codecs.typed_format import explain
 
     return explain(error, skipped_levels)
 

@@ -42,34 +42,34 @@ from telha_queue.facade import arguments as check
 from telha_queue.job import JobRecord, JobState
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
-from telha_queue.worker.announcer import Announcer
-from telha_queue.worker.cooldowns import Cooldowns
-from telha_queue.worker.counters import Counters
-from telha_queue.worker.cpus import usable_cpus
-from telha_queue.worker.environment import check_green_threads
-from telha_queue.worker.executor import Executor
-from telha_queue.worker.health import HealthServer
+from telha_queue.worker.execution.executor import Executor
+from telha_queue.worker.execution.outcome import Failed, Requeued
+from telha_queue.worker.execution.running_job import RunningJob
+from telha_queue.worker.execution.stop_deadline import StopDeadline
 from telha_queue.worker.hooks import Middleware, ResourceFactory, validate_hooks
 from telha_queue.worker.lanes import Lane
-from telha_queue.worker.lease_monitor import LeaseMonitor
-from telha_queue.worker.lease_recovery import LeaseRecovery
-from telha_queue.worker.limited_backlog import LimitedBacklog
-from telha_queue.worker.limited_outcomes import LimitedOutcomes
+from telha_queue.worker.leasing.cooldowns import Cooldowns
+from telha_queue.worker.leasing.lease_monitor import LeaseMonitor
+from telha_queue.worker.leasing.lease_recovery import LeaseRecovery
+from telha_queue.worker.leasing.limited_backlog import LimitedBacklog
+from telha_queue.worker.leasing.limited_outcomes import LimitedOutcomes
+from telha_queue.worker.leasing.outcome_writer import OutcomeWriter
+from telha_queue.worker.leasing.poller import Poller
 from telha_queue.worker.logs import enable_loggers
-from telha_queue.worker.memory_limit import MemoryLimit
-from telha_queue.worker.outcome import Failed, Requeued
-from telha_queue.worker.outcome_writer import OutcomeWriter
+from telha_queue.worker.monitoring.announcer import Announcer
+from telha_queue.worker.monitoring.counters import Counters
+from telha_queue.worker.monitoring.health import HealthServer
+from telha_queue.worker.monitoring.status import StatusLine, build_status
 from telha_queue.worker.periodic import PeriodicScheduler
 from telha_queue.worker.policy import DEFAULT_LATE, resolve_policy
-from telha_queue.worker.poller import Poller
+from telha_queue.worker.processes.cpus import usable_cpus
+from telha_queue.worker.processes.environment import check_green_threads
+from telha_queue.worker.processes.memory_limit import MemoryLimit
+from telha_queue.worker.processes.signals import ShutdownSignals
+from telha_queue.worker.processes.supervisor_link import current_link
 from telha_queue.worker.retry_classification import ErrorRules
-from telha_queue.worker.running_job import RunningJob
-from telha_queue.worker.signals import ShutdownSignals
+from telha_queue.worker.scheduling.stored_schedules import schedule_task
 from telha_queue.worker.slots import Load, Slots
-from telha_queue.worker.status import StatusLine, build_status
-from telha_queue.worker.stop_deadline import StopDeadline
-from telha_queue.worker.stored_schedules import schedule_task
-from telha_queue.worker.supervisor_link import current_link
 from telha_queue.worker.task import AnyTask, BytesTask, Task, unwrap_task
 
 log = logging.getLogger("telha_queue.worker")

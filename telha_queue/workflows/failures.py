@@ -9,7 +9,7 @@ from itertools import islice
 from typing import Any, NoReturn
 from uuid import UUID
 
-from telha_queue.worker.outcome import error_message
+from telha_queue.worker.execution.outcome import error_message
 
 _MAX_CHARACTERS = 1000
 """Of a message, and of each attribute."""

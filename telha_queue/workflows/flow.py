@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, ParamSpec, TypeVar, overload
 from telha_queue.errors import ConfigError
 from telha_queue.job import JobSpec
 from telha_queue.worker import Job
-from telha_queue.worker.forks import ForkBoundary
+from telha_queue.worker.execution.forks import ForkBoundary
 from telha_queue.workflows import waits
 from telha_queue.workflows.children import TaskSpec
 from telha_queue.workflows.gather import gather
@@ -19,7 +19,7 @@ from telha_queue.workflows.steps import Step
 from telha_queue.workflows.values import explain, format_of_return
 
 if TYPE_CHECKING:
-    from telha_queue.worker.typed_format import TypedFormat
+    from telha_queue.worker.codecs.typed_format import TypedFormat
 
 P = ParamSpec("P")
 R = TypeVar("R")

@@ -14,7 +14,7 @@ from telha_queue.facade import arguments as check
 from telha_queue.job import JobSpec
 from telha_queue.transaction import Transaction
 from telha_queue.worker import ErrorRules, Job, Permanent, Released, Retry
-from telha_queue.worker.outcome import error_message, summarize
+from telha_queue.worker.execution.outcome import error_message, summarize
 from telha_queue.workflows.children import cancel_children
 from telha_queue.workflows.failures import describe_error, rebuild_error
 from telha_queue.workflows.rows import MAX_NAME_BYTES, Rows, batches

@@ -7,11 +7,11 @@ from functools import lru_cache, partial
 from typing import TYPE_CHECKING, Any
 
 from telha_queue._internal.extras import import_extra
-from telha_queue.worker.signatures import defining_function
+from telha_queue.worker.codecs.signatures import defining_function
 from telha_queue.worker.typed import TYPED, raw_annotations
 
 if TYPE_CHECKING:
-    from telha_queue.worker.typed_format import TypedFormat
+    from telha_queue.worker.codecs.typed_format import TypedFormat
 
 _MAX_FORMATS = 4096
 
@@ -50,6 +50,6 @@ def format_of(annotation: Any) -> TypedFormat:
 def explain(error: ValueError) -> str:
     """Summarize why a format rejected a value."""
     import_extra("pydantic", "typed")
-    from telha_queue.worker import typed_format
+    from telha_queue.worker.codecs import typed_format
 
     return typed_format.explain(error)

@@ -18,7 +18,7 @@ from telha_queue.workflows.steps import Step, encode_step
 from telha_queue.workflows.values import explain, format_of
 
 if TYPE_CHECKING:
-    from telha_queue.worker.typed_format import TypedFormat
+    from telha_queue.worker.codecs.typed_format import TypedFormat
 
 MAX_SIGNALS = 32
 """In one wait."""

@@ -19,7 +19,7 @@ from telha_queue.server import Server, ServerSettings
 from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
 from telha_queue.testing import run_due
-from telha_queue.worker.schedule_record import ScheduleRecord
+from telha_queue.worker.scheduling.schedule_record import ScheduleRecord
 from tests.cli.conftest import ACME
 
 OLD, NEW = JobSpec("report", b"old"), JobSpec("report", b"new")

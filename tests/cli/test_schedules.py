@@ -74,7 +74,7 @@ def test_schedules_move_with_the_queue(telha, open_queue, clock, path, tmp_path,
             set_schedule(queue, ACME, name, JobSpec("report", b"\xff\n"), every_secs=60)
         clock.advance(60)
         with pytest.MonkeyPatch.context() as patch:  # as for a worker that may not purge
-            patch.setattr("telha_queue.worker.stored_schedules.purge_previous", lambda *arguments: None)
+            patch.setattr("telha_queue.worker.scheduling.stored_schedules.purge_previous", lambda *arguments: None)
             run_due(queue, [], stored_schedules=True)
             clock.advance(60)
             run_due(queue, [], stored_schedules=True)

@@ -15,7 +15,7 @@ import pytest
 from telha_queue import JobState, Queue, Scope
 from telha_queue._internal.process import pidfd_open
 from telha_queue.server import Server, ServerSettings
-from telha_queue.worker.status_client import fetch_status
+from telha_queue.worker.monitoring.status_client import fetch_status
 from tests.conftest import FAST_CONFIG
 from tests.polling import wait_until
 

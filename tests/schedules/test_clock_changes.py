@@ -14,7 +14,7 @@ from telha_queue import Scope
 from telha_queue.schedules import set_schedule
 from telha_queue.testing import ManualClock, memory_queue, run_due
 from telha_queue.worker import Job, periodic, task
-from telha_queue.worker.cron import Cron
+from telha_queue.worker.scheduling.cron import Cron
 
 CHANGES = [
     ("Europe/Berlin", "2027-03-28T01:00"),

@@ -19,7 +19,7 @@ from telha_queue.schedules import (
     set_schedule,
 )
 from telha_queue.testing import memory_queue
-from telha_queue.worker.schedule_record import Definition, ScheduleRecord
+from telha_queue.worker.scheduling.schedule_record import Definition, ScheduleRecord
 from tests.schedules.conftest import HOUR_START_US
 from tests.schedules.helpers import ACME, GLOBEX, REPORT, runs, schedule_jobs, session
 

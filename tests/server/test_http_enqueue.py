@@ -7,13 +7,13 @@ from uuid import UUID, uuid4
 
 from telha_queue import Unique
 from telha_queue import queue as queue_module
-from telha_queue._internal import job_fields
 from telha_queue.cli import job_lines
 from telha_queue.config import MAX_BATCH_BYTES
 from telha_queue.errors import StorageError
 from telha_queue.server.access import Permission
 from telha_queue.server.http.models import NewWorkItem
 from telha_queue.worker import JSON, Worker, task
+from telha_queue.worker.codecs import job_fields
 from tests.conftest import TIMEOUT_SECS
 from tests.server.conftest import ACME, GLOBEX
 from tests.server.test_http import ITEMS

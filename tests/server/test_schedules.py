@@ -8,7 +8,7 @@ from telha_queue.schedules import set_schedule
 from telha_queue.server.access import Permission
 from telha_queue.server.http import schedules as routes
 from telha_queue.worker import Worker
-from telha_queue.worker.permissions import may_enqueue
+from telha_queue.worker.leasing.permissions import may_enqueue
 from tests.polling import wait_until
 from tests.server.conftest import ACME, GLOBEX
 

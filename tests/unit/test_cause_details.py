@@ -14,7 +14,7 @@ from pydantic import BaseModel, ValidationError
 from telha_queue import Scope
 from telha_queue.causes import cause_of, has_cause
 from telha_queue.testing import memory_queue
-from telha_queue.worker.outcome import format_error
+from telha_queue.worker.execution.outcome import format_error
 
 POOL = "HTTPConnectionPool(host='127.0.0.1', port=42907): Max retries exceeded with url: /users?id=abc (Caused by "
 MASKED_POOL = "HTTPConnectionPool(host=…, port=…): Max retries exceeded with url: … (Caused by "

@@ -13,8 +13,9 @@ from telha_queue.render import schedules as render
 from telha_queue.render.schedules import schedules
 from telha_queue.render.text import microseconds
 from telha_queue.testing import ManualClock, memory_queue, run_due
-from telha_queue.worker import Job, Permanent, Worker, announcer, periodic, task
-from telha_queue.worker.cron import Cron, Interval, ticks_around
+from telha_queue.worker import Job, Permanent, Worker, periodic, task
+from telha_queue.worker.monitoring import announcer
+from telha_queue.worker.scheduling.cron import Cron, Interval, ticks_around
 
 ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
 MINUTE_US = 60_000_000

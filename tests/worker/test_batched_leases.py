@@ -8,7 +8,8 @@ import pytest
 from telha_queue import JobState, QueueConfig, Scope
 from telha_queue.errors import InvalidArgument, StorageError
 from telha_queue.testing import memory_queue
-from telha_queue.worker import Job, Lane, Permanent, Worker, lease_monitor, outcome_writer, poller, task
+from telha_queue.worker import Job, Lane, Permanent, Worker, task
+from telha_queue.worker.leasing import lease_monitor, outcome_writer, poller
 
 ACME = Scope.named("acme")
 

@@ -6,8 +6,9 @@ import pytest
 from worker_tasks import report_pid
 
 from telha_queue.testing import memory_queue
-from telha_queue.worker import Worker, cpus
-from telha_queue.worker.event_loop import LoopExecutor
+from telha_queue.worker import Worker
+from telha_queue.worker.execution.event_loop import LoopExecutor
+from telha_queue.worker.processes import cpus
 
 V1, V2 = "cgroup cgroup rw,cpu,cpuacct", "cgroup2 cgroup2 rw"
 

@@ -10,8 +10,9 @@ import pytest
 
 from telha_queue import JobState, Scope
 from telha_queue.errors import ConfigError
-from telha_queue.worker import Job, event_loop, task
-from telha_queue.worker.outcome import DONE
+from telha_queue.worker import Job, task
+from telha_queue.worker.execution import event_loop
+from telha_queue.worker.execution.outcome import DONE
 
 ACME = Scope.named("acme")
 

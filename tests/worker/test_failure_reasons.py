@@ -8,7 +8,7 @@ from telha_queue import Scope
 from telha_queue.errors import PayloadTooLarge, PermissionDenied
 from telha_queue.testing import run_due
 from telha_queue.worker import ErrorRules, Job, Permanent, Released, Retry, task
-from telha_queue.worker.outcome import MAX_ERROR_CHARACTERS, Requeued, format_error
+from telha_queue.worker.execution.outcome import MAX_ERROR_CHARACTERS, Requeued, format_error
 from telha_queue.worker.retry_classification import classify_exception
 
 ACME = Scope.named("acme")

@@ -11,7 +11,7 @@ import pytest
 
 from telha_queue.errors import ConfigError
 from telha_queue.worker import Job, task
-from telha_queue.worker.status_client import fetch_status
+from telha_queue.worker.monitoring.status_client import fetch_status
 
 
 @task("noop")

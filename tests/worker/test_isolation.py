@@ -15,8 +15,9 @@ import pytest
 
 from telha_queue import JobState, Scope
 from telha_queue.testing import memory_queue, run_due
-from telha_queue.worker import Job, event_loop, task
-from telha_queue.worker.thread_pool import ThreadPool
+from telha_queue.worker import Job, task
+from telha_queue.worker.execution import event_loop
+from telha_queue.worker.execution.thread_pool import ThreadPool
 
 ACME = Scope.named("acme")
 SLOW_MODULE = """
@@ -117,7 +118,7 @@ def test_every_coroutine_gets_a_thread(queue, start_worker):
 
 def test_hung_loop_threads_are_replaced_and_reported(queue, clock, start_worker, wait_until, monkeypatch):
     monkeypatch.setattr(event_loop, "CANCEL_TIMEOUT_SECS", 0)
-    monkeypatch.setattr("telha_queue.worker.event_loop.usable_cpus", lambda: 1)  # 6 threads at concurrency=1
+    monkeypatch.setattr("telha_queue.worker.execution.event_loop.usable_cpus", lambda: 1)  # 6 threads at concurrency=1
     started, proceed = threading.Barrier(7), threading.Event()
 
     @task("hang", timeout_secs=1, max_attempts=1)
@@ -189,7 +190,7 @@ def test_slow_item_after_quick_ones_delays_no_other(monkeypatch):
             if batch := next(batches, None):
                 pool.submit(*batch)
 
-    monkeypatch.setattr("telha_queue.worker.thread_pool._QUICK_ITEM_SECS", 20)
+    monkeypatch.setattr("telha_queue.worker.execution.thread_pool._QUICK_ITEM_SECS", 20)
     last_ran, finished, is_submitting = threading.Event(), threading.Event(), threading.Lock()
     batches = iter([["quick"] * 8] * 200 + [["slow", "last"]])
     pool = ThreadPool("test", 2, run, submit_more)
@@ -200,8 +201,8 @@ def test_slow_item_after_quick_ones_delays_no_other(monkeypatch):
 
 def test_nap_ends_if_its_thread_is_delayed_past_the_timeout(monkeypatch):
     # Any delay exceeds this timeout. With a stopped clock all items are quick, so the thread naps repeatedly.
-    monkeypatch.setattr("telha_queue.worker.thread_pool._NAP_SECS", 1e-9)
-    monkeypatch.setattr("telha_queue.worker.thread_pool.time", SimpleNamespace(monotonic=lambda: 0))
+    monkeypatch.setattr("telha_queue.worker.execution.thread_pool._NAP_SECS", 1e-9)
+    monkeypatch.setattr("telha_queue.worker.execution.thread_pool.time", SimpleNamespace(monotonic=lambda: 0))
     was_idle = threading.Event()
     pool = ThreadPool("test", 1, lambda item: None, was_idle.set)
     try:

@@ -7,7 +7,7 @@ import pytest
 from telha_queue import JobState, Queue, Scope, connect
 from telha_queue.testing import memory_queue
 from telha_queue.worker import Worker, task
-from telha_queue.worker.lease_recovery import LeaseRecovery
+from telha_queue.worker.leasing.lease_recovery import LeaseRecovery
 from tests.polling import TIMEOUT_SECS
 
 ACME = Scope.named("acme")

@@ -10,7 +10,8 @@ from telha_queue import JobState, Scope, connect
 from telha_queue.errors import ConfigError
 from telha_queue.server.access import Permission
 from telha_queue.testing import memory_queue
-from telha_queue.worker import Worker, limited_backlog, task
+from telha_queue.worker import Worker, task
+from telha_queue.worker.leasing import limited_backlog
 from tests.polling import TIMEOUT_SECS
 from tests.server.conftest import directory as directory
 from tests.server.conftest import jobs as jobs

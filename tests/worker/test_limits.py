@@ -9,8 +9,9 @@ from contextlib import suppress
 import pytest
 
 from telha_queue import JobState, Queue, QueueConfig, Scope
-from telha_queue.worker import ErrorRules, Job, Worker, periodic, poller, task
-from telha_queue.worker.inline import run_due
+from telha_queue.worker import ErrorRules, Job, Worker, periodic, task
+from telha_queue.worker.execution.inline import run_due
+from telha_queue.worker.leasing import poller
 
 ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
 MINUTE_US = 60_000_000

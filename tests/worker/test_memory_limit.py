@@ -10,7 +10,8 @@ import pytest
 from telha_queue import JobState, Scope
 from telha_queue._internal.text import parse_size
 from telha_queue.errors import ConfigError
-from telha_queue.worker import Worker, memory_limit, task
+from telha_queue.worker import Worker, task
+from telha_queue.worker.processes import memory_limit
 from tests.polling import TIMEOUT_SECS, wait_until
 
 ACME, MIB = Scope.named("acme"), 2**20

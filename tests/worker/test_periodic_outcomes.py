@@ -9,7 +9,7 @@ from telha_queue.errors import ConfigError
 from telha_queue.reports import WorkerSchedule
 from telha_queue.testing import run_due
 from telha_queue.worker import periodic, task
-from telha_queue.worker.cron import Cron
+from telha_queue.worker.scheduling.cron import Cron
 
 DAY_SECS = 86_400
 DAY_US = DAY_SECS * 1_000_000

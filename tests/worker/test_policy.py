@@ -8,7 +8,7 @@ from telha_queue import JobState, Scope
 from telha_queue.errors import ConfigError
 from telha_queue.testing import WorkerLost, memory_queue, run_due
 from telha_queue.worker import ErrorRules, Worker, task
-from telha_queue.worker.lease_recovery import LeaseRecovery
+from telha_queue.worker.leasing.lease_recovery import LeaseRecovery
 
 ACME = Scope.named("acme")
 on_memory = pytest.mark.matrix(keep=["memory", "memory-*"])

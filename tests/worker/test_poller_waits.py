@@ -7,8 +7,9 @@ import pytest
 from telha_queue import Queue, Scope
 from telha_queue.errors import Unauthenticated
 from telha_queue.testing import memory_queue
-from telha_queue.worker import Worker, poller, task
-from telha_queue.worker.stop_deadline import StopDeadline
+from telha_queue.worker import Worker, task
+from telha_queue.worker.execution.stop_deadline import StopDeadline
+from telha_queue.worker.leasing import poller
 
 
 def test_finished_job_does_not_end_a_wait_for_every_kind(monkeypatch, wait_until):
@@ -28,7 +29,7 @@ def test_finished_job_does_not_end_a_wait_for_every_kind(monkeypatch, wait_until
 @pytest.mark.parametrize("grace_secs", [0, 3600])
 def test_idle_worker_stops_although_the_queue_does_not_respond(monkeypatch, wait_until, grace_secs):
     resume = threading.Event()
-    monkeypatch.setattr("telha_queue.worker.stop_deadline.LOCAL_IDLE_SECS", 0.1)
+    monkeypatch.setattr("telha_queue.worker.execution.stop_deadline.LOCAL_IDLE_SECS", 0.1)
     for method in ("wait_ready", "wake"):
         monkeypatch.setattr(Queue, method, lambda *args: resume.wait())
     with memory_queue() as queue, Worker(queue, tasks=[task("x")(lambda job: None)]) as worker:
@@ -57,7 +58,7 @@ def test_rejected_call_in_a_handler_thread_ends_the_wait(monkeypatch, wait_until
 
 def test_stop_with_a_running_handler_does_not_wait_for_the_limits(monkeypatch, wait_until, caplog):
     resume = threading.Event()
-    monkeypatch.setattr("telha_queue.worker.stop_deadline.LOCAL_IDLE_SECS", 0.1)
+    monkeypatch.setattr("telha_queue.worker.execution.stop_deadline.LOCAL_IDLE_SECS", 0.1)
     with memory_queue() as queue, Worker(queue, tasks=[task("x")(lambda job: resume.wait())]) as worker:
         queue.enqueue(Scope.SYSTEM, "x")
         wait_until(lambda: any(job.started_ns for job in worker._slots.running()))

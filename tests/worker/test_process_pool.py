@@ -12,10 +12,11 @@ import worker_tasks
 from telha_queue import JobState, Scope
 from telha_queue.errors import ConfigError, CorruptionError
 from telha_queue.testing import memory_queue
-from telha_queue.worker import ErrorRules, Worker, pipe, task
-from telha_queue.worker.outcome import Done, Failed
-from telha_queue.worker.process_pool import ProcessPool
-from telha_queue.worker.running_job import RunningJob
+from telha_queue.worker import ErrorRules, Worker, task
+from telha_queue.worker.execution.outcome import Done, Failed
+from telha_queue.worker.execution.running_job import RunningJob
+from telha_queue.worker.processes import pipe
+from telha_queue.worker.processes.process_pool import ProcessPool
 
 ACME = Scope.named("acme")
 

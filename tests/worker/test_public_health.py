@@ -11,8 +11,9 @@ import pytest
 from telha_queue import Scope
 from telha_queue.errors import ConfigError, StorageError
 from telha_queue.testing import memory_queue
-from telha_queue.worker import Job, bounded_http, task
-from telha_queue.worker.status_client import WorkerUnreachable, fetch_status
+from telha_queue.worker import Job, task
+from telha_queue.worker.monitoring import bounded_http
+from telha_queue.worker.monitoring.status_client import WorkerUnreachable, fetch_status
 from tests.polling import TIMEOUT_SECS
 
 

@@ -12,7 +12,7 @@ import pytest
 from telha_queue import Scope
 from telha_queue.testing import memory_queue, run_due
 from telha_queue.worker import JSON, Job, Worker, task
-from telha_queue.worker.process_pool import _open_exit_fd
+from telha_queue.worker.processes.process_pool import _open_exit_fd
 
 if TYPE_CHECKING:
     from numbers import Number

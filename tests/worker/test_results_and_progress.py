@@ -11,8 +11,8 @@ import worker_tasks
 from telha_queue import JobState, Scope
 from telha_queue.errors import ConfigError, InvalidArgument, LeaseConflict, StorageError
 from telha_queue.worker import JSON, MSGPACK, Retry, task
-from telha_queue.worker.inline import run_due
-from telha_queue.worker.running_job import ProgressThrottle
+from telha_queue.worker.execution.inline import run_due
+from telha_queue.worker.execution.running_job import ProgressThrottle
 
 ACME = Scope.named("acme")
 TIMEOUT_SECS = 20
@@ -115,7 +115,7 @@ def test_process_task_stores_result_progress_and_checkpoint(queue, start_worker)
 
 @THREAD_AND_ASYNC
 def test_progress_burst_writes_first_and_last_update(queue, start_worker, is_async, monkeypatch):
-    monkeypatch.setattr("telha_queue.worker.running_job.WRITE_INTERVAL_SECS", 3600)
+    monkeypatch.setattr("telha_queue.worker.execution.running_job.WRITE_INTERVAL_SECS", 3600)
     snapshots = []
 
     def run(job):
@@ -169,7 +169,7 @@ def lease(queue):
 
 
 def test_throttle_writes_again_after_interval(queue, lease, monkeypatch):
-    monkeypatch.setattr("telha_queue.worker.running_job.WRITE_INTERVAL_SECS", 0)
+    monkeypatch.setattr("telha_queue.worker.execution.running_job.WRITE_INTERVAL_SECS", 0)
     throttle = ProgressThrottle(queue, lease)
     for fraction in (0.25, 0.5):
         throttle.report(fraction, None)
@@ -177,7 +177,7 @@ def test_throttle_writes_again_after_interval(queue, lease, monkeypatch):
 
 
 def test_flush_retries_failed_progress_write(queue, lease, caplog, monkeypatch):
-    monkeypatch.setattr("telha_queue.worker.running_job.WRITE_INTERVAL_SECS", 3600)
+    monkeypatch.setattr("telha_queue.worker.execution.running_job.WRITE_INTERVAL_SECS", 3600)
     failing_queue = FailingQueue(queue, StorageError("no disk"))
     throttle = ProgressThrottle(failing_queue, lease)
     with caplog.at_level(logging.WARNING, "telha_queue.worker"):

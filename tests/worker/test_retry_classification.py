@@ -11,7 +11,7 @@ from telha_queue import QueueConfig, Scope
 from telha_queue.errors import ConfigError, LeaseConflict, StorageError
 from telha_queue.testing import memory_queue
 from telha_queue.worker import ErrorRules, Job, Released, Retry, Worker, task
-from telha_queue.worker.outcome import MAX_ERROR_CHARACTERS, Failed
+from telha_queue.worker.execution.outcome import MAX_ERROR_CHARACTERS, Failed
 from telha_queue.worker.retry_classification import classify_exception
 
 ACME = Scope.named("acme")

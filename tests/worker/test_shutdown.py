@@ -177,8 +177,8 @@ def test_wait_idle_returns_false_after_queue_closes(queue, start_worker, wait_un
 
 def test_stop_does_not_wait_for_the_slots_of_unwritten_jobs(queue, start_worker, wait_until, quick, monkeypatch):
     monkeypatch.setattr(queue, "finish_many", FailingOperation(queue.finish_many, StorageError("full")))
-    monkeypatch.setattr("telha_queue.worker.outcome_writer._OVERDUE_SECS", 3600)
-    monkeypatch.setattr("telha_queue.worker.stop_deadline.LOCAL_IDLE_SECS", 3600)
+    monkeypatch.setattr("telha_queue.worker.leasing.outcome_writer._OVERDUE_SECS", 3600)
+    monkeypatch.setattr("telha_queue.worker.execution.stop_deadline.LOCAL_IDLE_SECS", 3600)
     queue.enqueue_many(ACME, [quick.spec()] * 10)
     worker = start_worker(quick, concurrency=1)
     wait_until(lambda: worker._slots.jobs_leased == 2 and worker._slots.finished)

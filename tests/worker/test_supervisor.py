@@ -5,9 +5,9 @@ from itertools import accumulate
 from telha_queue import Scope
 from telha_queue.testing import memory_queue
 from telha_queue.worker import Worker, task
-from telha_queue.worker.group_status import SILENCE_SECS, GroupStatus
 from telha_queue.worker.metrics import exposition
-from telha_queue.worker.supervisor import restart_delay_secs
+from telha_queue.worker.monitoring.group_status import SILENCE_SECS, GroupStatus
+from telha_queue.worker.processes.supervisor import restart_delay_secs
 
 
 def status_after(kind: str, jobs: int) -> dict:

@@ -12,7 +12,7 @@ from telha_queue import JobState, Queue, Scope, Unique
 from telha_queue.errors import ConfigError, InvalidArgument, StorageError, UnsupportedByEngine
 from telha_queue.testing import memory_queue, run_due
 from telha_queue.worker import ErrorRules, Job, Released, Throttled, periodic, task
-from telha_queue.worker.outcome import Requeued
+from telha_queue.worker.execution.outcome import Requeued
 from telha_queue.worker.retry_classification import classify_exception
 from tests.polling import TIMEOUT_SECS
 

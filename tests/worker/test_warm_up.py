@@ -9,7 +9,7 @@ from pydantic_core import core_schema
 from telha_queue import JobState, Scope
 from telha_queue.testing import memory_queue
 from telha_queue.worker import TYPED, Job, Worker, task
-from telha_queue.worker.lease_monitor import LeaseMonitor
+from telha_queue.worker.leasing.lease_monitor import LeaseMonitor
 
 
 class Name:

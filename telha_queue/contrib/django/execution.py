@@ -19,7 +19,7 @@ from telha_queue.contrib.django.options import is_testing
 from telha_queue.contrib.django.results import describe_error, encode_json, parse_error
 from telha_queue.errors import JobError, PayloadTooLarge
 from telha_queue.worker import ErrorRules, Job, Released
-from telha_queue.worker.event_loop import LoopExecutor
+from telha_queue.worker.execution.event_loop import LoopExecutor
 
 
 def run_attempt(job: Job, result: TaskResult[Any], rules: ErrorRules, sender: type) -> bytes:

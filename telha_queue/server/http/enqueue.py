@@ -9,7 +9,6 @@ from fastapi import APIRouter, Body
 from pydantic import WrapValidator
 from starlette.responses import JSONResponse
 
-from telha_queue._internal.job_fields import job_of
 from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS
 from telha_queue.errors import InvalidArgument, JobError, JobNotFound, short_repr
 from telha_queue.job import JobRecord, JobSpec
@@ -21,6 +20,7 @@ from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import openapi_errors, status_of
 from telha_queue.server.http.route import ApiRoute
 from telha_queue.server.session import Session
+from telha_queue.worker.codecs.job_fields import job_of
 
 router = APIRouter(route_class=ApiRoute, prefix="/v1", tags=["work items"])
 

@@ -10,7 +10,6 @@ from starlette.responses import JSONResponse
 
 from telha_queue import schedules
 from telha_queue._internal.named_tuples import field_names
-from telha_queue._internal.payload_fields import PAYLOAD_FIELDS, payload_of
 from telha_queue.config import MAX_ATTEMPTS, MAX_GROUP_BYTES, MAX_KIND_BYTES, MAX_SECS
 from telha_queue.job import JobSpec
 from telha_queue.limits import MAX_COST
@@ -27,7 +26,8 @@ from telha_queue.server.http.filters import scope_of
 from telha_queue.server.http.queue import ScopeName
 from telha_queue.server.http.route import ApiRoute
 from telha_queue.server.session import Session
-from telha_queue.worker.schedule_record import MAX_NAME_BYTES
+from telha_queue.worker.codecs.payload_fields import PAYLOAD_FIELDS, payload_of
+from telha_queue.worker.scheduling.schedule_record import MAX_NAME_BYTES
 
 router = APIRouter(route_class=ApiRoute, prefix="/v1/schedules", tags=["schedules"], responses=openapi_errors())
 

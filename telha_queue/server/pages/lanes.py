@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from telha_queue.worker.status_client import WorkerUnreachable, fetch_status
+from telha_queue.worker.monitoring.status_client import WorkerUnreachable, fetch_status
 
 TIMEOUT_SECS = 1
 """Short, because the workers are local and the fetch blocks page rendering."""

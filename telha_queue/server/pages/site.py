@@ -48,7 +48,7 @@ from telha_queue.server.pages.history import Histories
 from telha_queue.server.pages.live import events
 from telha_queue.server.pages.query import FIELDS, LABELS, PERIODS
 from telha_queue.server.session import SessionFactory
-from telha_queue.worker.status_client import check_address
+from telha_queue.worker.monitoring.status_client import check_address
 
 ViewResult = Page | Redirect | Download
 

@@ -1,0 +1,164 @@
+"""The JSON form of annotated values for the TYPED codec, and the check that they survive it. Requires pydantic."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterator, Mapping
+from contextlib import suppress
+from functools import cached_property, partial
+from types import NoneType, UnionType
+from typing import Any, Literal, Union, get_args, get_origin
+
+from pydantic import ConfigDict, TypeAdapter, ValidationError
+from typing_extensions import TypeAliasType, TypedDict
+
+from telha_queue.worker.codecs.typed_equality import Difference, find_difference
+from telha_queue.worker.codecs.typed_models import encode_models, find_withheld
+
+_CONFIG = ConfigDict(extra="forbid", ser_json_bytes="base64", val_json_bytes="base64", ser_json_inf_nan="strings")
+_MAX_REPORTED_ERRORS = 3
+
+_JSON_SCALARS = (str, int, bool, NoneType)
+_STRING_SCALARS = (float, bytes)
+"""Types that are, or can be, written as strings, so they are ambiguous in a union."""
+_REPLACEMENT_CHARACTER = "\ufffd".encode()
+"""What pydantic silently writes for a surrogate in a key."""
+_LONG_NUMBER_BYTES = 4000
+"""Pydantic writes integers of any length, but reads at most 4,300 digits."""
+_LONG_NUMBER = b"0" * _LONG_NUMBER_BYTES
+_DIGITS_AS_ZEROS = bytes.maketrans(b"123456789", b"0" * 9)
+
+
+class Changed(ValueError):
+    """A value is valid, but would not be decoded as the same value."""
+
+    def __init__(self, difference: Difference) -> None:
+        super().__init__(difference.reason)
+        self.path = difference.path
+
+
+class TypedFormat:
+    """Converts between JSON and the values of one annotation. Its methods raise ValueError; see `explain`."""
+
+    def __init__(self, annotation: Any, *, always_survives: bool, plain_names: Collection[str] = ()) -> None:
+        # A class needs the alias, because its own adapter would accept no configuration.
+        alias: Any = TypeAliasType("Value", annotation)
+        self._alias = alias
+        adapter: TypeAdapter[Any] = TypeAdapter(alias, config=_CONFIG)
+        adapter.rebuild()  # raises for an undefined name in a field's annotation
+        self.decode: Callable[[bytes], Any] = adapter.validator.validate_json
+        self._validate = adapter.validator.validate_python
+        self._dump = adapter.serializer.to_json
+        self._always_survives = always_survives
+        self._plain_names = plain_names
+        """The arguments that always survive, and so are not compared when others are."""
+        nodes = list(_schema_nodes(adapter.core_schema, set()))
+        self._has_models = any(hasattr(node.get("cls"), "__pydantic_fields__") for node in nodes)
+        self._has_unions = any(node.get("type") in ("union", "tagged-union") for node in nodes)
+        self._copies_models = any("revalidate_instances" in node or "generic_origin" in node for node in nodes)
+
+    @classmethod
+    def of_value(cls, annotation: Any) -> TypedFormat:
+        """Return the format of a single value."""
+        return cls(annotation, always_survives=_always_survives(annotation))
+
+    @classmethod
+    def of_arguments(cls, annotations: Mapping[str, Any]) -> TypedFormat:
+        """Return the format of a map of arguments. Missing ones are left to the handler, which knows their defaults."""
+        arguments = TypedDict("Arguments", annotations, total=False)  # type: ignore[misc]
+        plain_names = {name for name, annotation in annotations.items() if _always_survives(annotation)}
+        return cls(arguments, always_survives=len(plain_names) == len(annotations), plain_names=plain_names)
+
+    def encode(self, value: Any) -> bytes:
+        """Validate and encode a value. Raises Changed if `decode` would not return it."""
+        valid = self._validate(value, strict=True)
+        if self._always_survives:
+            encoded = self._dump(valid)
+            if _is_intact(encoded):
+                return encoded
+        if self._copies_models and (difference := find_difference(value, valid)) and difference.is_hidden_state:
+            raise Changed(difference)
+        try:
+            return self._encode_verified(valid, self._dump)
+        except Changed:
+            if self._has_models:
+                with suppress(ValueError):
+                    return self._encode_verified(valid, self._dump_text_bytes)
+            raise
+
+    @cached_property
+    def _dump_text_bytes(self) -> Callable[..., bytes]:
+        """Pydantic applies the outermost `ser_json_bytes` to what a serializer returns, as for `Base64Bytes`."""
+        return TypeAdapter(self._alias, config=_CONFIG | ConfigDict(ser_json_bytes="utf8")).serializer.to_json
+
+    def _encode_verified(self, valid: Any, dump: Callable[..., bytes]) -> bytes:
+        encoded = dump(valid, by_alias=True, round_trip=True, warnings=False)  # _verify reports mismatches
+        if self._has_models:
+            return encode_models(valid, encoded, partial(self._verify, valid), writes_tags=self._has_unions)
+        self._verify(valid, encoded)
+        return encoded
+
+    def _verify(self, value: Any, encoded: bytes) -> None:
+        try:
+            received = self.decode(encoded)
+        except Exception as error:  # noqa: BLE001  # validators are user code
+            detail = explain(error) if isinstance(error, ValueError) else f"a validator raised {type(error).__name__}"
+            reason = f"its own JSON fails validation ({detail})"
+            if withheld := next(find_withheld(value), None):
+                raise Changed(Difference(f"{reason}, and {withheld.reason}", withheld.path)) from None
+            raise Changed(Difference(f"{reason}; its validators must accept what its serializers write")) from None
+        if self._plain_names and _is_intact(encoded):
+            received |= {name: value[name] for name in self._plain_names if name in value}
+        if difference := find_difference(value, received):
+            raise Changed(difference)
+
+
+def explain(error: ValueError, skipped_levels: int = 0) -> str:
+    """Summarize an error in one line, without the values, which may be confidential."""
+    if isinstance(error, Changed):
+        return _located(error.path[skipped_levels:], f"it would not be decoded unchanged: {error}")
+    if not isinstance(error, ValidationError):
+        return " ".join(str(error).partition(", input_value=")[0].split())
+    parts = []
+    for detail in error.errors(include_url=False)[:_MAX_REPORTED_ERRORS]:
+        actual = "" if detail["type"] in ("missing", "json_invalid") else f" (got {type(detail['input']).__name__})"
+        parts.append(_located(detail["loc"][skipped_levels:], detail["msg"] + actual))
+    return "; ".join(parts)
+
+
+def _located(path: tuple[object, ...], message: str) -> str:
+    return f"{'.'.join(map(str, path))}: {message}" if path else message
+
+
+def _always_survives(annotation: Any) -> bool:
+    """Whether every valid value is decoded unchanged, apart from surrogates in keys and very long integers.
+
+    Validation has by then replaced an instance of a subclass, such as an IntEnum, with an equal plain value.
+    """
+    origin, members = get_origin(annotation), get_args(annotation)
+    if origin in (Union, UnionType):
+        others = [member for member in members if member is not NoneType]
+        return _always_survives(others[0]) if len(others) == 1 else all(member in _JSON_SCALARS for member in others)
+    if origin is Literal:
+        return all(type(member) is str for member in members)
+    if origin in (list, tuple):
+        return bool(members) and all(_always_survives(member) for member in members if member is not ...)
+    if origin is dict:
+        return len(members) == 2 and members[0] is str and _always_survives(members[1])
+    return annotation in _JSON_SCALARS or annotation in _STRING_SCALARS
+
+
+def _is_intact(encoded: bytes) -> bool:
+    """Whether JSON is certainly free of the two exceptions to `_always_survives`."""
+    return (encoded.isascii() or _REPLACEMENT_CHARACTER not in encoded) and (
+        len(encoded) < _LONG_NUMBER_BYTES or _LONG_NUMBER not in encoded.translate(_DIGITS_AS_ZEROS)
+    )
+
+
+def _schema_nodes(node: Any, seen: set[int]) -> Iterator[dict[Any, Any]]:
+    """Yield every dict in a core schema."""
+    if isinstance(node, (dict, list, tuple)) and id(node) not in seen:
+        seen.add(id(node))
+        if isinstance(node, dict):
+            yield node
+        for child in node.values() if isinstance(node, dict) else node:
+            yield from _schema_nodes(child, seen)

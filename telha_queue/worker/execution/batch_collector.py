@@ -1,0 +1,150 @@
+"""Collects the jobs of batch tasks into batches.
+
+A batch occupies one slot, however many jobs it has. It opens when the poller leases a job of its kind in the usual
+order, so batches compete fairly with other kinds. Further jobs are leased without a slot, until the batch is full or
+has waited for `batch_wait_secs`.
+
+A job that has failed is retried in a smaller batch, so that the job that causes a failure ends up alone. The size
+follows from the job's record, and therefore also holds after a crash and in another worker.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Sequence
+
+from telha_queue.config import QueueConfig
+from telha_queue.job import Exact, JobRecord
+from telha_queue.worker.execution.running_job import RunningJob
+from telha_queue.worker.lanes import Share
+from telha_queue.worker.slots import Slots
+from telha_queue.worker.task import AnyTask
+
+
+def batch_size(task: AnyTask, record: JobRecord, config: QueueConfig) -> int:
+    """Return the size of the largest batch that a job may join: a quarter per failure, and 1 for a final retry."""
+    size = task.limits.batch or 1
+    if not record.attempts:
+        return size
+    max_attempts = record.max_attempts or task.limits.default_max_attempts or config.max_attempts
+    if record.attempts + 1 >= max_attempts or 0 < config.max_crashes - 1 <= record.crashes:
+        return 1
+    return max(size >> 2 * record.attempts, 1)
+
+
+class RunningBatch(RunningJob):
+    """The holder of a batch's slot, and of its thread, coroutine or process.
+
+    Leases, timeouts and outcomes belong to its `members`. Here, `has_outcome` means that the handler is to be stopped.
+    """
+
+    __slots__ = ("due_at", "members", "size")
+
+    def __init__(self, first: RunningJob) -> None:
+        super().__init__(first.record, first.queue, first.task)
+        self.share = first.share
+        self.members = [first]
+        self.size = batch_size(first.task, first.record, first.queue.config)
+        self.due_at = time.monotonic() + first.task.limits.batch_wait_secs
+
+    @property
+    def jobs(self) -> Sequence[RunningJob]:
+        return self.members
+
+    @property
+    def room(self) -> int:
+        """The number of jobs that the batch can still take."""
+        return self.size - len(self.members)
+
+    def add(self, job: RunningJob) -> bool:
+        """Add a job, unless the batch is too large for it or full."""
+        size = min(self.size, batch_size(job.task, job.record, job.queue.config))
+        if len(self.members) >= size:
+            return False
+        self.size = size
+        self.members.append(job)
+        return True
+
+
+class BatchCollector:
+    """The batches that have a slot and have not started. Used only by the poller's thread."""
+
+    def __init__(
+        self,
+        slots: Slots,
+        lease: Callable[[Share, int, Sequence[Exact]], list[RunningJob]],
+        start: Callable[[Sequence[RunningJob]], None],
+        release: Callable[[RunningJob], None],
+    ) -> None:
+        self._slots = slots
+        self._lease = lease
+        self._start = start
+        self._release = release
+        self._open: dict[str, RunningBatch] = {}
+        """At most one per kind."""
+
+    @property
+    def open_kinds(self) -> list[Exact]:
+        """The kinds for which a new job would join a batch."""
+        return [Exact(kind) for kind in self._open]
+
+    def limit_wait(self, wait_secs: float) -> float:
+        """Shorten a wait so that it ends when the next partial batch is due."""
+        now = time.monotonic()
+        return max(min([wait_secs, *(batch.due_at - now for batch in self._open.values())]), 0)
+
+    def admit(self, share: Share, jobs: Sequence[RunningJob]) -> None:
+        """Start or collect jobs that were leased for a share's free slots.
+
+        A new batch always gets a slot, because shares with batch tasks do not prefetch.
+        """
+        holders: list[RunningJob] = []
+        full: list[RunningJob] = []
+        for job in jobs:
+            kind = job.task.kind
+            if job.task.limits.batch is None:
+                holders.append(job)
+                continue
+            if kind in self._open and not self._open[kind].add(job):
+                full.append(self._open.pop(kind))
+            if kind not in self._open:
+                self._open[kind] = RunningBatch(job)
+                holders.append(self._open[kind])
+            if not self._open[kind].room:
+                full.append(self._open.pop(kind))
+        admitted = self._slots.add(share, holders)
+        if ready := [job for job in admitted if not isinstance(job, RunningBatch)] + full:
+            self._start(ready)
+        for batch in [batch for batch in self._open.values() if batch in holders]:
+            self._top_up(batch)
+
+    def top_up(self) -> bool:
+        """Lease more jobs for each open batch, and start those that are full or due. Returns whether any was leased."""
+        return sum(self._top_up(batch) for batch in list(self._open.values())) > 0
+
+    def start_due(self) -> None:
+        """Start the batches that have waited long enough, without calling the queue."""
+        now = time.monotonic()
+        for batch in [batch for batch in self._open.values() if batch.due_at <= now]:
+            self._close(batch)
+
+    def release_all(self) -> None:
+        """Return the collected jobs to the queue without using an attempt, and free their slots."""
+        while self._open:
+            _, batch = self._open.popitem()
+            self._release(batch)
+            self._slots.release(batch)
+
+    def _top_up(self, batch: RunningBatch) -> int:
+        limit = 0 if self._slots.throttled else min(batch.room, self._slots.jobs_left)
+        jobs = self._lease(batch.share, limit, [Exact(batch.task.kind)]) if limit else []
+        surplus = [job for job in jobs if not batch.add(job)]
+        for job in surplus:  # it needs a batch of its own, and so a slot
+            self._release(job)
+        if surplus or not batch.room or not self._slots.jobs_left or batch.due_at <= time.monotonic():
+            self._close(batch)
+        return len(jobs)
+
+    def _close(self, batch: RunningBatch) -> None:
+        del self._open[batch.task.kind]
+        self._start([batch])

@@ -1,0 +1,186 @@
+"""A deterministic worker for tests, which runs due jobs sequentially in the calling thread.
+
+It classifies outcomes with the same code as `Worker` and can simulate a worker crash. It starts a background thread
+only for async resources, and for async middleware around a synchronous handler.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from concurrent.futures import Future, ThreadPoolExecutor
+from contextlib import ExitStack
+from typing import Any
+
+from telha_queue.config import SCHEDULE_KIND
+from telha_queue.errors import ConfigError, JobNotFound, LeaseConflict
+from telha_queue.job import Exact, JobRecord
+from telha_queue.queue import Queue
+from telha_queue.scope import Scope
+from telha_queue.worker.execution.backoff import with_backoff
+from telha_queue.worker.execution.batch_collector import batch_size
+from telha_queue.worker.execution.event_loop import LoopThread
+from telha_queue.worker.execution.forks import ForkBoundary
+from telha_queue.worker.execution.invoker import Invoker, job_context, log_ignored_error
+from telha_queue.worker.execution.outcome import (
+    REJECTIONS,
+    Done,
+    Failed,
+    Outcome,
+    Requeued,
+    limit_result_size,
+    rejection_failure,
+)
+from telha_queue.worker.hooks import Middleware, ResourceFactory, validate_hooks
+from telha_queue.worker.job import Job
+from telha_queue.worker.leasing.lease_recovery import LeaseRecovery
+from telha_queue.worker.leasing.outcome_writer import requeue
+from telha_queue.worker.periodic import HANDOVER, PeriodicScheduler
+from telha_queue.worker.policy import exhausted_outcome, resolve_policy
+from telha_queue.worker.retry_classification import ErrorRules
+from telha_queue.worker.scheduling.stored_schedules import schedule_task
+from telha_queue.worker.task import AnyTask
+
+CRASH_POINTS = ("leased", "handled", "settled")
+"""Where a crash can be simulated: before the handler, after the handler, and after the outcome is written."""
+
+
+class WorkerLost(BaseException):
+    """A simulated worker crash. A leased job stays leased until it is reaped."""
+
+
+def run_due(
+    queue: Queue,
+    tasks: Iterable[AnyTask],
+    *,
+    scope: Scope | None = None,
+    rules: ErrorRules | None = None,
+    worker_id: str = "test",
+    lost_at: str | None = None,
+    lost_after: int = 0,
+    middleware: Iterable[Middleware] = (),
+    lifespan: Mapping[str, ResourceFactory] | None = None,
+    applies_max_attempts: bool = False,
+    lease_grace_secs: float | None = None,
+    late: str | None = None,
+    preset: str | None = None,
+    stored_schedules: bool = False,
+) -> list[JobRecord]:
+    """Run all due jobs of `tasks`, including jobs that the handlers enqueue, until none is left.
+
+    Returns the resulting records in execution order. Also schedules the next tick of each periodic task. Task timeouts
+    are not enforced. If `lost_at` is "leased", "handled" or "settled", raises WorkerLost at that point once
+    `lost_after` jobs have run.
+
+    The other arguments are those of `Worker`. Resources stay open until the call ends. A batch takes the jobs that are
+    due, without waiting for more.
+    """
+    if lost_at is not None and lost_at not in CRASH_POINTS:
+        raise ConfigError(f"lost_at must be one of {', '.join(CRASH_POINTS)}, not {lost_at!r}")
+    policy = resolve_policy(
+        preset, rules=rules, applies_max_attempts=applies_max_attempts, lease_grace_secs=lease_grace_secs, late=late
+    )
+    by_kind = {task.kind: policy.apply(task) for task in tasks}
+    if stored_schedules:
+        by_kind[SCHEDULE_KIND] = schedule_task()
+    loop = LoopThread()
+    invoker = Invoker(validate_hooks(middleware, lifespan), policy.rules, worker_id, loop)
+    scheduler = PeriodicScheduler(queue, list(by_kind.values()), scope)
+    ttl_secs = policy.lease_ttl_secs(None, queue.config)
+    results: list[JobRecord] = []
+
+    def lease(count: int, kinds: Iterable[str]) -> list[JobRecord]:
+        return list(queue.lease_many(scope, count, [*map(Exact, kinds)], worker_id=worker_id, lease_ttl_secs=ttl_secs))
+
+    def maybe_crash(point: str) -> None:
+        if point == lost_at and len(results) >= lost_after:
+            raise WorkerLost(point)
+
+    def hand_over(record: JobRecord) -> None:
+        """Release a tick of another schedule once this run is over, so that the next run finds it due."""
+        results.append(_write_outcome(queue, by_kind[record.kind], record, Requeued()))
+
+    with ExitStack() as cleanup:
+        cleanup.callback(loop.stop)
+        invoker.lifespan.open()
+        cleanup.callback(invoker.lifespan.close)
+        if policy.recovers_leases:
+            LeaseRecovery(queue, scope, by_kind.values()).recover()
+        scheduler.schedule_next()
+        while records := lease(1, by_kind):
+            task = by_kind[records[0].kind]
+            size = batch_size(task, records[0], queue.config)
+            for record in lease(size - 1, [task.kind]) if size > 1 else ():
+                if len(records) < (smaller := min(size, batch_size(task, record, queue.config))):
+                    size = smaller
+                    records.append(record)
+                else:
+                    queue.release(record)
+            maybe_crash("leased")
+            skips = {record.job_id: scheduler.prepare(record) or exhausted_outcome(task, record) for record in records}
+            jobs = [Job(each, queue, task) for each in records if not skips[each.job_id]]
+            handled = zip(jobs, _run_handler(invoker, loop, task, jobs) if jobs else (), strict=True)
+            maybe_crash("handled")
+            for record in records:
+                if (skip := skips[record.job_id]) is HANDOVER:
+                    cleanup.callback(hand_over, record)
+                    continue
+                result = _settle(queue, task, record, skip) if skip else _settle_handled(queue, task, *next(handled))
+                maybe_crash("settled")
+                results.append(result)
+    return results
+
+
+def _run_handler(invoker: Invoker, loop: LoopThread, task: AnyTask, jobs: Sequence[Job]) -> list[Outcome]:
+    if not task.limits.is_async:
+        return invoker.call(task, jobs)
+    if loop.is_started:  # async resources are bound to it
+        return job_context().run(loop.schedule, invoker.call_async(task, jobs)).result()
+    return job_context().run(asyncio.run, _call_interruptibly(invoker, task, jobs))
+
+
+class _Executor(ThreadPoolExecutor):
+    """Serves `asyncio.to_thread`. The standard executor would make a forked child wait for more calls forever."""
+
+    def submit(self, fn: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Future[Any]:
+        return super().submit(ForkBoundary()(fn), *args, **kwargs)
+
+
+async def _call_interruptibly(invoker: Invoker, task: AnyTask, jobs: Sequence[Job]) -> list[Outcome]:
+    """`asyncio.run` delivers Ctrl-C as a cancellation, which must end the run rather than only the attempt.
+
+    The handler gets a task of its own, because a failed `TaskGroup` can leave its task marked as cancelling.
+    """
+    asyncio.get_running_loop().set_default_executor(_Executor(thread_name_prefix="asyncio"))
+    outcomes = await asyncio.create_task(invoker.call_async(task, jobs))
+    if (current := asyncio.current_task()) is not None and current.cancelling():
+        raise asyncio.CancelledError
+    return outcomes
+
+
+def _settle_handled(queue: Queue, task: AnyTask, job: Job, outcome: Outcome) -> JobRecord:
+    if (committed := job._completed or job._released) is None:
+        return _settle(queue, task, job.record, with_backoff(outcome, job))
+    log_ignored_error(job, outcome)
+    return committed
+
+
+def _settle(queue: Queue, task: AnyTask, record: JobRecord, outcome: Outcome) -> JobRecord:
+    try:
+        return _write_outcome(queue, task, record, limit_result_size(outcome, queue.config.max_payload_bytes))
+    except REJECTIONS as error:
+        return _write_outcome(queue, task, record, rejection_failure(outcome, error))
+
+
+def _write_outcome(queue: Queue, task: AnyTask, record: JobRecord, outcome: Outcome) -> JobRecord:
+    """Write the outcome and return the updated record, or the current record if the lease was lost."""
+    try:
+        if isinstance(outcome, Done):
+            return queue.complete(record, result=outcome.result, late=task.limits.late)
+        if isinstance(outcome, Failed):
+            return queue.fail(record, **outcome._asdict(), default_max_attempts=task.limits.default_max_attempts)
+        return requeue(queue, record, outcome)
+    except LeaseConflict:
+        return queue.get(record.scope, record.job_id)
+    except JobNotFound:  # cancelled and purged, as by a change to a stored schedule
+        return record

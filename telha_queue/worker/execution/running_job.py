@@ -1,0 +1,115 @@
+"""The worker's state for one job, from the lease until the outcome is written."""
+
+from __future__ import annotations
+
+import logging
+import threading
+import time
+from collections.abc import Sequence
+from typing import Self
+
+from telha_queue._internal._worker import RunningJobBase
+from telha_queue.errors import JobError, LeaseConflict
+from telha_queue.job import JobRecord
+from telha_queue.keeper import Held
+from telha_queue.queue import Queue
+from telha_queue.worker.execution.outcome import Outcome
+from telha_queue.worker.job import Job
+from telha_queue.worker.lanes import Share
+from telha_queue.worker.task import AnyTask
+
+log = logging.getLogger("telha_queue.worker")
+
+WRITE_INTERVAL_SECS = 1.0
+"""Minimum time between two progress writes for one job."""
+
+
+class RunningJob(RunningJobBase, Job):
+    """A leased job with its task and execution state. It is also the `Job` that the handler receives.
+
+    Its attributes must not refer back to it: a cycle would keep each payload in memory until a garbage collection.
+    """
+
+    __slots__ = ()
+
+    task: AnyTask
+    held: Held
+    share: Share
+    outcome: Outcome
+    write_result: JobRecord | JobError | None
+
+    def __copy__(self) -> Self:
+        return self
+
+    @property
+    def jobs(self) -> Sequence[RunningJob]:
+        """The jobs that share this slot: only this one, unless it is a `RunningBatch`."""
+        return (self,)
+
+    @property
+    def is_waiting(self) -> bool:
+        """True until the job is started or has an outcome."""
+        return not (self.started_ns or self.has_outcome)
+
+    def mark_lost(self) -> None:
+        """Notify the handler of a lost lease. Reads the job to distinguish "cancelled" from "lost"."""
+        try:
+            stored = self.queue.get(self.record.scope, self.record.job_id)
+        except JobError:
+            is_cancelled = False
+        else:
+            is_cancelled = stored.dead_reason == "cancelled" and stored.lease_generation == self.record.lease_generation
+        self.lost.set("cancelled" if is_cancelled else "lost")
+
+    def _report_progress(self, update: tuple[float, str | None] | None) -> None:
+        self.held.progress()
+        self.has_progress, self.progressed_at = True, time.monotonic()
+        if update is not None:
+            if self._throttle is None:
+                self._throttle = ProgressThrottle(self.queue, self.record)
+            self._throttle.report(*update)
+
+    def _flush_progress(self) -> None:
+        if self._throttle is not None:
+            self._throttle.flush()
+
+
+class ProgressThrottle:
+    """Throttles the progress updates of one job. Thread-safe.
+
+    Within the interval after a write, only the latest update is buffered. A failed write never fails the handler: the
+    update stays buffered until the next `report` or `flush`.
+    """
+
+    __slots__ = ("_lock", "_next_write_at", "_pending", "_queue", "_record")
+
+    def __init__(self, queue: Queue, record: JobRecord) -> None:
+        self._queue = queue
+        self._record = record
+        self._lock = threading.Lock()
+        self._pending: tuple[float, str | None] | None = None
+        self._next_write_at = 0.0
+
+    def report(self, fraction: float, text: str | None) -> None:
+        """Write the update if the interval has passed; otherwise buffer it."""
+        with self._lock:
+            self._pending = fraction, text
+            if time.monotonic() >= self._next_write_at:
+                self._write(*self._pending)
+
+    def flush(self) -> None:
+        """Write the buffered update, if any."""
+        with self._lock:
+            if self._pending is not None:
+                self._write(*self._pending)
+
+    def _write(self, fraction: float, text: str | None) -> None:
+        self._next_write_at = time.monotonic() + WRITE_INTERVAL_SECS
+        try:
+            self._queue.progress(self._record, fraction, text)
+        except LeaseConflict:
+            self._pending = None  # it can never be written; the handler finds out through `job.lost`
+        except JobError as error:
+            log.warning("job %s: could not write progress: %s", self._record.job_id, error)
+        else:
+            self._pending = None

@@ -1,0 +1,1 @@
+"""The worker's calls to the queue: leasing jobs, watching their leases and writing their outcomes."""

@@ -1,0 +1,323 @@
+"""Writes outcomes to the queue, batching those that arrive during the previous write.
+
+Completions, results and failures share one call with the lease that refills their slots. A handler thread or event
+loop that has run out of jobs makes that call itself, which saves two thread switches. The writer's own thread makes all
+other calls.
+
+After a transient storage error, a write is retried until it succeeds or the lease is lost, so that a briefly full disk
+does not cause finished work to run again. An outcome that is permanently rejected is replaced with a failure.
+"""
+
+from __future__ import annotations
+
+import logging
+import math
+import threading
+import time
+from collections import deque
+from collections.abc import Callable, Sequence
+from queue import SimpleQueue
+from typing import Any
+
+from telha_queue._internal._worker import set_write_results, split_completions, split_stored
+from telha_queue.config import MAX_BATCH_JOBS
+from telha_queue.errors import (
+    CorruptionError,
+    InvalidArgument,
+    JobError,
+    LeaseConflict,
+    StorageError,
+    StoreClosed,
+    TooBusy,
+    UnsupportedByEngine,
+)
+from telha_queue.job import Failure, JobRecord, JobState
+from telha_queue.keeper import LeaseKeeper
+from telha_queue.queue import Queue
+from telha_queue.worker.execution.outcome import DONE, REJECTIONS, Done, Failed, Outcome, Requeued, rejection_failure
+from telha_queue.worker.execution.running_job import RunningJob
+from telha_queue.worker.execution.stop_deadline import StopDeadline
+from telha_queue.worker.leasing.poller import Refill
+
+log = logging.getLogger("telha_queue.worker")
+
+_MIN_RETRY_SECS = 0.05
+_MAX_RETRY_SECS = 1.0
+_OVERDUE_SECS = 0.25
+_LINGER_SECS = 0.002
+"""With prefetch, how long to wait for more outcomes before writing a batch."""
+
+
+WriteFunction = Callable[[Sequence[RunningJob]], object]
+
+
+class OutcomeWriter:
+    """Writes the jobs in `outcomes`, one batch at a time, and sets their `write_result`. Thread-safe."""
+
+    def __init__(
+        self,
+        queue: Queue,
+        keeper: LeaseKeeper,
+        outcomes: deque[RunningJob],
+        *,
+        late: str,
+        linger: bool,
+        begin_refill: Callable[[], Refill | None],
+        end_refill: Callable[[Refill, Sequence[JobRecord]], None],
+        on_batch_done: Callable[[Sequence[RunningJob]], None],
+        on_answer: Callable[[], None],
+    ) -> None:
+        self._queue = queue
+        self._keeper = keeper
+        self._outcomes = outcomes
+        self._late = late
+        self._linger = linger
+        self._begin_refill = begin_refill
+        self._end_refill = end_refill
+        self._on_batch_done = on_batch_done
+        self._on_answer = on_answer
+        self._writing = threading.Lock()
+        self._wakeups: SimpleQueue[None] = SimpleQueue()
+        self._busy_since = math.inf
+        self._unstored: list[RunningJob] = []
+        """The jobs of the last batch whose outcomes its one call has not stored."""
+        self._maybe_applied = False
+        """Whether that call failed with an unknown outcome."""
+        self._is_woken = False
+        self._is_stopping = False
+        self._is_broken = False
+        self._stop_retrying = threading.Event()
+        self._thread = threading.Thread(target=self._run, name="telha-outcomes", daemon=True)
+
+    def start(self) -> None:
+        self._thread.start()
+
+    @property
+    def is_alive(self) -> bool:
+        return self._thread.is_alive() and not self._is_broken
+
+    @property
+    def is_overdue(self) -> bool:
+        """True while a batch is taking far longer than a write should."""
+        return time.monotonic() - self._busy_since > _OVERDUE_SECS
+
+    def put(self, job: RunningJob, outcome: Outcome) -> None:
+        """Submit an outcome without blocking. The caller must have claimed it."""
+        job.set_outcome(outcome)
+        self._outcomes.append(job)
+        self.wake()
+
+    def wake(self) -> None:
+        """Make the writer's thread write the next batch."""
+        if not self._is_woken:
+            self._is_woken = True
+            self._wakeups.put(None)
+
+    def write_here(self) -> None:
+        """Write the next batch in the calling thread, or leave it to the writer's thread if another is unfinished."""
+        if not self._writing.acquire(blocking=False):
+            self.wake()
+            return
+        try:
+            if not self._unstored:
+                self._write_batch()
+            else:
+                self.wake()
+        except BaseException:
+            self._is_broken = True
+            raise
+        finally:
+            self._writing.release()
+
+    def stop(self, deadline: StopDeadline) -> None:
+        """Flush pending outcomes and stop. Failed writes are retried for the grace period, and at least a second."""
+        self._is_stopping = True
+        self._wakeups.put(None)
+        deadline.join(self._thread, until=deadline.is_grace_over)
+        deadline.join(self._thread, _MAX_RETRY_SECS, until=lambda: deadline.is_hurried)
+        self._stop_retrying.set()
+        deadline.join(self._thread)
+
+    def _run(self) -> None:
+        is_last = False
+        while not is_last or self._outcomes:
+            self._wakeups.get()
+            if self._linger:
+                time.sleep(_LINGER_SECS)
+            with self._writing:
+                self._is_woken, is_last = False, self._is_stopping
+                self._resolve_unstored()
+                self._write_batch()
+                self._resolve_unstored()
+
+    def _write_batch(self) -> None:
+        """Make one call, and leave whatever it does not store to the writer's thread."""
+        self._busy_since = time.monotonic()
+        refill = self._begin_refill()  # first, so that the batch has the outcome of every job whose slot is refilled
+        take = self._outcomes.popleft
+        batch = [take() for _ in range(min(len(self._outcomes), MAX_BATCH_JOBS))]
+        leased: Sequence[JobRecord] = ()
+        self._maybe_applied = False
+        try:
+            leased = self._finish(batch) if refill is None else self._finish(batch, **refill.arguments)
+        except Exception as error:  # noqa: BLE001  # it may concern only the lease; `_write` handles it if it recurs
+            self._maybe_applied = _may_have_applied(error)
+        if refill is not None:
+            self._end_refill(refill, leased)
+        stored, self._unstored = split_stored(batch)
+        self._conclude(stored)
+        if self._unstored or self._outcomes:
+            self.wake()
+
+    def _resolve_unstored(self) -> None:
+        """Retry, release or look up the jobs that `_write_batch` has left."""
+        batch, self._unstored = self._unstored, []
+        if not batch:
+            return
+        self._busy_since = time.monotonic()
+        unwritten = [
+            job
+            for job in batch
+            if job.write_result is None and type(job.outcome) is not Requeued and not job.is_completed
+        ]
+        self._write([job for job in unwritten if job._released is None], self._finish, self._maybe_applied)
+        for job in batch:
+            if job.is_completed and type(job.write_result) is not JobRecord:
+                job.set_outcome(DONE)  # `Job.completing` has committed; ignore any later error or timeout
+                job.write_result = job._completed or self._read_back(job)
+            elif isinstance(job.outcome, Requeued) and job._released is None:
+                self._write([job], self._release)
+            if job._release_ended is not None and isinstance(job.write_result, LeaseConflict):
+                job._release_ended.wait()  # a commit of `Job.releasing` that has yet to return may be the cause
+            if job._released is not None:
+                job.set_outcome(Requeued())
+                job.write_result = job._released
+            if isinstance(job.write_result, REJECTIONS):
+                job.set_outcome(rejection_failure(job.outcome, job.write_result))
+                self._write([job], self._finish)
+        self._conclude(batch)
+
+    def _conclude(self, batch: Sequence[RunningJob]) -> None:
+        self._busy_since = math.inf
+        self._keeper.end([job.held for job in batch])
+        self._on_batch_done(batch)
+
+    def _finish(self, jobs: Sequence[RunningJob], **lease: Any) -> Sequence[JobRecord]:
+        """Store the completions and failures among the jobs in one write. Returns the jobs that it has leased."""
+        done, records, results, others = split_completions(jobs, Done)
+        failed = [job for job in others if type(job.outcome) is Failed]
+        failures = [_to_failure(job) for job in failed]
+        written, leased = self._queue.finish_many(records, results, failures, late=self._late, **lease)
+        if written:
+            self._on_answer()
+        set_write_results(done + failed, written)
+        return leased
+
+    def _release(self, jobs: Sequence[RunningJob]) -> None:
+        [job] = jobs
+        assert isinstance(job.outcome, Requeued)
+        job.write_result = requeue(self._queue, job.record, job.outcome)
+        self._on_answer()
+
+    def _write(self, jobs: Sequence[RunningJob], write: WriteFunction, maybe_applied: bool = False) -> None:
+        """Call `write`, which sets each job's result, retrying transient errors with exponential backoff."""
+        retry_secs = 0.0
+        while jobs:
+            try:
+                write(jobs)
+            except (CorruptionError, StoreClosed) as error:
+                self._isolate_error(jobs, write, error)
+                return
+            except (StorageError, TooBusy, MemoryError) as error:
+                if self._stop_retrying.is_set():
+                    self._isolate_error(jobs[:1], write, error)
+                    jobs = jobs[1:]
+                    continue
+                if not retry_secs:
+                    log.error("could not write %d outcomes; retrying: %s", len(jobs), error)
+                retry_secs = min(max(2 * retry_secs, _MIN_RETRY_SECS), _MAX_RETRY_SECS)
+                maybe_applied = maybe_applied or _may_have_applied(error)
+                self._stop_retrying.wait(retry_secs)
+                jobs = self._drop_lost(jobs)
+            except Exception as error:  # noqa: BLE001  # one job's error must not block the other outcomes
+                self._on_answer()
+                self._isolate_error(jobs, write, error, maybe_applied)
+                return
+            else:
+                for job in jobs if maybe_applied else ():
+                    if isinstance(job.write_result, LeaseConflict):
+                        job.write_result = self._read_back(job)
+                return
+
+    def _isolate_error(
+        self, jobs: Sequence[RunningJob], write: WriteFunction, error: Exception, maybe_applied: bool = False
+    ) -> None:
+        """Retry a failed or oversized batch in halves, so that only the jobs that cause the error receive it."""
+        if len(jobs) > 1:
+            for half in (jobs[: len(jobs) // 2], jobs[len(jobs) // 2 :]):
+                self._write(half, write, maybe_applied)
+            return
+        jobs[0].write_result = (
+            error if isinstance(error, JobError) else StorageError(f"{type(error).__name__}: {error}")
+        )
+
+    def _drop_lost(self, jobs: Sequence[RunningJob]) -> list[RunningJob]:
+        """Set the result of jobs whose lease is known to be lost, and return the others."""
+        held = []
+        for job in jobs:
+            if job.held.over == "lost":
+                job.write_result = self._read_back(job)
+            else:
+                held.append(job)
+        return held
+
+    def _read_back(self, job: RunningJob) -> JobRecord | JobError:
+        """Return the stored record if it shows that the outcome was applied, otherwise an error.
+
+        A retry gets LeaseConflict when an earlier write reported an unknown outcome but actually succeeded.
+        """
+        record = job.record
+        try:
+            stored = self._queue.get(record.scope, record.job_id)
+        except JobError as error:
+            return error
+        last = stored.events[-1].transition
+        is_applied = last == "completed" if isinstance(job.outcome, Done) else last in ("failed", "dead", "released")
+        if is_applied and stored.lease_generation == record.lease_generation and stored.state is not JobState.LEASED:
+            return stored
+        return LeaseConflict(
+            record.job_id,
+            held=stored.lease_generation,
+            presented=record.lease_generation,
+            state=stored.state,
+            holder=stored.worker_id,
+        )
+
+
+def requeue(queue: Queue, record: JobRecord, outcome: Requeued) -> JobRecord:
+    """Release or throttle a job. It is not at fault if its limit has been removed, or the server is too old."""
+    if outcome.is_throttled:
+        try:
+            return queue.throttle(record, outcome.delay_secs, limit=outcome.limit)
+        except InvalidArgument as error:
+            if outcome.limit is None:
+                raise
+            log.error("job %s (%s): ignoring the limit of Throttled: %s", record.job_id, record.kind, error)
+            return requeue(queue, record, outcome._replace(limit=None))
+        except UnsupportedByEngine:
+            log.warning(
+                "job %s (%s): Throttled delays only this job; to hold back others, upgrade the queue's server or owner",
+                record.job_id, record.kind,
+            )  # fmt: skip
+    return queue.release(record, delay_secs=outcome.delay_secs)
+
+
+def _may_have_applied(error: BaseException) -> bool:
+    return getattr(error, "outcome", "none") == "unknown"
+
+
+def _to_failure(job: RunningJob) -> Failure:
+    outcome = job.outcome
+    assert isinstance(outcome, Failed)
+    limit = job.task.limits.default_max_attempts
+    return Failure(job.record, outcome.error, outcome.retryable, outcome.delay_secs, outcome.cause, limit)

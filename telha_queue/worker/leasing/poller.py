@@ -1,0 +1,417 @@
+"""Leases jobs into free slots, reserved lanes first. Sleeps while there are no jobs or no free slots.
+
+While the queue has a backlog, the thread stays asleep: each write of outcomes also leases the jobs that take over their
+slots. This is a *refill*.
+"""
+
+from __future__ import annotations
+
+import logging
+import math
+import threading
+import time
+from collections.abc import Callable, Sequence
+from typing import Any, NamedTuple
+
+from telha_queue.config import MAX_KINDS
+from telha_queue.errors import (
+    InvalidArgument,
+    JobError,
+    PermissionDenied,
+    StorageError,
+    StoreClosed,
+    Unauthenticated,
+    UnsupportedByEngine,
+)
+from telha_queue.facade.limit_matching import is_metered, kinds_under
+from telha_queue.job import Exact, JobRecord
+from telha_queue.keeper import LeaseKeeper
+from telha_queue.queue import Queue
+from telha_queue.scope import Scope
+from telha_queue.worker.execution.batch_collector import BatchCollector
+from telha_queue.worker.execution.running_job import RunningJob
+from telha_queue.worker.execution.stop_deadline import StopDeadline
+from telha_queue.worker.lanes import Share
+from telha_queue.worker.leasing.lease_monitor import UNBOUNDED_SECS, LeaseMonitor
+from telha_queue.worker.leasing.lease_recovery import LeaseRecovery
+from telha_queue.worker.periodic import PeriodicScheduler
+from telha_queue.worker.slots import Slots
+from telha_queue.worker.task import AnyTask
+
+log = logging.getLogger("telha_queue.worker")
+
+POLL_INTERVAL_SECS = 30.0
+"""Longest sleep between polls. An occasional poll is cheap and recovers from a missed wakeup."""
+_ERROR_RETRY_SECS = 1.0
+_LIMITS_REFRESH_SECS = 1.0
+_REFILL_WAIT_SECS = 0.05
+"""The longest that outcomes wait for the poller's own lease, before they are written without a refill."""
+
+
+class Refill(NamedTuple):
+    """A lease that accompanies a write of outcomes."""
+
+    share: Share
+    arguments: dict[str, Any]
+    """Keyword arguments of `Queue.finish_many`."""
+    needs_poll: bool
+    """Whether other capacity was freed as well."""
+
+
+class Poller:
+    """The worker's leasing thread."""
+
+    def __init__(
+        self,
+        queue: Queue,
+        keeper: LeaseKeeper,
+        monitor: LeaseMonitor,
+        slots: Slots,
+        scheduler: PeriodicScheduler,
+        tasks: dict[str, AnyTask],
+        *,
+        scope: Scope | None,
+        worker_id: str,
+        lease_ttl_secs: Callable[[], float | None],
+        recovery: LeaseRecovery | None,
+        reaps: bool,
+        start: Callable[[Sequence[RunningJob]], None],
+        release: Callable[[RunningJob], None],
+        on_error: Callable[[StorageError | None], None],
+        deadline: StopDeadline,
+    ) -> None:
+        self._queue = queue
+        self._deadline = deadline
+        self._keeper = keeper
+        self._monitor = monitor
+        self._slots = slots
+        self._tasks = tasks
+        self._scope = scope
+        self._worker_id = worker_id
+        self._lease_ttl_secs = lease_ttl_secs
+        self._recovery = recovery
+        self._reaps = reaps
+        self._scheduler = scheduler
+        self._scheduled_at = self._limits_read_at = float("-inf")
+        self._start_jobs = start
+        self._leasing = threading.Lock()
+        """Held from reading a share's capacity until the leased jobs have their slots."""
+        self._open_refills: list[Refill] = []
+        """At most one. The thread that removes it releases `_leasing`."""
+        self._refillable: set[Share] = set()
+        """The shares whose last lease got all the jobs that it asked for. Only these are refilled."""
+        has_batches = any(task.limits.batch is not None for task in tasks.values())
+        self._batches = BatchCollector(slots, self._lease, start, release) if has_batches else None
+        self._on_error = on_error
+        self._stopping = threading.Event()
+        self._is_abandoned = False
+        """True if the worker has stopped while a call was blocked, so that nothing would run its jobs."""
+        self._is_asleep = False
+        self._wakes_on_capacity = False
+        self._poll_finished = threading.Condition()
+        self._polls_started = 0
+        self._polls_finished = 0
+        self._found_jobs = False
+        self._is_saturated = False
+        """True if the last poll got all the jobs that it asked for."""
+        self._last_union: tuple[list[Sequence[Exact]], tuple[Exact, ...]] = [], ()
+        self._poll_requested = False
+        self._is_store_up = True
+        self.rejection: JobError | None = None
+        """The server's permanent rejection that ended the thread, if any."""
+        self._thread = threading.Thread(target=self._run, name="telha-poller", daemon=True)
+        self._waker = threading.Thread(target=self.wake, name="telha-wake", daemon=True)
+
+    def check_access(self) -> None:
+        """Raise the error with which the queue would reject this worker's leases."""
+        ticket = self._queue.ready_ticket(self._scope)
+        if len(self._tasks) > MAX_KINDS:
+            try:
+                self._queue.next_due(self._scope, self._slots.shares[-1].kinds, ticket)
+            except (InvalidArgument, UnsupportedByEngine):
+                raise InvalidArgument(
+                    f"this worker has {len(self._tasks)} tasks, but the queue's server or owner is an older release "
+                    f"that accepts at most {MAX_KINDS}; upgrade and restart it, or divide the tasks among workers"
+                ) from None
+
+    def start(self) -> None:
+        self._thread.start()
+
+    def stop(self) -> None:
+        """Stop leasing, without waiting for the thread to exit.
+
+        A call blocks for as long as the process that owns the queue is suspended, and so does waking the thread.
+        """
+        self._stopping.set()
+        self._slots.notify()  # bumps the version, so the thread checks the flag before it sleeps again
+        try:
+            self._waker.start()
+        except RuntimeError:  # out of threads, or Python 3.12 at exit
+            self.wake()
+
+    def join(self, limit_secs: float = math.inf, until: Callable[[], bool] = lambda: False) -> bool:
+        """Wait for the end of leasing after `stop`, like `StopDeadline.wait`."""
+        return all(self._deadline.join(thread, limit_secs, until) for thread in (self._thread, self._waker))
+
+    def abandon(self) -> None:
+        """Make the blocked call release any jobs that it still leases."""
+        self._is_abandoned = True
+        log.warning("the queue does not respond; stopping without waiting for it")
+
+    @property
+    def is_alive(self) -> bool:
+        return self._thread.is_alive()
+
+    def wake(self) -> None:
+        """Interrupt the wait for jobs."""
+        if self._is_asleep:
+            self._queue.wake()
+
+    def interrupt(self) -> None:
+        """End the wait for jobs or for a slot, even if it has not begun."""
+        self._slots.notify()
+        self.wake()
+
+    def on_capacity(self) -> None:
+        """Poll again if a freed slot could admit a job that the current wait does not cover.
+
+        A needless wakeup is expensive on a shared queue, where it takes several calls to the owner.
+        """
+        if self._wakes_on_capacity:
+            self._wakes_on_capacity = False  # one poll serves all the slots that are freed until then
+            self._queue.wake()
+
+    def poll_now(self, timeout_secs: float) -> bool:
+        """Request a new poll and wait for it. Returns True if it leased a job or did not finish in time."""
+        with self._poll_finished:
+            target = self._polls_started + 1
+            self._poll_requested = True
+            self.interrupt()
+            is_finished = self._poll_finished.wait_for(
+                lambda: self._polls_finished >= target or not self.is_alive, timeout_secs
+            )
+            return self._found_jobs or not is_finished
+
+    def _run(self) -> None:
+        try:
+            self._poll_until_stopped()
+        finally:
+            with self._leasing:  # also waits for a refill in progress
+                self._refillable.clear()
+            if self._batches is not None:
+                self._batches.release_all()
+
+    def _poll_until_stopped(self) -> None:
+        while not self._stopping.is_set():
+            try:
+                self._poll()
+            except StoreClosed:
+                return
+            except (Unauthenticated, PermissionDenied, InvalidArgument) as error:  # retrying cannot help
+                log.error("worker cannot continue: %s", error)
+                self.rejection = error
+                return
+            except (JobError, MemoryError) as error:
+                if self._is_store_up:
+                    log.error("cannot lease jobs; retrying every second: %s", error)
+                self._is_store_up = False
+                self._refillable.clear()
+                self._on_error(error if isinstance(error, StorageError) else StorageError(str(error) or "no memory"))
+                if self._batches is not None:
+                    self._batches.start_due()
+                self._stopping.wait(_ERROR_RETRY_SECS)
+
+    def _poll(self) -> None:
+        """Fill the free slots. If none remain or nothing was leased, sleep until a slot or a job may be available."""
+        with self._poll_finished:
+            self._polls_started += 1
+            self._poll_requested = False
+        # A ticket can cost a round trip, and is needed only to wait for jobs.
+        ticket = None if self._is_saturated and self._is_store_up else self._queue.ready_ticket(self._scope)
+        version = self._slots.version
+        found_jobs, unfilled_kinds = self._fill_slots(version)
+        self._is_saturated = not unfilled_kinds
+        if not self._is_store_up:
+            self._is_store_up = True
+            self._on_error(None)
+        with self._poll_finished:
+            self._polls_finished, self._found_jobs = self._polls_started, found_jobs
+            self._poll_finished.notify_all()
+        if not found_jobs or self._is_saturated:
+            self._sleep(unfilled_kinds, ticket, version)
+
+    def _fill_slots(self, version: int) -> tuple[bool, tuple[Exact, ...]]:
+        """Lease up to capacity. Returns whether any job was leased, and the kinds that still have capacity."""
+        if self._recovery is not None:
+            self._recovery.recover()
+        if self._reaps and self._queue.config.lease_grace_secs > 0:
+            self._queue.reap_expired()
+        if self._scheduler and time.monotonic() - self._scheduled_at >= self._interval_secs():
+            self._scheduler.schedule_next()
+            self._scheduled_at = time.monotonic()
+        if self._slots.prefetches and time.monotonic() - self._limits_read_at >= _LIMITS_REFRESH_SECS:
+            self._slots.suspend_prefetch(self._rate_limited_kinds())
+            self._limits_read_at = time.monotonic()
+        unfilled: list[Sequence[Exact]] = []
+        found_jobs = self._batches is not None and self._batches.top_up()
+        for share in self._slots.shares:
+            leased = 0
+            while True:
+                limit, kinds, count = self._fill(share)
+                found_jobs = found_jobs or count > 0
+                if count < limit:
+                    unfilled.append(kinds)
+                leased += count
+                # Short jobs must not starve other shares or the scheduler. The next poll follows at once.
+                if not 0 < limit == count or (leased >= share.total and self._slots.version != version):
+                    break
+        if self._batches is not None and (open_kinds := self._batches.open_kinds):
+            unfilled.append(open_kinds)
+        return found_jobs, self._union(unfilled) if unfilled else ()
+
+    def _union(self, filters: list[Sequence[Exact]]) -> tuple[Exact, ...]:
+        """Return the same tuple while the filters stay the same, so that the queue validates it once."""
+        if filters != self._last_union[0]:
+            self._last_union = filters, tuple(dict.fromkeys(kind for kinds in filters for kind in kinds))
+        return self._last_union[1]
+
+    def _fill(self, share: Share) -> tuple[int, Sequence[Exact], int]:
+        """Make one lease for a share. Returns how many jobs it asked for, of which kinds, and how many it got."""
+        with self._leasing:
+            if self._slots.prefetches:
+                self._admit(share, [])  # start prefetched jobs first
+            limit, kinds = self._slots.lease_capacity(share)
+            if not limit or self._stopping.is_set():
+                return 0, (), 0
+            jobs = self._lease(share, limit, kinds)
+            (self._refillable.add if len(jobs) == limit else self._refillable.discard)(share)
+            self._admit(share, jobs)
+            return limit, kinds, len(jobs)
+
+    def _interval_secs(self) -> float:
+        return _ERROR_RETRY_SECS if self._scheduler.has_refused_ticks else POLL_INTERVAL_SECS
+
+    def _rate_limited_kinds(self) -> set[str]:
+        """A rate counts leases, so prefetched jobs of these kinds could accumulate and then start in a burst."""
+        metered = filter(is_metered, self._queue._limit_specs())
+        return {kind for limit in metered for kind in kinds_under(limit, self._scope, self._tasks)}
+
+    def _sleep(self, unfilled_kinds: tuple[Exact, ...], ticket: int | None, version: int) -> None:
+        if not unfilled_kinds:
+            if not self._must_stay_awake():
+                self._slots.wait_for_capacity(version, self._interval_secs())
+            return
+        if ticket is None:
+            return  # the next poll gets one
+        # With lanes, a freed slot may also be due to another share's prefetched job.
+        self._wakes_on_capacity = len(unfilled_kinds) < len(self._tasks) or len(self._slots.shares) > 1
+        wait_secs = self._interval_secs() if self._batches is None else self._batches.limit_wait(self._interval_secs())
+        if self._recovery is not None:
+            wait_secs = self._recovery.limit_wait(wait_secs)
+        self._is_asleep = True
+        try:
+            if self._slots.version == version and not self._must_stay_awake():
+                self._queue.wait_ready(self._scope, unfilled_kinds, ticket, wait_secs)
+        finally:
+            self._is_asleep = self._wakes_on_capacity = False
+
+    def _must_stay_awake(self) -> bool:
+        return self._stopping.is_set() or self._poll_requested
+
+    def begin_refill(self) -> Refill | None:
+        """Free the slots of finished jobs, and return the lease that fills them. It must be passed to `end_refill`.
+
+        Returns None, and leaves the slots to the poller, unless the queue is likely to have jobs for them.
+        """
+        if not self._slots.refills:
+            self._slots.resume_refills()
+        if not (self._slots.refills and self._slots.finished):
+            return None
+        is_due = self._recovery is not None and self._recovery.is_due()
+        if self._refillable and not is_due and self._leasing.acquire(timeout=_REFILL_WAIT_SECS):
+            share, needs_poll = self._slots.release_for_refill()
+            if share is not None and share in self._refillable and not self._stopping.is_set():
+                limit, kinds = self._slots.lease_capacity(share)
+                if limit:
+                    n = min(limit, share.free)  # only the poller borrows, after offering each lane its permits
+                    arguments = {**self._lease_options(), "scope": self._scope, "n": n, "kinds": kinds}
+                    self._open_refills.append(refill := Refill(share, arguments, needs_poll))
+                    return refill
+            self._leasing.release()
+        self._slots.release_finished()
+        self.on_capacity()
+        return None
+
+    def end_refill(self, refill: Refill, records: Sequence[JobRecord]) -> None:
+        """Start the jobs that a refill has leased, and wake the poller if slots remain free."""
+        if not self._close_refill():
+            self._give_back(records)
+            return
+        share, is_full = refill.share, False
+        try:
+            if self._stopping.is_set():
+                self._give_back(records)
+            else:
+                self._admit(share, self._track(share, records))
+                is_full = len(records) == refill.arguments["n"]
+        except JobError:  # the next poll hits the same error and reports it
+            self._give_back(records)
+        finally:
+            if not is_full:
+                self._refillable.discard(share)
+            self._leasing.release()
+        if refill.needs_poll or share.free:
+            self._slots.notify()
+            self.on_capacity()
+
+    def take_over(self) -> None:
+        """Lease without the writer until its next write, because this one is overdue. It may wait for one job's row."""
+        if self._close_refill():
+            self._leasing.release()
+        if self._slots.refills:
+            self._slots.suspend_refills()
+            self.on_capacity()
+
+    def _close_refill(self) -> bool:
+        try:
+            self._open_refills.pop()
+        except IndexError:
+            return False
+        return True
+
+    def _give_back(self, records: Sequence[JobRecord]) -> None:
+        for record in records:
+            try:
+                self._queue.release(record)
+            except JobError as error:
+                log.warning("job %s: could not release it, so its lease will expire: %s", record.job_id, error)
+            self._deadline.note_answer()
+
+    def _admit(self, share: Share, jobs: Sequence[RunningJob]) -> None:
+        if self._batches is not None:
+            self._batches.admit(share, jobs)
+        elif started := self._slots.add(share, jobs):
+            self._start_jobs(started)
+
+    def _lease(self, share: Share, limit: int, kinds: Sequence[Exact]) -> list[RunningJob]:
+        records = self._queue.lease_many(self._scope, limit, kinds, **self._lease_options())
+        if records:
+            self._deadline.note_answer()
+        if self._is_abandoned:
+            self._give_back(records)
+            return []
+        return self._track(share, records)
+
+    def _lease_options(self) -> dict[str, Any]:
+        """Computed for each lease, because a stored setting can change the TTL."""
+        return {"worker_id": self._worker_id, "lease_ttl_secs": self._lease_ttl_secs()}
+
+    def _track(self, share: Share, records: Sequence[JobRecord]) -> list[RunningJob]:
+        """Start renewing and monitoring new leases."""
+        if not records:
+            return []
+        holds = self._keeper.hold(records, timeout_secs=UNBOUNDED_SECS)
+        jobs = RunningJob.of_leases(self._queue, records, holds, self._tasks, share, self._queue.now_us())
+        self._monitor.register(holds, jobs)
+        self._slots.count_leases(jobs)
+        return jobs

@@ -1,0 +1,80 @@
+"""Per-kind outcome counters and duration histograms.
+
+Only the outcome writer updates them, in one thread at a time. Readers take no lock and may lag by one batch.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from telha_queue._internal._worker import Histogram, count_jobs
+from telha_queue.errors import JobNotFound, LeaseConflict
+from telha_queue.job import JobRecord, JobState
+from telha_queue.worker.execution.outcome import Done, Failed, Requeued
+from telha_queue.worker.execution.running_job import RunningJob
+
+BOUNDS_SECS = (0.001, 0.005, 0.025, 0.1, 0.5, 1, 5, 15, 60, 300, 1800)
+"""Upper bounds of the histogram buckets. One more bucket holds longer durations."""
+ENDINGS = (
+    "completed",
+    "failed",
+    "dead",
+    "timeout",
+    "crashed",
+    "released",
+    "throttled",
+    "cancelled",
+    "lost",
+    "unwritten",
+)
+"""Values of the `ending` label.
+
+failed: the attempt failed and the job will be retried.
+timeout, crashed: counted in addition to `failed` or `dead`.
+throttled: the handler raised `Throttled`; not counted as `released`.
+cancelled: the outcome was rejected because the job was cancelled while it ran.
+lost: the outcome was rejected because the lease was lost for another reason.
+unwritten: the outcome could not be written.
+"""
+
+
+class KindCounters:
+    """The counters of one job kind."""
+
+    __slots__ = ("endings", "run", "wait")
+
+    def __init__(self) -> None:
+        self.endings = dict.fromkeys(ENDINGS, 0)
+        self.run = Histogram(BOUNDS_SECS)
+        """Handler run time."""
+        self.wait = Histogram(BOUNDS_SECS)
+        """Time from enqueue to lease; first attempts only."""
+
+
+class Counters:
+    """The counters of one worker."""
+
+    def __init__(self, kinds: Sequence[str]) -> None:
+        self.kinds = {kind: KindCounters() for kind in kinds}
+
+    def add(self, batch: Sequence[RunningJob]) -> list[RunningJob]:
+        """Count the durations and completions of a written batch. Returns the other jobs, for `add_ending`."""
+        return count_jobs(batch, self.kinds, Done)
+
+    def add_ending(self, job: RunningJob) -> None:
+        """Count a job that was not completed."""
+        endings, outcome = self.kinds[job.task.kind].endings, job.outcome
+        if isinstance(job.write_result, (LeaseConflict, JobNotFound)):
+            endings["cancelled" if job.lost.reason == "cancelled" else "lost"] += 1
+        elif not isinstance(job.write_result, JobRecord):
+            endings["unwritten"] += 1
+        elif isinstance(outcome, Failed):
+            endings["dead" if job.write_result.state is JobState.DEAD else "failed"] += 1
+            if outcome.cause != "error":
+                endings["timeout" if outcome.cause == "timeout" else "crashed"] += 1
+        else:
+            endings["throttled" if isinstance(outcome, Requeued) and outcome.is_throttled else "released"] += 1
+
+    def total(self, ending: str) -> int:
+        """Return the count for one of ENDINGS, summed over all kinds."""
+        return sum(kind.endings[ending] for kind in self.kinds.values())

@@ -1,0 +1,247 @@
+"""Main program of a child process in the `ProcessPool`. Runs one handler at a time.
+
+The child never opens the queue: job operations go to the worker through a pipe, and when the pipe closes the child
+dies with its descendants. It survives SIGNALS from a terminal or systemd, because the worker coordinates the shutdown.
+"""
+
+from __future__ import annotations
+
+import errno
+import logging
+import os
+import signal
+import threading
+import traceback
+from multiprocessing import parent_process
+from multiprocessing.connection import Connection
+from queue import SimpleQueue
+from typing import NamedTuple
+
+from telha_queue.errors import ConfigError, JobError
+from telha_queue.job import JobRecord
+from telha_queue.queue import Queue
+from telha_queue.worker.execution.event_loop import LoopThread
+from telha_queue.worker.execution.forks import ForkBoundary, flush_output
+from telha_queue.worker.execution.invoker import Invoker
+from telha_queue.worker.execution.outcome import Failed, Outcome, format_error
+from telha_queue.worker.hooks import Hooks
+from telha_queue.worker.job import Job
+from telha_queue.worker.logs import current_job
+from telha_queue.worker.processes import pipe
+from telha_queue.worker.processes.descendants import kill_group_on_close, kill_with_descendants, track_descendants
+from telha_queue.worker.retry_classification import ErrorRules, classify_exception
+from telha_queue.worker.task import AnyTask
+
+SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
+"""The parent blocks these signals while spawning; the child unblocks them after installing its handlers."""
+
+
+class ChildSettings(NamedTuple):
+    """What a child needs to know about its worker. `multiprocessing` passes functions and classes by name."""
+
+    task_paths: dict[str, tuple[str, str, object]]
+    """The arguments of `pipe.import_task` for each kind."""
+    timed_kinds: frozenset[str]
+    """The kinds that have a timeout, which may come from the worker's policy."""
+    rules: ErrorRules
+    hooks: Hooks
+
+
+class _ChildJob(Job):
+    """A job that sends its operations to the worker, which also throttles its progress.
+
+    Thread-safe. Threads started by the handler may still call it after the attempt has finished.
+    """
+
+    def __init__(self, record: JobRecord, channel: _Channel, number: int) -> None:
+        super().__init__(record)
+        self._channel = channel
+        self.number = number
+        self._request_lock = threading.Lock()
+        self._replies: SimpleQueue[JobError | None] = SimpleQueue()
+        self._is_closed = False
+
+    @property
+    def queue(self) -> Queue:
+        raise JobError("job.queue is not available with process=True; use it from a thread or async task")
+
+    def checkpoint(self, continuation: bytes, *, durable: bool = False) -> None:
+        self._request(pipe.CHECKPOINT, pipe.encode_checkpoint(continuation, durable))
+
+    def stats(self, detail: str) -> None:
+        self._request(pipe.STATS, detail.encode())
+
+    def _report_progress(self, update: tuple[float, str | None] | None) -> None:
+        if not self._is_closed:
+            self._channel.send(pipe.encode_message(pipe.PROGRESS, self.number, pipe.encode_progress(update)))
+
+    def _report_cost(self, cost: int) -> None:
+        if not self._is_closed:
+            self._channel.send(pipe.encode_message(pipe.COST, self.number, b"%d" % cost))
+
+    def deliver_reply(self, error: JobError | None) -> None:
+        """Deliver the worker's reply to the waiting request. None means success."""
+        self._replies.put(error)
+
+    def close(self) -> None:
+        """Fail the pending request, if any, and all later ones."""
+        self._is_closed = True
+        self._replies.put(_finished_error())
+
+    def _request(self, tag: bytes, body: bytes) -> None:
+        message = pipe.encode_message(tag, self.number, body)
+        with self._request_lock:  # replies carry no request ID, so only one request may be in flight
+            if self._is_closed:
+                raise _finished_error()
+            self._channel.send(message)
+            error = self._replies.get()
+        if error is not None:
+            raise error
+
+
+def _finished_error() -> JobError:
+    return JobError("the attempt has already finished")
+
+
+class _Channel:
+    """The child's end of the pipe, with a thread that reads the worker's messages."""
+
+    def __init__(self, connection: Connection, group: int) -> None:
+        self.group = group
+        self._connection = connection
+        self._send_lock = threading.Lock()
+        self.calls: SimpleQueue[list[_ChildJob]] = SimpleQueue()
+        """The jobs for each call of a handler. An empty list asks the process to exit."""
+        self._incoming: dict[int, _ChildJob] = {}
+        self._active: dict[int, _ChildJob] = {}
+        threading.Thread(target=self._read, daemon=True, name="telha-pipe").start()
+
+    def send(self, message: bytes) -> None:
+        with self._send_lock:
+            self._connection.send_bytes(message)
+
+    def current_job_number(self) -> int:
+        """Return the current job's number if called from its handler's context, otherwise NO_JOB."""
+        record = current_job.get()
+        return next((number for number, job in self._active.items() if job.record is record), pipe.NO_JOB)
+
+    def _read(self) -> None:
+        try:
+            while True:
+                self._dispatch(*pipe.decode_message(self._connection.recv_bytes()))
+        except (EOFError, OSError) as error:  # no result can be delivered
+            if getattr(error, "errno", None) != errno.EBADF:  # the worker has exited, and so cannot kill them
+                kill_with_descendants(os.getpid(), self.group)
+            os._exit(0)
+        except BaseException:  # noqa: BLE001  # the process is unreachable without this thread
+            _die()
+
+    def _dispatch(self, tag: bytes, number: int, body: bytes) -> None:
+        if tag in (pipe.JOB, pipe.BATCHED_JOB):
+            self._incoming[number] = _ChildJob(pipe.decode_job(body), self, number)
+            if tag == pipe.JOB:
+                self._active, self._incoming = self._incoming, {}
+                self.calls.put(list(self._active.values()))
+        elif tag == pipe.CLOSE:
+            self.calls.put([])
+        elif number in self._active:  # ignore messages about earlier jobs
+            job = self._active[number]
+            if tag == pipe.REPLY:
+                job.deliver_reply(pipe.decode_error(body) if body else None)
+            else:
+                job.lost.set(body.decode())
+
+
+class _PipeLogHandler(logging.Handler):
+    """Forwards log records to the worker, which adds the job context and passes them to its own handlers."""
+
+    def __init__(self, channel: _Channel) -> None:
+        super().__init__()
+        self._channel = channel
+
+    def emit(self, record: logging.LogRecord) -> None:
+        try:
+            self._channel.send(
+                pipe.encode_message(pipe.LOG, self._channel.current_job_number(), pipe.encode_log(record))
+            )
+        except Exception:  # noqa: BLE001  # a logging error must not fail the job
+            self.handleError(record)
+
+
+def serve(connection: Connection, settings: ChildSettings, log_level: int) -> None:
+    """Run jobs until the pipe closes or the worker sends CLOSE."""
+    _install_signal_handlers()
+    try:
+        channel = _Channel(connection, track_descendants())
+        channel.send(pipe.encode_message(pipe.HELLO, pipe.NO_JOB, b"%d" % channel.group))
+        logging.basicConfig(level=log_level, handlers=[_PipeLogHandler(channel)], force=True)
+        _Runner(channel, settings).run()
+    except BaseException:  # noqa: BLE001  # exit immediately: leftover handler threads would keep the pipe open
+        _die()
+    os._exit(0)
+
+
+class _Runner:
+    """Calls handlers in the child's main thread."""
+
+    def __init__(self, channel: _Channel, settings: ChildSettings) -> None:
+        self._channel = channel
+        self._settings = settings
+        self._invoker = Invoker(settings.hooks, settings.rules, None, LoopThread())
+        self._tasks: dict[str, AnyTask] = {}
+
+    def run(self) -> None:
+        call, boundary = self._channel.calls.get(), ForkBoundary()
+        if self._channel.group and (worker := parent_process()):  # only now has it finished writing to the sentinel
+            kill_group_on_close(self._channel.group, worker.sentinel)
+        while call:
+            with boundary:
+                outcomes = self._call(call)
+            flush_output()
+            for job, outcome in zip(call, outcomes, strict=True):
+                job.close()
+                self._channel.send(pipe.encode_outcome(job.number, outcome))
+            call = self._channel.calls.get()
+        self._invoker.lifespan.close()
+        flush_output()
+
+    def _call(self, jobs: list[_ChildJob]) -> list[Outcome]:
+        kind, rules = jobs[0].kind, self._settings.rules
+        try:
+            if kind not in self._tasks:
+                self._tasks[kind] = pipe.import_task(*self._settings.task_paths[kind])
+            task = self._tasks[kind]
+        except BaseException as error:  # noqa: BLE001  # importing the task's module can raise anything
+            return [classify_exception(error, rules)] * len(jobs)
+        try:
+            self._invoker.lifespan.open()
+        except ConfigError as error:  # the jobs are not at fault, so the rules do not apply
+            return [Failed(f"the process could not start: {format_error(error)}")] * len(jobs)
+        if kind in self._settings.timed_kinds:
+            task._warm_up()
+            self._channel.send(pipe.encode_message(pipe.HELLO, jobs[0].number))
+        return self._invoker.call(task, jobs)
+
+
+def _install_signal_handlers() -> None:
+    """Install no-op signal handlers. SIG_IGN would be inherited by programs that a task starts."""
+    for number in SIGNALS:
+        if number == signal.SIGHUP and signal.getsignal(number) is signal.SIG_IGN:
+            continue  # under nohup, those programs must ignore it too
+        signal.signal(number, lambda number, frame: None)
+        signal.siginterrupt(number, False)
+    os.register_at_fork(after_in_child=_restore_signal_handlers)
+    signal.pthread_sigmask(signal.SIG_UNBLOCK, SIGNALS)
+
+
+def _restore_signal_handlers() -> None:
+    """Restore the defaults in processes forked by a task: a multiprocessing pool stops its workers by signal."""
+    signal.signal(signal.SIGINT, signal.default_int_handler)
+    signal.signal(signal.SIGTERM, signal.SIG_DFL)
+    if signal.getsignal(signal.SIGHUP) is not signal.SIG_IGN:
+        signal.signal(signal.SIGHUP, signal.SIG_DFL)
+
+
+def _die() -> None:
+    traceback.print_exc()
+    os._exit(1)

@@ -1,0 +1,400 @@
+"""Process pool for handlers that would otherwise hold the GIL. Each child runs one job, or one batch, at a time.
+
+Children are spawned because forking is unsafe while RocksDB is open. A child that dies costs its job one attempt and
+one crash; one that is killed on timeout costs only the attempt. Either is replaced when the next job arrives.
+"""
+
+from __future__ import annotations
+
+import atexit
+import logging
+import multiprocessing
+import multiprocessing.util  # registers its atexit hook (which joins children) first, so that ours runs before it
+import os
+import signal
+import socket
+import threading
+import time
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from functools import partial
+from multiprocessing import resource_tracker
+from multiprocessing.connection import Connection, wait
+from multiprocessing.process import BaseProcess
+from multiprocessing.reduction import ForkingPickler
+from queue import SimpleQueue
+from weakref import WeakSet
+
+from telha_queue._internal.process import describe_exit, pidfd_open, reserve_standard_descriptors
+from telha_queue.errors import ConfigError, JobError
+from telha_queue.worker.execution.outcome import Failed, Outcome, Requeued, format_error
+from telha_queue.worker.execution.running_job import RunningJob
+from telha_queue.worker.hooks import CLOSE_TIMEOUT_SECS, NO_HOOKS, Hooks
+from telha_queue.worker.logs import current_job
+from telha_queue.worker.processes import pipe
+from telha_queue.worker.processes.child_process import SIGNALS, ChildSettings, serve
+from telha_queue.worker.processes.descendants import kill_with_descendants
+from telha_queue.worker.processes.environment import protect_standard_modules, require_importable
+from telha_queue.worker.retry_classification import ErrorRules, classify_exception
+from telha_queue.worker.task import AnyTask
+
+log = logging.getLogger("telha_queue.worker")
+
+_MIN_EXIT_SECS, _EXIT_TIMEOUT_SECS = 0.02, 2.0
+_MAIN_GUARD_HINT = 'a script that starts workers needs `if __name__ == "__main__":`'
+
+
+class ProcessPool:
+    """The child processes of one worker, started on demand. `Slots` limits how many run at once. Thread-safe."""
+
+    def __init__(self, tasks: Sequence[AnyTask], rules: ErrorRules, hooks: Hooks = NO_HOOKS) -> None:
+        task_paths = {
+            task.kind: (*pipe.task_path(task), task._process_state) for task in tasks if task.limits.is_process
+        }
+        timed_kinds = frozenset(task.kind for task in tasks if task.limits.timeout_secs or task.limits.progress_secs)
+        self._settings = ChildSettings(task_paths, timed_kinds, rules, hooks)
+        self._lock = threading.Lock()
+        self._idle: list[_Child] = []
+        self._all: set[_Child] = set()
+        self._is_stopped = False
+        self._pid = os.getpid()
+        if task_paths:
+            for kind, (module, _, _) in task_paths.items():
+                require_importable(f"task {kind!r}", module)
+            factories = [*hooks.middleware, *(factory for _, factory in hooks.lifespan)]
+            _require_sendable("exception classes in rules", rules, [*rules.permanent, *rules.transient])
+            _require_sendable("middleware and lifespan functions", hooks, factories)
+            protect_standard_modules()
+            _live_pools.add(self)
+
+    def run(self, holder: RunningJob, on_start: Callable[[RunningJob], None] = lambda holder: None) -> list[Outcome]:
+        """Run a job or a batch in a child process, and return the outcome of each of its `jobs`.
+
+        Blocks until the handler finishes or the child dies. If the task has a timeout, `on_start` is called once the
+        child has imported it and is about to run the handler.
+        """
+        bodies: dict[RunningJob, bytes] = {}
+        outcomes: dict[RunningJob, Outcome] = {}
+        for job in holder.jobs:
+            try:
+                bodies[job] = pipe.encode_job(job.record)
+            except Exception as error:  # noqa: BLE001  # unreadable payload: classify it as if the handler had raised
+                outcomes[job] = classify_exception(error, self._settings.rules)
+        fallback: Outcome = Requeued()
+        if bodies:
+            try:
+                child = self._acquire()
+            except Exception as error:  # noqa: BLE001  # resource limit or missing permission
+                fallback = Failed(f"no process could be started: {format_error(error)}")
+            else:
+                try:
+                    child.run(holder, bodies, outcomes, on_start)
+                except Exception as error:  # noqa: BLE001  # the child may have sent malformed data
+                    fallback = child.failure_outcome(error)
+                self._release(child)
+        return [outcomes.get(job, fallback) for job in holder.jobs]
+
+    @property
+    def pids(self) -> list[int]:
+        with self._lock:
+            return [child.pid for child in self._all]
+
+    def stop(self, wait_secs: float = _EXIT_TIMEOUT_SECS) -> None:
+        """Kill all children, including those that are running a job. Idle ones first close their resources.
+
+        A busy child is closed by the thread that runs its job. `wait_secs` bounds the wait for those threads, which
+        may be blocked in a checkpoint.
+        """
+        if os.getpid() != self._pid:
+            return  # we are in a fork; the children belong to the original process
+        with self._lock:
+            self._is_stopped = True
+            children, idle = list(self._all), list(self._idle)
+            self._all.clear()
+            self._idle.clear()
+        closing = idle if self._settings.hooks.lifespan else []
+        for child in children:
+            if child in closing:
+                child.request_exit()
+            else:
+                child.kill()
+        deadline = time.monotonic() + CLOSE_TIMEOUT_SECS
+        for child in closing:
+            child.wait_for_exit(deadline)
+            child.kill()
+        for child in idle:
+            child.close()
+        deadline = time.monotonic() + min(max(wait_secs, _MIN_EXIT_SECS), _EXIT_TIMEOUT_SECS)
+        for child in children:
+            child.closed.wait(max(deadline - time.monotonic(), 0))
+
+    def _acquire(self) -> _Child:
+        with self._lock:
+            if self._is_stopped:
+                raise OSError("the worker has stopped")
+            while self._idle:
+                child = self._idle.pop()
+                if child.is_alive():
+                    return child
+                self._all.discard(child)
+                child.close()
+            child = _Child(self._settings)
+            self._all.add(child)
+            return child
+
+    def _release(self, child: _Child) -> None:
+        with self._lock:
+            discard = child.is_killed or self._is_stopped
+            if discard:
+                self._all.discard(child)
+            else:
+                self._idle.append(child)
+        if discard:
+            child.kill()
+            child.close()
+
+
+def _require_sendable(subject: str, value: object, definitions: Sequence[object]) -> None:
+    """Raise ConfigError unless a child can receive `value`, which refers to `definitions` by name."""
+    try:
+        ForkingPickler.dumps(value)
+    except Exception as error:
+        raise ConfigError(f"with process=True, {subject} must be defined at module level: {error}") from error
+    if any(getattr(each, "__module__", None) == "__main__" for each in definitions):
+        require_importable(subject, "__main__")
+
+
+_live_pools: WeakSet[ProcessPool] = WeakSet()
+
+
+@atexit.register
+def _stop_all() -> None:
+    """Kill the children of workers that have not finished stopping when the program exits."""
+    for pool in list(_live_pools):
+        pool.stop()
+
+
+class _Child:
+    """One child process and its pipe. A dedicated thread writes to the pipe, so senders never block.
+
+    Owned by the thread that acquired it from the pool. Other threads may only call `kill`.
+    """
+
+    def __init__(self, settings: ChildSettings) -> None:
+        reserve_standard_descriptors()
+        context = multiprocessing.get_context("spawn")
+        self._connection, child_end = context.Pipe()
+        self._process = context.Process(
+            target=serve,
+            args=(child_end, settings, logging.getLogger().getEffectiveLevel()),
+            daemon=False,  # daemonic processes cannot have children
+            name="telha-task",
+        )
+        self._outbox: SimpleQueue[bytes | None] = SimpleQueue()
+        self._lock = threading.RLock()
+        self._job: RunningJob | None = None
+        self._job_number = pipe.NO_JOB
+        self._has_started = False
+        self._group = 0
+        self._exit_reason = ""
+        self.is_killed = False
+        self.closed = threading.Event()
+        self._writer = threading.Thread(target=self._write, daemon=True, name="telha-pipe")
+        try:
+            self._writer.start()
+            _start(self._process)
+        except BaseException:
+            self._outbox.put(None)
+            self._connection.close()
+            raise
+        finally:
+            child_end.close()
+        assert self._process.pid is not None
+        self.pid = self._process.pid
+        self._exit_fd = _open_exit_fd(self._process)
+
+    def run(
+        self,
+        holder: RunningJob,
+        bodies: dict[RunningJob, bytes],
+        outcomes: dict[RunningJob, Outcome],
+        on_start: Callable[[RunningJob], None],
+    ) -> None:
+        """Run one job or batch, and add to `outcomes`. Raises any exception if the child dies or sends bad data."""
+        with self._lock:
+            self._job = holder
+        holder.kill_process = lambda: self._stop(holder)
+        try:
+            if not holder.has_outcome:  # a timeout or shutdown may have decided the outcome before `stop` was set
+                self._receive(self._send(bodies), outcomes, partial(on_start, holder))
+        finally:
+            with self._lock:
+                self._job = None
+
+    def request_exit(self) -> None:
+        """Ask an idle child to close its resources and exit."""
+        self._outbox.put(pipe.encode_message(pipe.CLOSE, pipe.NO_JOB))
+
+    def wait_for_exit(self, deadline: float) -> None:
+        """Pass on the child's log records until it exits or the monotonic `deadline` passes."""
+        with suppress(Exception):  # EOFError once it has exited, or malformed data
+            while ready := wait([self._connection, self._exit_fd], max(deadline - time.monotonic(), 0)):
+                if self._connection not in ready or time.monotonic() > deadline + _EXIT_TIMEOUT_SECS:
+                    return
+                tag, _, content = pipe.decode_message(self._connection.recv_bytes(pipe.MAX_MESSAGE_BYTES))
+                if tag == pipe.LOG:
+                    _log(None, content)
+            log.error("process %d did not close its resources within %g s", self.pid, CLOSE_TIMEOUT_SECS)
+
+    def kill(self) -> None:
+        """Kill the child and its descendants, and shut down the pipe. Waits for none of them."""
+        with self._lock:  # `close` must not free the descriptor for reuse in the meantime
+            was_killed, self.is_killed = self.is_killed, True
+            is_pid_reused = self._process.exitcode is not None and os.path.exists(f"/proc/{self.pid}")
+            if not (was_killed or is_pid_reused):
+                kill_with_descendants(self.pid, self._group)
+            self._process.kill()  # the handler may have moved it to another group
+            with suppress(OSError):
+                _shutdown(self._connection)
+
+    def is_alive(self) -> bool:
+        return self._process.is_alive()
+
+    def close(self) -> str:
+        """Wait for the child to exit, killing it if necessary, and free its resources. Returns the exit reason."""
+        if not self.closed.is_set():
+            wait([self._exit_fd], _EXIT_TIMEOUT_SECS)
+            code = self._process.exitcode
+            self._exit_reason = "its pipe was closed" if code is None else describe_exit(code)
+            self.kill()
+            wait([self._exit_fd], _EXIT_TIMEOUT_SECS)
+            self._outbox.put(None)
+            self._writer.join()
+            with self._lock:
+                self._connection.close()
+            if self._exit_fd != self._process.sentinel:
+                os.close(self._exit_fd)
+            self._process.join(0)
+            self.closed.set()
+        return self._exit_reason
+
+    def failure_outcome(self, error: Exception) -> Failed:
+        """Close the child after `run` raised `error`, and return the job's outcome."""
+        if isinstance(error, (EOFError, ConnectionError)):
+            reason = self.close()
+        else:
+            self.kill()
+            self.close()
+            reason = f"what it sent cannot be read: {format_error(error)}"
+        if self._has_started:
+            return Failed(f"the process of the handler died: {reason}", cause="crash")
+        return Failed(f"the process could not start: {reason}; {_MAIN_GUARD_HINT}")
+
+    def _stop(self, job: RunningJob) -> None:
+        """Kill the child unless it has already finished this job."""
+        with self._lock:
+            if self._job is job:
+                self.kill()
+
+    def _send(self, bodies: dict[RunningJob, bytes]) -> dict[int, RunningJob]:
+        """Send the jobs for one call of the handler, and return them by number."""
+        jobs = dict(enumerate(bodies, self._job_number + 1))
+        self._job_number += len(jobs)
+        for number, job in jobs.items():
+            tag = pipe.JOB if number == self._job_number else pipe.BATCHED_JOB
+            self._outbox.put(pipe.encode_message(tag, number, bodies[job]))
+        for number, job in jobs.items():
+            job.lost.on_set(partial(self._send_lost, job, number))
+        return jobs
+
+    def _receive(
+        self, jobs: dict[int, RunningJob], outcomes: dict[RunningJob, Outcome], on_start: Callable[[], None]
+    ) -> None:
+        """Serve the child's requests until every job has moved from `jobs` to `outcomes`."""
+        while jobs:
+            if self._connection not in wait([self._connection, self._exit_fd]):
+                raise EOFError  # the child is dead, although a grandchild may keep the pipe open
+            tag, number, content = pipe.decode_message(self._connection.recv_bytes(pipe.MAX_MESSAGE_BYTES))
+            job = jobs.get(number)
+            if tag == pipe.HELLO:
+                if not self._has_started:
+                    self._has_started, self._group = True, int(content)
+                elif job is not None:
+                    on_start()
+            elif tag == pipe.LOG:
+                _log(job, content)
+            elif number > self._job_number:
+                raise ValueError(f"there is no job {number} yet")
+            elif job is not None:  # ignore messages from leftover threads of earlier handlers
+                outcome = pipe.decode_outcome(tag, content)
+                if outcome is None:
+                    self._handle_request(job, number, tag, content)
+                else:
+                    outcomes[jobs.pop(number)] = outcome
+
+    def _handle_request(self, job: RunningJob, number: int, tag: bytes, content: bytes) -> None:
+        if tag == pipe.PROGRESS:
+            job._report_progress(pipe.decode_progress(content))
+            return
+        if tag == pipe.COST:
+            job.report_cost(int(content))
+            return
+        if tag not in (pipe.CHECKPOINT, pipe.STATS):
+            raise ValueError(f"no message begins with {tag!r}")
+        error = b""
+        try:
+            if tag == pipe.CHECKPOINT:
+                continuation, durable = pipe.decode_checkpoint(content)
+                job.checkpoint(continuation, durable=durable)
+            else:
+                job.stats(content.decode())
+        except JobError as rejection:
+            error = pipe.encode_error(rejection)
+        self._outbox.put(pipe.encode_message(pipe.REPLY, number, error))
+
+    def _send_lost(self, job: RunningJob, number: int) -> None:
+        self._outbox.put(pipe.encode_message(pipe.LOST, number, (job.lost.reason or "lost").encode()))
+
+    def _write(self) -> None:
+        while (message := self._outbox.get()) is not None:
+            try:
+                self._connection.send_bytes(message)
+            except Exception:  # noqa: BLE001  # wake the reader, which reports the failure
+                with suppress(OSError):
+                    _shutdown(self._connection)
+
+
+def _start(process: BaseProcess) -> None:
+    """Start the process with SIGNALS blocked, so that a signal to the process group cannot kill it during startup."""
+    old_mask = signal.pthread_sigmask(signal.SIG_BLOCK, ())
+    resource_tracker.ensure_running()  # otherwise start() launches the tracker, which unblocks the signals
+    signal.pthread_sigmask(signal.SIG_BLOCK, SIGNALS)
+    try:
+        process.start()
+    finally:
+        signal.pthread_sigmask(signal.SIG_SETMASK, old_mask)
+
+
+def _open_exit_fd(process: BaseProcess) -> int:
+    """Return a descriptor that becomes readable on exit. Prefers a pidfd: forks of the child keep the sentinel open."""
+    assert process.pid is not None
+    try:
+        return pidfd_open(process.pid)
+    except (ImportError, OSError):  # no pidfd support, or the process has already exited
+        return process.sentinel
+
+
+def _shutdown(connection: Connection) -> None:
+    """Wake blocked readers and writers, even if other processes hold the far end."""
+    with socket.socket(fileno=os.dup(connection.fileno())) as sock:
+        sock.shutdown(socket.SHUT_RDWR)
+
+
+def _log(job: RunningJob | None, content: bytes) -> None:
+    record = pipe.decode_log(content)
+    token = current_job.set(None if job is None else job.record)
+    try:
+        with suppress(Exception):  # an error in an application's log filter is not a failure of the child
+            logging.getLogger(record.name).handle(record)
+    finally:
+        current_job.reset(token)

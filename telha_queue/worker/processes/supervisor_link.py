@@ -1,0 +1,108 @@
+"""A supervised worker process's end of the socket to its `Supervisor`.
+
+The worker sends lines of JSON, each an object with one key:
+
+    loaded     the worker is built, has opened its resources and waits for one byte, START or START_REPORTING
+    status     its `Worker.status`, periodically after START_REPORTING
+    rejected   the server does not let it lease, which a restart would not fix
+    recycled   it has exceeded its memory limit and finished its jobs; the value is how many it has leased in all
+
+The supervisor requests a shutdown by closing its direction. A forwarded signal would count as the second one, and end
+the grace period, whenever a terminal or systemd has signalled every process.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import signal
+import socket
+import threading
+from contextlib import suppress
+from contextvars import ContextVar
+
+from telha_queue.worker.execution.stop_deadline import StopDeadline
+from telha_queue.worker.logs import PROCESS_VARIABLE
+from telha_queue.worker.monitoring.status import WorkerView
+
+LINK_VARIABLE = "TELHA_WORKER_LINK"
+"""Holds the socket's descriptor, the supervisor's PID and the number of processes."""
+START, START_REPORTING = b"s", b"r"
+REPORT_INTERVAL_SECS = 0.5
+_LAST_REPORT_SECS = 1.0
+_PR_SET_PDEATHSIG = 1
+
+current_link: ContextVar[SupervisorLink | None] = ContextVar("telha_supervisor", default=None)
+"""Set while a supervised process loads the application, so that it also reaches a `Worker` built by a factory."""
+
+
+class SupervisorLink:
+    """The connection of process `number` of `count`. After `announce`, it is readable once the worker must stop."""
+
+    def __init__(self, sock: socket.socket, number: int, count: int) -> None:
+        self._sock = sock
+        self.number = number
+        self.count = count
+        self.is_announced = False
+        self._send_lock = threading.Lock()
+        self._reporter: tuple[threading.Thread, threading.Event] | None = None
+
+    @classmethod
+    def inherit(cls) -> SupervisorLink | None:
+        """Take the link from the environment, if any, and make this process die with its supervisor."""
+        value = os.environ.pop(LINK_VARIABLE, None)
+        if value is None:
+            return None
+        descriptor, supervisor_pid, count = map(int, value.split())
+        _die_with(supervisor_pid)
+        os.set_inheritable(descriptor, False)
+        return cls(socket.socket(fileno=descriptor), int(os.environ[PROCESS_VARIABLE]), count)
+
+    def fileno(self) -> int:
+        return self._sock.fileno()
+
+    def announce(self, worker: WorkerView, health: str | None, is_health_public: bool, grace_secs: float) -> bool:
+        """Report that the worker is built, and wait for the supervisor. Returns whether the worker may start."""
+        self.is_announced = True
+        self._send(loaded={"health": health, "health_public": is_health_public, "grace_secs": grace_secs})
+        reply = b""
+        with suppress(ConnectionError):
+            reply = self._sock.recv(1)
+        if reply == START_REPORTING:
+            finished = threading.Event()  # created only now, after any monkey-patching by the application
+            thread = threading.Thread(target=self._report, args=(worker, finished), name="telha-report", daemon=True)
+            thread.start()
+            self._reporter = thread, finished
+        return bool(reply)
+
+    def close(self, *, is_rejected: bool, deadline: StopDeadline, recycled_after_jobs: int | None = None) -> None:
+        """Send the final counters and disconnect."""
+        if is_rejected:
+            self._send(rejected=True)
+        if recycled_after_jobs is not None:
+            self._send(recycled=recycled_after_jobs)
+        if self._reporter is not None:
+            thread, finished = self._reporter
+            finished.set()
+            deadline.join(thread, _LAST_REPORT_SECS)  # a status includes the pauses, so a stuck server delays it
+        self._sock.close()
+
+    def _report(self, worker: WorkerView, finished: threading.Event) -> None:
+        is_last = False
+        while not is_last:
+            is_last = finished.wait(REPORT_INTERVAL_SECS)
+            self._send(status=worker.status())
+
+    def _send(self, **message: object) -> None:
+        with self._send_lock, suppress(OSError):  # the worker notices a lost supervisor by reading
+            self._sock.sendall(json.dumps(message).encode() + b"\n", socket.MSG_NOSIGNAL)
+
+
+def _die_with(supervisor_pid: int) -> None:
+    """Have the kernel kill this process when its parent dies, which also works while a handler holds the GIL."""
+    with suppress(ImportError):  # without ctypes, the closed socket still stops the worker
+        import ctypes
+
+        ctypes.CDLL(None).prctl(_PR_SET_PDEATHSIG, *map(ctypes.c_ulong, (signal.SIGKILL, 0, 0, 0)))
+    if os.getppid() != supervisor_pid:  # it died before the request
+        signal.raise_signal(signal.SIGKILL)
