@@ -1,1 +1,1 @@
-"""The extension modules that are compiled from ext/, and utilities that know nothing of jobs. Nothing here is public API."""
+"""The extension modules that are compiled from ext/, and utilities that import no other part. None is public API."""

@@ -20,7 +20,8 @@ EXTRAS = {
     "postgres/": "postgres",
     "copying/postgres": "postgres",
     "worker/typed": "typed",
-    "worker/tracing": "otel",
+    "worker/codecs/typed": "typed",
+    "worker/monitoring/tracing": "otel",
 }
 DISTRIBUTIONS = {
     "django_tasks": "django-tasks",

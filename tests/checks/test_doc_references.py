@@ -55,7 +55,7 @@ def test_targets_settings_and_errors_exist(path: Path) -> None:
 
 @each_page
 def test_no_internal_import_path_is_named(path: Path) -> None:
-    internal = {"_internal", "engines", "model", *MOVED_MODULES}
+    internal = {"_internal", "engines", "facade", "model", *MOVED_MODULES}
     names = re.findall(r"\btelha_queue\.([\w.]+)", path.read_text())
     assert [name for name in names if name.split(".")[0] in internal or re.search(r"\._[^_]", name)] == []
 

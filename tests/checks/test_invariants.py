@@ -37,7 +37,7 @@ def test_every_finding_kind_is_reported() -> None:
     files = ("fsck.pxd", "check_job.pxd", "check_index_rows.pxd")
     sources = "".join((ROOT / "ext" / "fsck" / name).read_text() for name in files)
     sources += "".join(path.read_text() for path in (ROOT / "telha_queue" / "engines" / "rocks").glob("*.py"))
-    sources += (ROOT / "telha_queue" / "_internal" / "settings.py").read_text()
+    sources += (ROOT / "telha_queue" / "engines" / "rules" / "settings.py").read_text()
     sources += (ROOT / "telha_queue" / "engines" / "rules" / "owned_rows.py").read_text()
     assert [kind for kind in KINDS if not re.search(rf"\b{kind.upper()}\b", sources)] == ["count_wrong"]  # PostgreSQL
 

@@ -80,11 +80,13 @@ def test_upper_layers_import_no_engine():
     files = [(name, path) for name, path in modules().items() if within(name, *UPPER_LAYERS)]
     files += [("", path) for path in (ROOT / "demo").glob("*.py")]
     for_implementers = "telha_queue.engines.interface", "telha_queue.engines.separate_calls"
+    engine_neutral = "telha_queue.engines.long_filter", "telha_queue.engines.rules.settings"
     violations = {
         f"{path.relative_to(ROOT)}: {used}"
         for name, path in files
         for used in imports(path, name)
         if within(used, "telha_queue.engines", "telha_queue._internal._rocks")
+        and not within(used, *engine_neutral)
         and not (within(name, "telha_queue.client") and within(used, *for_implementers))
     }
     assert violations == set()
