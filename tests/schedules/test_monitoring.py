@@ -85,9 +85,9 @@ def test_many_schedules_neither_multiply_the_reads_nor_hide_a_waiting_tick(queue
     clock.advance(100)
     assert survey(queue, None) == ([], queue.now_us() - edited.next_at, None)
 
-    reads, read = [], schedules.read_record
+    reads, read = [], schedules.read_bounded_record
     monkeypatch.setattr(schedules, "MAX_JOBS", 100)
-    monkeypatch.setattr(schedules, "read_record", lambda job: reads.append(job) or read(job))
+    monkeypatch.setattr(schedules, "read_bounded_record", lambda job: reads.append(job) or read(job))
     clock.advance(3600)
     for job in queue.lease_many(None, n=20, worker_id="w"):
         queue.fail(job, "no room")
