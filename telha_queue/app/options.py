@@ -10,22 +10,17 @@ from telha_queue.app.handles import Handle
 from telha_queue.job import JobRecord, JobSpec, Unique
 from telha_queue.scope import Scope
 from telha_queue.worker.codecs import Codec, CodecFactory
+from telha_queue.worker.task import HandlerOptions
 
 
-class WorkflowOptions(TypedDict, total=False):
-    """The options of `App.workflow`. All but the backoff are those of `telha_queue.worker.task`."""
+class WorkflowOptions(HandlerOptions, total=False):
+    """The options of `App.workflow`. All but the backoff are those of `telha_queue.worker.task`.
+
+    Here `keeps_result` is True by default.
+    """
 
     codec: Codec | CodecFactory
     """`TYPED` by default."""
-    keeps_result: bool
-    """True by default."""
-    timeout_secs: float | None
-    progress_secs: float | None
-    retries_timeout: bool
-    concurrency: int | None
-    priority: int
-    max_attempts: int | None
-    cost: int
     backoff_base_secs: float | None
     """The delay before the second attempt. This and the next two default to the queue's settings."""
     backoff_factor: float | None

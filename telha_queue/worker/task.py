@@ -17,7 +17,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from enum import Enum
-from typing import Any, Concatenate, Generic, ParamSpec, Protocol, Self, TypeVar, cast, overload
+from typing import Any, Concatenate, Generic, ParamSpec, Protocol, Self, TypedDict, TypeVar, Unpack, cast, overload
 from uuid import UUID
 
 from telha_queue._internal._worker import Binder
@@ -334,6 +334,23 @@ def unwrap_task(value: object) -> object:
     return value.task if isinstance(value, TaskWrapper) else value
 
 
+class HandlerOptions(TypedDict, total=False):
+    """The options that `task` shares with `App.task` and `App.workflow`."""
+
+    timeout_secs: float | None
+    progress_secs: float | None
+    retries_timeout: bool
+    concurrency: int | None
+    priority: int
+    max_attempts: int | None
+    cost: int
+    keeps_result: bool
+
+
+class _TaskOptions(HandlerOptions, total=False):
+    process: bool
+
+
 class _BatchDecorator(Protocol):
     """Type checkers can derive the parameters of `enqueue` only from a handler with one list of values."""
 
@@ -346,54 +363,19 @@ class _BatchDecorator(Protocol):
 
 @overload
 def task(
-    kind: str,
-    *,
-    codec: None = None,
-    process: bool = ...,
-    timeout_secs: float | None = ...,
-    progress_secs: float | None = ...,
-    retries_timeout: bool = ...,
-    concurrency: int | None = ...,
-    priority: int = ...,
-    max_attempts: int | None = ...,
-    cost: int = ...,
-    keeps_result: bool = ...,
+    kind: str, *, codec: None = None, **options: Unpack[_TaskOptions]
 ) -> Callable[[Callable[[Job], R]], BytesTask[R]]: ...
 
 
 @overload
 def task(
-    kind: str,
-    *,
-    codec: Codec | CodecFactory,
-    process: bool = ...,
-    timeout_secs: float | None = ...,
-    progress_secs: float | None = ...,
-    retries_timeout: bool = ...,
-    concurrency: int | None = ...,
-    priority: int = ...,
-    max_attempts: int | None = ...,
-    cost: int = ...,
-    keeps_result: bool = ...,
+    kind: str, *, codec: Codec | CodecFactory, **options: Unpack[_TaskOptions]
 ) -> Callable[[Callable[Concatenate[Job, P], R]], Task[P, R]]: ...
 
 
 @overload
 def task(
-    kind: str,
-    *,
-    batch: int,
-    batch_wait_secs: float | None = ...,
-    codec: None = None,
-    process: bool = ...,
-    timeout_secs: float | None = ...,
-    progress_secs: float | None = ...,
-    retries_timeout: bool = ...,
-    concurrency: int | None = ...,
-    priority: int = ...,
-    max_attempts: int | None = ...,
-    cost: int = ...,
-    keeps_result: bool = ...,
+    kind: str, *, batch: int, batch_wait_secs: float | None = ..., codec: None = None, **options: Unpack[_TaskOptions]
 ) -> Callable[[Callable[[list[Job]], R]], BytesBatchTask[R]]: ...
 
 
@@ -404,15 +386,7 @@ def task(
     batch: int,
     batch_wait_secs: float | None = ...,
     codec: Codec | CodecFactory,
-    process: bool = ...,
-    timeout_secs: float | None = ...,
-    progress_secs: float | None = ...,
-    retries_timeout: bool = ...,
-    concurrency: int | None = ...,
-    priority: int = ...,
-    max_attempts: int | None = ...,
-    cost: int = ...,
-    keeps_result: bool = ...,
+    **options: Unpack[_TaskOptions],
 ) -> _BatchDecorator: ...
 
 
