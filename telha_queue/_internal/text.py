@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import re
 import unicodedata
+from collections.abc import Sequence
 
 # Characters of ordinary text that str.isprintable() rejects. None moves the cursor or changes the text direction.
 _ALSO_PRINTABLE = (
@@ -80,13 +81,13 @@ def clipped(text: str, limit: int) -> str:
     return text if len(text) <= limit else text[: limit - 1] + "…"
 
 
-def size(size_bytes: int) -> str:
-    """Format a byte count: 300 bytes, 12.5 kB, 1.2 MB."""
-    if size_bytes < 1000:
-        return "1 byte" if size_bytes == 1 else f"{size_bytes} bytes"
-    value = size_bytes / 1000
-    for unit in ("kB", "MB", "GB"):
-        if value < 999.95:
+def size(size_bytes: int, units: Sequence[str] = ("kB", "MB", "GB", "TB"), factor: int = 1000) -> str:
+    """Format a byte count: 300 bytes, 12.5 kB, 1.2 MB. Each unit is `factor` times the one before it."""
+    if size_bytes < factor:
+        return "1 byte" if size_bytes == 1 else f"{size_bytes:,} bytes"
+    value = size_bytes / factor
+    for unit in units[:-1]:
+        if value < factor - 0.05:
             return f"{value:.1f} {unit}"
-        value /= 1000
-    return f"{value:.1f} TB"
+        value /= factor
+    return f"{value:,.1f} {units[-1]}"

@@ -6,8 +6,10 @@ import logging
 import mmap
 import time
 from collections.abc import Callable, Sequence
+from functools import partial
 from pathlib import Path
 
+from telha_queue._internal.text import size
 from telha_queue.errors import ConfigError
 
 log = logging.getLogger("telha_queue.worker")
@@ -15,6 +17,7 @@ log = logging.getLogger("telha_queue.worker")
 HEADROOM_BYTES = 16 << 20
 """Required above the start-up size. Without it, threads and connections would pass the limit before any job runs."""
 CHECK_INTERVAL_SECS = 0.25
+_format = partial(size, units=["MiB"], factor=2**20)
 
 
 class MemoryLimit:
@@ -64,7 +67,3 @@ def resident_bytes(pid: int | str) -> int:
         return int(Path(f"/proc/{pid}/statm").read_bytes().split()[1]) * mmap.PAGESIZE
     except OSError:
         return 0
-
-
-def _format(size_bytes: int) -> str:
-    return f"{size_bytes / 2**20:,.1f} MiB" if size_bytes >= 2**20 else f"{size_bytes:,} bytes"
