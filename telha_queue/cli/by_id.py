@@ -21,9 +21,9 @@ from telha_queue.errors import (
     PermissionDenied,
     UnsupportedByEngine,
 )
-from telha_queue.facade import celery_messages
+from telha_queue.facade import framework_tasks
 from telha_queue.job import JobRecord, JobState
-from telha_queue.render import celery_tasks, describe, lookup, scopes
+from telha_queue.render import describe, lookup, scopes
 from telha_queue.render.text import printable
 from telha_queue.scope import Scope
 
@@ -35,7 +35,7 @@ _BRIEF_JOBS = 32
 
 
 def find_job_or_task(queue: Queue, text: str) -> JobRecord:
-    """Return the job whose ID is or starts with `text`, or else the latest job of the Celery task with this id."""
+    """Return the job whose ID is or starts with `text`, or else the latest job of the framework's task with this id."""
     try:
         jobs = lookup.candidates(queue, text)
     except (InvalidArgument, JobNotFound):
@@ -50,14 +50,14 @@ def find_job_or_task(queue: Queue, text: str) -> JobRecord:
                 click.echo(printable(f"  {job.job_id}  {describe.state_of(job):9}  {age:>4}  {job.kind}"), err=True)
             raise click.exceptions.Exit(exits.USAGE)
     if len(jobs) > 1:
-        listing = command_hint("jobs", "list", "--header", f"{celery_messages.ID_HEADER}={text.strip()}")
+        listing = command_hint("jobs", "list", "--header", f"{framework_tasks.ID_HEADER}={text.strip()}")
         click.echo(f"using the latest of this task's {len(jobs)} jobs; to list them: {listing}", err=True)
     return jobs[0]
 
 
 def _jobs_of_task(queue: Queue, task_id: str) -> list[JobRecord]:
     try:
-        return celery_tasks.find_task(queue, None, task_id)[0].jobs
+        return lookup.find_task(queue, None, task_id)[0].jobs
     except (InvalidArgument, UnsupportedByEngine):  # not a possible header, or an older server
         return []
 
@@ -101,11 +101,11 @@ def _retry_hint(queue: Queue, error: JobError) -> str:
 
 
 def _locate(queue: Queue, given_id: UUID) -> tuple[Scope, UUID]:
-    """Return the scope and id of a job, which may be given by the id of its Celery task."""
+    """Return the scope and id of a job, which may be given by the id of its task."""
     try:
         return _scope_of(queue, given_id), given_id
     except JobNotFound:
-        if given_id.version == 4:  # as Celery generates; the ids of purged jobs are not worth a search
+        if given_id.version == 4:  # as frameworks generate; the ids of purged jobs are not worth a search
             with suppress(PermissionDenied):
                 job = find_job_or_task(queue, str(given_id))
                 return job.scope, job.job_id

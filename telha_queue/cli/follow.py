@@ -18,7 +18,7 @@ from telha_queue.cli.options import queue_options
 from telha_queue.cli.output_file import open_output
 from telha_queue.config import MAX_SECS
 from telha_queue.errors import NotEnded, StoreLocked
-from telha_queue.facade import celery_messages
+from telha_queue.facade import framework_tasks
 from telha_queue.job import JobState
 from telha_queue.render import describe, scopes
 from telha_queue.render.text import printable
@@ -48,7 +48,7 @@ def result(path: str | None, as_json: bool, id_text: str, output: str | None, st
         job_id = job.job_id
         if step is None:
             data = job.result  # may be loaded lazily, which needs the open queue
-            if task := celery_messages.task_of(job):
+            if task := framework_tasks.task_of(job):
                 advice = f"the task's result is {task.result_advice}"
                 if data is None:
                     message = f"job {job_id} is {describe.state_of(job)} and has no result; {advice}"

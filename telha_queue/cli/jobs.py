@@ -22,10 +22,10 @@ from telha_queue.cli.tables import now_us
 from telha_queue.cli.workflows import WorkflowParts
 from telha_queue.config import HARD_PAYLOAD_BYTES, MAX_ATTEMPTS
 from telha_queue.errors import JobNotFound
-from telha_queue.facade import celery_messages
+from telha_queue.facade import framework_tasks
 from telha_queue.job import CONFLICTS, POLICIES
 from telha_queue.limits import MAX_COST
-from telha_queue.render import celery_tasks, describe, scopes, waiting, workflows
+from telha_queue.render import describe, scopes, waiting, workflows
 from telha_queue.render.parse import unique_of
 from telha_queue.scope import Scope
 
@@ -260,7 +260,7 @@ def show(
         why = waiting.as_json(queue, job, wait) if as_json else {}
         waits = [] if as_json or payload_only else waiting.waits_of(queue, job, wait)
         payload = job.payload  # may be loaded lazily, which needs the open queue
-        task = celery_messages.task_of(job)
+        task = framework_tasks.task_of(job)
     if parts is None:
         sys.stdout.buffer.write(payload)
     elif as_json:
@@ -268,7 +268,7 @@ def show(
         click.echo(
             json.dumps(
                 describe.as_json(job, scope, payload)
-                | celery_tasks.as_json(task)
+                | framework_tasks.task_json(task)
                 | why
                 | ({} if why["wait_reasons"] else {"waiting": None})
                 | parts.as_json(scope)

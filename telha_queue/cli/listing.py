@@ -14,9 +14,9 @@ from telha_queue.cli import arguments, exits, filters, tables
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.options import queue_options
 from telha_queue.cli.tables import now_us
-from telha_queue.facade import celery_messages
+from telha_queue.facade import framework_tasks
 from telha_queue.job import JobRecord
-from telha_queue.render import celery_tasks, describe, scopes, waiting
+from telha_queue.render import describe, scopes, waiting
 from telha_queue.render.internal import without_internal
 from telha_queue.render.paging import JobPage
 from telha_queue.render.text import age
@@ -57,13 +57,15 @@ def list_jobs(path: str | None, as_json: bool, limit: int, after: str | None, re
         which = filters.job_filter(options, queue.now_us())
         view = without_internal(queue)
         page = _search(view, which, limit, after) if is_search else _list(view, which, ready, limit, after_id)
-        tasks = {job.job_id: celery_messages.listed_task(job) for job in page.jobs}
+        tasks = {job.job_id: framework_tasks.listed_task(job) for job in page.jobs}
         dead = {} if as_json else waiting.count_dead_dependencies(queue, page.jobs)
         waits = {} if as_json else waiting.notes(queue, page.jobs)
         names = scopes.ScopeNames.of(queue)
     if as_json:
         for job in page.jobs:
-            click.echo(json.dumps(describe.as_json(job, names[job.scope]) | celery_tasks.as_json(tasks[job.job_id])))
+            click.echo(
+                json.dumps(describe.as_json(job, names[job.scope]) | framework_tasks.task_json(tasks[job.job_id]))
+            )
     elif page.jobs:
         tables.show(_table(page.jobs, names, dead, waits, tasks, is_search))
     if page.after is not None and len(page.jobs) < limit:
@@ -131,7 +133,7 @@ def _table(
     names: scopes.ScopeNames,
     dead: dict[UUID, int],
     waits: dict[UUID, str],
-    tasks: dict[UUID, celery_messages.CeleryTask | None],
+    tasks: dict[UUID, framework_tasks.FrameworkTask | None],
     is_search: bool,
 ) -> tables.Table:
     """Build the job table: scope headings and note lines on a terminal, one greppable line per job in a pipe."""

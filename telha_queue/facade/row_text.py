@@ -17,7 +17,7 @@ from telha_queue._internal.text import clipped, size
 from telha_queue.causes import headline
 from telha_queue.config import MAX_INLINE_BYTES
 from telha_queue.errors import PermissionDenied
-from telha_queue.facade.celery_messages import CeleryTask, listed_task, task_of
+from telha_queue.facade.framework_tasks import FrameworkTask, listed_task, task_of
 from telha_queue.facade.scope_text import label
 from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec, JobState, dead_reason_label, shown_error
 from telha_queue.scope import Scope
@@ -45,7 +45,7 @@ class RowText(NamedTuple):
     payload_note: str
     """Says why there are no `arguments`, unless the payload is empty."""
     task: str
-    """The id and retry number of a Celery task."""
+    """The id and retry number of a framework's task."""
     outcome: str
     """How a finished job ended."""
     worker: str
@@ -59,7 +59,7 @@ class RowText(NamedTuple):
 
 
 def row_text(job: JobRecord) -> RowText:
-    """Describe a job. Loads no separately stored value, except a Celery task's message and result of up to 32 KiB."""
+    """Describe a job. Loads no separately stored value, except a task's message and result of up to 32 KiB."""
     task, arguments, payload_note = _contents(job)
     scope, worker = job.scope, _worker(job)
     return RowText(
@@ -95,8 +95,8 @@ def error_line(job: JobRecord) -> str:
     return clipped(headline(shown_error(job) or ""), _SHOWN_ERROR_CHARS)
 
 
-def _contents(job: JobRecord) -> tuple[CeleryTask | None, str, str]:
-    """Return the job's Celery task, its arguments, and the note that replaces them."""
+def _contents(job: JobRecord) -> tuple[FrameworkTask | None, str, str]:
+    """Return the job's task, its arguments, and the note that replaces them."""
     is_inline = job.payload_bytes <= MAX_INLINE_BYTES
     try:
         if task := task_of(job) if is_inline else listed_task(job):
@@ -123,7 +123,7 @@ def _arguments(text: str) -> str:
     return text
 
 
-def _outcome(job: JobRecord, task: CeleryTask | None) -> str:
+def _outcome(job: JobRecord, task: FrameworkTask | None) -> str:
     outcome = dead_reason_label(job.dead_reason)
     if task and job.state == JobState.COMPLETED:
         outcome = task.outcome_note

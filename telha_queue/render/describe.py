@@ -6,7 +6,7 @@ import base64
 import codecs
 from typing import Any, NamedTuple
 
-from telha_queue.facade import celery_messages
+from telha_queue.facade import framework_tasks
 from telha_queue.facade.row_text import error_line as error_line
 from telha_queue.job import UNTIL, DeadJob, JobEvent, JobRecord, JobState, dead_reason_label, shown_error
 from telha_queue.render import scopes
@@ -50,14 +50,14 @@ def status_note(job: JobRecord, now_us: int, dead: int = 0, wait: str = "") -> s
     return ""
 
 
-def task_note(job: JobRecord, task: celery_messages.CeleryTask | None, note: str) -> str:
-    """Adapt a `status_note` to a Celery task, whose job's state does not tell whether it has started or succeeded."""
+def task_note(job: JobRecord, task: framework_tasks.FrameworkTask | None, note: str) -> str:
+    """Adapt a `status_note` to a framework's task. The job's state does not show whether it started or succeeded."""
     if task is None:
         return note
     if job.state == JobState.COMPLETED:
         return ", ".join(filter(None, (task.outcome_note, note)))
     if job.state == JobState.LEASED:
-        return f"{'running' if celery_messages.is_running(job) else 'prefetched'}, {note}"
+        return f"{'running' if framework_tasks.is_running(job) else 'prefetched'}, {note}"
     return note.replace("not retryable", "task failed")  # an operator can retry it
 
 
@@ -90,7 +90,7 @@ def fields(
     job: JobRecord, scope: Scope, payload: bytes, now_us: int, dead: int = 0, wait: str = ""
 ) -> list[tuple[str, str]]:
     """Return the (label, value) rows of `telha jobs show`. `scope` is the job's scope with its name resolved."""
-    task = celery_messages.task_of(job)
+    task = framework_tasks.task_of(job)
     note = task_note(job, task, status_note(job, now_us, dead, wait))
     limit = "" if job.max_attempts is None or task else f" of {job.max_attempts} allowed"
     crashed = f", {job.crashes} of them by a crash" if job.crashes else ""
@@ -105,7 +105,7 @@ def fields(
         *([] if job.cost == 1 else [("cost", f"{job.cost:,}")]),
         ("attempts", f"{job.attempts} failed{limit}{crashed}"),
         ("created", f"{timestamp(job.created_at)}, {duration(max(now_us - job.created_at, 0))} ago"),
-        ("payload", f"{size(len(payload))}, a Celery message" if task else payload_summary(payload)),
+        ("payload", f"{size(len(payload))}, a {task.framework} message" if task else payload_summary(payload)),
     ]
     if job.expires_at is not None:
         rows.append(("expires", timestamp(job.expires_at)))
@@ -118,7 +118,7 @@ def fields(
     if job.depends_on:
         dependencies = plural(len(job.depends_on), "job")
         rows.append(("depends", f"on {dependencies}; if one dies: {job.dependency_policy}"))
-    rows += [("header", f"{name}: {value}") for name, value in celery_messages.other_headers(job, task).items()]
+    rows += [("header", f"{name}: {value}") for name, value in framework_tasks.other_headers(job, task).items()]
     if task:  # the note covers its checkpoint, progress and result
         return [*rows, ("result", task.result_advice)] if job.state == JobState.COMPLETED else rows
     if job.continuation is not None:
@@ -168,7 +168,7 @@ class TrailEntry(NamedTuple):
     """May span several lines."""
 
 
-def trail(job: JobRecord, task: celery_messages.CeleryTask | None = None) -> list[TrailEntry]:
+def trail(job: JobRecord, task: framework_tasks.FrameworkTask | None = None) -> list[TrailEntry]:
     """Format the event trail. A `…` entry marks where events were dropped. A task's checkpoint is its start."""
     entries: list[TrailEntry] = []
     previous: JobEvent | None = None
@@ -182,7 +182,7 @@ def trail(job: JobRecord, task: celery_messages.CeleryTask | None = None) -> lis
     return entries
 
 
-def trail_rows(job: JobRecord, task: celery_messages.CeleryTask | None = None) -> list[tuple[str, str, str, str]]:
+def trail_rows(job: JobRecord, task: framework_tasks.FrameworkTask | None = None) -> list[tuple[str, str, str, str]]:
     """Return the event trail as table rows, one per line of detail."""
     rows: list[tuple[str, str, str, str]] = []
     for at, since, name, detail in trail(job, task):

@@ -1,13 +1,15 @@
-"""Find a job by its id or by the start of it. Only reads accept a prefix: a change needs the whole id."""
+"""Find a job by its id, the start of it, or its task's id. Only reads accept a prefix: a change needs the whole id."""
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterable
 from typing import Protocol
 from uuid import UUID
 
 from telha_queue.errors import InvalidArgument, JobNotFound, PermissionDenied, short_repr
 from telha_queue.facade.arguments import id_prefix
+from telha_queue.facade.framework_tasks import ID_HEADER
 from telha_queue.job import JobRecord
 from telha_queue.render import describe, parse
 from telha_queue.scope import Scope
@@ -16,13 +18,14 @@ from telha_queue.search import JobFilter, SearchPage
 MAX_CANDIDATES = 10
 """The jobs that are listed for an ambiguous prefix."""
 _ID_DIGITS = 32
+_MAX_TASK_JOBS = 100
 
 
 class JobSource(Protocol):
     """A queue or a server session."""
 
     def find(self, job_id: UUID, /) -> JobRecord: ...
-    def search(self, which: JobFilter, /, *, limit: int) -> SearchPage: ...
+    def search(self, which: JobFilter, /, *, limit: int, after: str | None = None) -> SearchPage: ...
     def scopes(self) -> list[Scope]: ...
 
 
@@ -72,6 +75,28 @@ def _digits(text: str) -> str:
             f"{short_repr(text)} is not a job id; expected a UUID such as 01936f2e-7c1a-7abc-8def-0123456789ab, "
             "or at least its first 8 digits"
         ) from None
+
+
+def find_task(
+    source: JobSource, scope: Scope | None, task_id: str, max_scanned: float = math.inf
+) -> tuple[SearchPage, bool]:
+    """Find the latest jobs of a framework's task, which has one for each retry, and whether they are archived.
+
+    Task ids have no index, so a search goes beyond its first page only if that has tasks.
+    """
+    for archived in (False, True):
+        which = JobFilter(scope, archived=archived, header=f"{ID_HEADER}={task_id}")
+        page = source.search(which, limit=_MAX_TASK_JOBS)
+        may_continue = not page.jobs and page.after and page.scanned < max_scanned
+        if may_continue and source.search(which._replace(header=ID_HEADER), limit=1).jobs:
+            while not page.jobs and page.after and page.scanned < max_scanned:
+                older = source.search(which, limit=_MAX_TASK_JOBS, after=page.after)
+                page = older._replace(scanned=page.scanned + older.scanned)
+            if page.after:
+                return page, archived
+        if page.jobs:
+            return page, archived
+    return SearchPage([], None, 0), False
 
 
 def _search(source: JobSource, digits: str, scopes: Iterable[Scope | None]) -> list[JobRecord]:

@@ -12,7 +12,7 @@ from itertools import count
 import pytest
 
 from telha_queue import Exact, JobSpec, Queue, Scope, Unique, search
-from telha_queue.facade.celery_messages import task_of
+from telha_queue.facade.framework_tasks import task_of
 from telha_queue.render import pauses, workers
 from telha_queue.render.internal import mark_internal, without_internal
 from telha_queue.schedules import edit_schedule, list_schedules, listing, pause_schedule, remove_schedule, set_schedule

@@ -1,7 +1,7 @@
 """Celery's tasks and control messages in the dashboard and the HTTP API."""
 
 from telha_queue import Scope
-from telha_queue.facade.celery_messages import STARTED
+from telha_queue.facade.framework_tasks import STARTED
 from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
 from tests.celery_jobs import CALL, CELERY, SECRET, TASK_ID, enqueue_events, enqueue_task

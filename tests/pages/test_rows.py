@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 from telha_queue import JobState, Queue, Scope
 from telha_queue.engines.memory.engine import MemoryEngine
 from telha_queue.errors import InvalidArgument
-from telha_queue.facade.celery_messages import STARTED
+from telha_queue.facade.framework_tasks import STARTED
 from telha_queue.facade.row_text import folded, row_text
 from telha_queue.render.text import printable
 from telha_queue.search import JobFilter

@@ -5,8 +5,9 @@ from unittest.mock import Mock
 import pytest
 
 from telha_queue import JobState, Scope
-from telha_queue.facade import celery_messages
-from telha_queue.render import celery_tasks, describe
+from telha_queue.contrib.celery_messages import job_headers
+from telha_queue.facade import framework_tasks
+from telha_queue.render import describe, lookup
 from telha_queue.render.internal import without_internal
 from telha_queue.search import JobFilter
 from telha_queue.server.throughput import ThroughputCounter
@@ -36,7 +37,7 @@ def queue(clock):
     ],
 )
 def test_call(queue, args, kwargs, shown):
-    assert celery_messages.task_of(enqueue_task(queue, argsrepr=args, kwargsrepr=kwargs)).call == f"shop.total({shown})"
+    assert framework_tasks.task_of(enqueue_task(queue, argsrepr=args, kwargsrepr=kwargs)).call == f"shop.total({shown})"
 
 
 @pytest.mark.parametrize(
@@ -52,14 +53,14 @@ def test_call(queue, args, kwargs, shown):
 )
 def test_other_payloads_are_not_tasks(queue, payload):
     job = queue.enqueue(CELERY, "a:b", payload, headers={"task_id": "1"})
-    assert celery_messages.task_of(job) is celery_messages.listed_task(job) is None
+    assert framework_tasks.task_of(job) is framework_tasks.listed_task(job) is None
 
 
 def test_list_takes_the_call_of_a_large_message_from_a_header(queue):
-    headers = celery_messages.job_headers("i" * 200, {"task": "a", "argsrepr": "\n" + "😀" * 999}, 40_000)
+    headers = job_headers("i" * 200, {"task": "a", "argsrepr": "\n" + "😀" * 999}, 40_000)
     job = queue.enqueue(CELERY, "q:a", bytes(40_000), headers=headers)
-    assert celery_messages.listed_task(job).call == "a(\\n" + "😀" * 155 + "…"
-    assert celery_messages.listed_task(queue.enqueue(CELERY, "q:a", bytes(40_000), headers={"task_id": "1"})) is None
+    assert framework_tasks.listed_task(job).call == "a(\\n" + "😀" * 155 + "…"
+    assert framework_tasks.listed_task(queue.enqueue(CELERY, "q:a", bytes(40_000), headers={"task_id": "1"})) is None
 
 
 @pytest.mark.parametrize(
@@ -78,7 +79,7 @@ def test_note_tells_the_start_and_the_outcome(queue, result, note):
     enqueue_task(queue)
     job = queue.lease_next(CELERY, worker_id="w")
     assert note_of(job).startswith("leased, prefetched, worker w")
-    assert note_of(queue.checkpoint(job, celery_messages.STARTED)).startswith("leased, running, worker w")
+    assert note_of(queue.checkpoint(job, framework_tasks.STARTED)).startswith("leased, running, worker w")
     assert note_of(queue.complete(job, result=result)) == f"completed, {note}"
 
 
@@ -101,8 +102,8 @@ def test_task_is_found_beyond_the_first_page(queue, clock, monkeypatch):
     for number in range(5):
         clock.advance(1)
         enqueue_task(queue, str(number))
-    assert celery_tasks.find_task(queue, None, TASK_ID)[0][::2] == ([job], 6)
-    stopped, _ = celery_tasks.find_task(queue, None, TASK_ID, max_scanned=4)
+    assert lookup.find_task(queue, None, TASK_ID)[0][::2] == ([job], 6)
+    stopped, _ = lookup.find_task(queue, None, TASK_ID, max_scanned=4)
     assert not stopped.jobs
     assert stopped.after
 

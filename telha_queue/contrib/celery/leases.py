@@ -11,7 +11,7 @@ from telha_queue import JobRecord, JobState, Queue, Scope
 from telha_queue.config import MAX_BATCH_JOBS, MAX_SECS
 from telha_queue.contrib.celery.outcomes import ACKNOWLEDGED, Outcome
 from telha_queue.errors import JobNotFound, LeaseConflict, StorageError, TooBusy
-from telha_queue.facade.celery_messages import STARTED
+from telha_queue.facade.framework_tasks import STARTED
 from telha_queue.keeper import Held
 
 log = logging.getLogger("telha_queue.contrib.celery")

@@ -15,7 +15,7 @@ from kombu.utils import json
 
 from telha_queue import JobRecord, JobSpec
 from telha_queue.config import MAX_KIND_BYTES, MAX_SECS
-from telha_queue.facade import celery_messages
+from telha_queue.contrib import celery_messages
 
 RawMessage = dict[str, Any]
 """A message as kombu's virtual channels represent it."""

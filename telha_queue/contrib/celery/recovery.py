@@ -15,7 +15,7 @@ from telha_queue.contrib.celery.leases import log_if_dead
 from telha_queue.contrib.celery.messages import prefix_of
 from telha_queue.contrib.celery.outcomes import WORKER_LOST, Outcome
 from telha_queue.errors import JobNotFound, LeaseConflict, PermissionDenied
-from telha_queue.facade.celery_messages import STARTED
+from telha_queue.facade.framework_tasks import STARTED
 
 
 class Recovery:

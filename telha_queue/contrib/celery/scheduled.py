@@ -16,7 +16,7 @@ from telha_queue import JobRecord, JobState, Queue, Scope, Unique
 from telha_queue.contrib.celery.leases import log
 from telha_queue.contrib.celery.messages import kind_prefix, to_message
 from telha_queue.errors import JobError
-from telha_queue.facade.celery_messages import ID_HEADER
+from telha_queue.facade.framework_tasks import ID_HEADER
 
 MAX_EXAMINED_JOBS = 10_000
 """Per queue. The worker delivers no task while it answers."""

@@ -12,10 +12,10 @@ from pydantic import Field
 from starlette.responses import JSONResponse, Response
 
 from telha_queue.causes import cause_of
-from telha_queue.facade import celery_messages
+from telha_queue.facade import framework_tasks
 from telha_queue.job import MAX_DEPENDENCIES, JobRecord
 from telha_queue.queue import MAX_LIST
-from telha_queue.render import celery_tasks, describe, lookup, parse, waiting
+from telha_queue.render import describe, lookup, parse, waiting
 from telha_queue.render.paging import JobPage
 from telha_queue.render.workflows import wait_of
 from telha_queue.scope import Scope
@@ -62,7 +62,7 @@ def list_work_items(session: CurrentSession, query: Annotated[ListQuery, Query()
 def show(session: CurrentSession, job_id: JobId) -> JSONResponse:
     """Get a job with its payload and event trail."""
     job = find_job(session, job_id)
-    document = describe.as_json(job, job.scope, job.payload) | celery_tasks.as_json(celery_messages.task_of(job))
+    document = describe.as_json(job, job.scope, job.payload) | framework_tasks.task_json(framework_tasks.task_of(job))
     parent = parent_id(job)
     return JSONResponse(document if parent is None else {**document, "parent_id": str(parent)})
 
@@ -151,7 +151,7 @@ def _page_response(read: Callable[[int], JobPage], limit: int) -> JSONResponse:
     items = [
         describe.as_json(job, job.scope)
         | {"cause": cause_of(job) or None}
-        | celery_tasks.as_json(celery_messages.listed_task(job))
+        | framework_tasks.task_json(framework_tasks.listed_task(job))
         for job in page.jobs
     ]
     document = {"items": items, "next": page.after}

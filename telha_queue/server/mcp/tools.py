@@ -13,7 +13,7 @@ from pydantic import BaseModel, Field
 
 from telha_queue.causes import cause_of
 from telha_queue.errors import InvalidArgument, UnsupportedByEngine
-from telha_queue.facade import celery_messages
+from telha_queue.facade import framework_tasks
 from telha_queue.facade.operations import OPERATIONS
 from telha_queue.job import JobRecord
 from telha_queue.render import counts, describe, limits, lookup, parse, pauses, waiting, workflows
@@ -129,7 +129,7 @@ def show_work_item(session: Session, args: OneWorkItem) -> dict[str, Any]:
         _with_iso_times({"at": event.at, "transition": event.transition, "detail": _sanitize(event.detail)})
         for event in job.events[-MAX_EVENTS:]
     ]
-    task = celery_messages.task_of(job)
+    task = framework_tasks.task_of(job)
     payload = task.call if task else job.payload[: 4 * MAX_TEXT_CHARS].decode(errors="replace")
     headers = {_sanitize(name): _sanitize(value) for name, value in job.headers.items()}
     return _job_fields(job, _DETAIL_FIELDS) | {

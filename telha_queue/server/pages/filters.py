@@ -9,7 +9,7 @@ from typing import Any
 from markupsafe import Markup, escape
 
 from telha_queue.causes import headline
-from telha_queue.facade import celery_messages
+from telha_queue.facade import framework_tasks
 from telha_queue.facade.row_text import row_text
 from telha_queue.job import listed_at
 from telha_queue.render import kinds, limits, pauses, schedules, scopes, workers, workflows
@@ -108,7 +108,7 @@ FILTERS: dict[str, Callable[..., Any]] = {
     "state": state_of,
     "listed_at": listed_at,
     "status_note": status_note,
-    "listed_task": celery_messages.listed_task,
+    "listed_task": framework_tasks.listed_task,
     "task_note": task_note,
     "error_line": error_line,
     "headline": headline,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from uuid import UUID
 
 from telha_queue.errors import InvalidArgument, JobNotFound
-from telha_queue.facade import celery_messages
+from telha_queue.facade import framework_tasks
 from telha_queue.job import JobRecord, JobState, shown_error
 from telha_queue.render import describe, lookup, parse, waiting
 from telha_queue.render.text import size
@@ -30,8 +30,8 @@ def show(ctx: PageContext) -> Page:
         return Page("candidates.html", {"message": message, "jobs": jobs[: lookup.MAX_CANDIDATES]})
     job, now_us = jobs[0], ctx.session.now_us()
     contents = {name: contents_of(data) for name in CONTENTS if (data := getattr(job, name)) is not None}
-    if task := celery_messages.task_of(job):  # the message holds the arguments that the task's reprs hide
-        contents = {"payload": Contents(size(job.payload_bytes), "a Celery message", "", is_truncated=False)}
+    if task := framework_tasks.task_of(job):  # the message holds the arguments that the task's reprs hide
+        contents = {"payload": Contents(size(job.payload_bytes), f"a {task.framework} message", "", is_truncated=False)}
     waits_for = set(job.waits_for)
     blocking_first = sorted(job.depends_on, key=lambda job_id: job_id not in waits_for)
     dependencies = page_of(ctx, "dependencies_page", blocking_first, PAGE_RELATED_JOBS)
@@ -44,13 +44,13 @@ def show(ctx: PageContext) -> Page:
         {
             "job": job,
             "task": task,
-            "headers": celery_messages.other_headers(job, task),
+            "headers": framework_tasks.other_headers(job, task),
             "error": shown_error(job),
             "reasons": [each for each in waiting.waits_of(ctx.session, job, wait) if each.reason != "workflow"],
             "wait": wait,
             "parent_id": parent_id(job),
             **workflow,
-            "timeline": timeline_of(job, now_us, is_celery_task=task is not None),
+            "timeline": timeline_of(job, now_us, is_task=task is not None),
             "trail": describe.trail(job, task),
             "contents": contents,
             "dependencies": dependencies,

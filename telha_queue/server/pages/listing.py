@@ -8,9 +8,9 @@ from typing import NamedTuple
 from telha_queue.bulk import ACTIONS
 from telha_queue.causes import cause_of
 from telha_queue.errors import InvalidArgument, JobNotFound
-from telha_queue.facade import celery_messages
+from telha_queue.facade import framework_tasks
 from telha_queue.job import JobRecord, JobState, listed_at
-from telha_queue.render import celery_tasks, parse, waiting
+from telha_queue.render import lookup, parse, waiting
 from telha_queue.render.paging import JobPage
 from telha_queue.render.text import iso_time, printable
 from telha_queue.search import MAX_SCANNED_JOBS, JobFilter
@@ -154,13 +154,13 @@ def _result(ctx: PageContext, name: str, text: str) -> Result:
 
 
 def _task_result(ctx: PageContext, text: str) -> Result:
-    """Search for a Celery task. Only a UUID is likely enough to be a task id to look beyond the newest jobs."""
+    """Search for a framework's task. Only a UUID is likely enough to be its id to look beyond the newest jobs."""
     max_scanned = 0
     with suppress(InvalidArgument):
         parse.job_id_of(text)
         max_scanned = _MAX_TASK_SCAN_JOBS
-    found, is_archived = celery_tasks.find_task(ctx.session, ctx.scope, text, max_scanned)
-    query = {"header": f"{celery_messages.ID_HEADER}={text}"}
+    found, is_archived = lookup.find_task(ctx.session, ctx.scope, text, max_scanned)
+    query = {"header": f"{framework_tasks.ID_HEADER}={text}"}
     if is_archived:
         query["state"] = ARCHIVED
     if found.jobs and found.scanned > MAX_SCANNED_JOBS:  # the list would stop before it reached them

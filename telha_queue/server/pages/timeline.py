@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from telha_queue.facade.celery_messages import is_running
+from telha_queue.facade.framework_tasks import is_running
 from telha_queue.job import JobRecord, JobState
 
 WIDTH = 1000
@@ -33,9 +33,9 @@ class Timeline(NamedTuple):
     """Total duration per phase."""
 
 
-def timeline_of(job: JobRecord, now_us: int, *, is_celery_task: bool = False) -> Timeline:
+def timeline_of(job: JobRecord, now_us: int, *, is_task: bool = False) -> Timeline:
     """Build the timeline from enqueue until the job finished, or until `now_us` if it is unfinished."""
-    periods = _phases(job, now_us, is_celery_task)
+    periods = _phases(job, now_us, is_task)
     segments = segments_of([(phase, duration_us) for phase, duration_us in periods if duration_us > 0])
     totals_us = {
         phase: sum(segment.duration_us for segment in segments if segment.phase == phase)
@@ -44,9 +44,9 @@ def timeline_of(job: JobRecord, now_us: int, *, is_celery_task: bool = False) ->
     return Timeline(segments, totals_us)
 
 
-def run_time_us(job: JobRecord, now_us: int, *, is_celery_task: bool = False) -> int | None:
+def run_time_us(job: JobRecord, now_us: int, *, is_task: bool = False) -> int | None:
     """Return how long the last attempt ran, or the current one has run. None if the event trail shows no start."""
-    periods = _phases(job, now_us, is_celery_task)
+    periods = _phases(job, now_us, is_task)
     latest_first = periods[-1:] if job.state == JobState.LEASED else periods[::-1]
     return next((max(duration_us, 0) for phase, duration_us in latest_first if phase == "running"), None)
 
@@ -62,11 +62,11 @@ def segments_of(periods: list[tuple[str, int]]) -> list[Segment]:
     return segments
 
 
-def _phases(job: JobRecord, now_us: int, is_celery_task: bool) -> list[tuple[str, int]]:
-    """A prefetched Celery task is waiting. One with `acks_late` stores no start time, so it is timed from its lease."""
-    has_start = is_celery_task and any(event.transition == "checkpoint" for event in job.events)
+def _phases(job: JobRecord, now_us: int, is_task: bool) -> list[tuple[str, int]]:
+    """A framework's prefetched task is waiting. One that stores no start time is timed from its lease."""
+    has_start = is_task and any(event.transition == "checkpoint" for event in job.events)
     periods = list(_periods(job, now_us, "checkpoint" if has_start else "leased"))
-    if is_celery_task and job.state == JobState.LEASED and not is_running(job):
+    if is_task and job.state == JobState.LEASED and not is_running(job):
         periods[-1] = "waiting", periods[-1][1]
     return periods
 

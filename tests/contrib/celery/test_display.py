@@ -3,7 +3,7 @@
 import kombu
 import pytest
 
-from telha_queue.facade.celery_messages import listed_task
+from telha_queue.facade.framework_tasks import listed_task
 from telha_queue.render.internal import without_internal
 from tests.contrib.celery.support import CONTROL_SCOPE, SCOPE
 
