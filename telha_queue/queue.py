@@ -38,6 +38,7 @@ from telha_queue.engines.interface import (
     TransactionResult,
     kind_patterns,
 )
+from telha_queue.engines.optional import follows_clock, owns_directory, stores_clock
 from telha_queue.engines.rules import settings as setting_rules
 from telha_queue.errors import (
     ConfigError,
@@ -1112,10 +1113,10 @@ class Queue(QueueBase):
             return reaper
 
     def _new_reaper(self, interval_secs: float) -> Reaper:
-        # Only the RocksDB engine can report the progress of retention.
-        is_behind = getattr(self._engine, "is_retention_behind", None)
-        idle_secs = getattr(self._engine, "retention_idle_secs", None)
-        return Reaper(self, interval_secs, is_behind=is_behind, idle_secs=idle_secs)
+        if owns_directory(engine := self._engine):  # only it can report the progress of retention
+            is_behind, idle_secs = engine.is_retention_behind, engine.retention_idle_secs
+            return Reaper(self, interval_secs, is_behind=is_behind, idle_secs=idle_secs)
+        return Reaper(self, interval_secs)
 
     def reap_expired(self, now_us: int | None = None) -> ReapReport:
         """Run one reaper pass.
@@ -1135,8 +1136,8 @@ class Queue(QueueBase):
     def _exact_now_us(self) -> int:
         """Return the time to count a duration from. A client asks for it, because its own may have missed a step."""
         self._now_us()  # raises StoreForked in a forked child
-        if sync_clock := getattr(self._engine, "sync_clock", None):
-            sync_clock()
+        if follows_clock(self._engine):
+            self._engine.sync_clock()
         return self._now_us()
 
     def _now_us_for(self, which: JobFilter) -> int:
@@ -1148,8 +1149,8 @@ class Queue(QueueBase):
         now_us = self._now_us()
         if (at_us := check.timestamp_us("now_us", at_us, now_us)) <= now_us:
             return now_us
-        if save_clock := getattr(self._engine, "save_clock", None):
-            save_clock(at_us)  # first, so that no thread uses a time that a crash could undo
+        if stores_clock(self._engine):
+            self._engine.save_clock(at_us)  # first, so that no thread uses a time that a crash could undo
         return self._now_us.advance_to(at_us)
 
     def archive(self, scope: Scope, job_ids: Iterable[UUID], *, actor: str = "") -> Outcomes:

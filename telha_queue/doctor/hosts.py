@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any, Never, cast
 
 from telha_queue.doctor.mounts import file_system_type
 from telha_queue.doctor.results import NotApplicable, Unknown
+from telha_queue.engines.optional import has_database, shares_directory
 from telha_queue.engines.rules.settings import STORABLE
 from telha_queue.errors import JobError, UnsupportedByEngine
 from telha_queue.queue import Queue
@@ -187,10 +188,10 @@ class DirectoryHost(StorageHost):
     def _owner(self) -> dict[str, Any]:
         from telha_queue.shared.service import describe_process  # deferred: loads RocksDB
 
-        if not self.queue._is_shared:
+        if not shares_directory(self.queue._engine):
             return describe_process(self.queue, ())
         try:
-            return dict(cast("Any", self.queue._engine).describe_owner())
+            return dict(self.queue._engine.describe_owner())
         except UnsupportedByEngine:
             raise Unknown("the queue's owner is an older release; upgrade and restart it") from None
 
@@ -242,4 +243,4 @@ def host_of(queue: Queue, has_tokens: Callable[[], bool], addresses: Sequence[st
     """Return the host of a queue that this process has opened. It caches facts, so use it for one round of checks."""
     if (path := directory_of(queue)) is not None:
         return DirectoryHost(path, queue, has_tokens, addresses)
-    return (DatabaseHost if hasattr(queue._engine, "database") else StorageHost)(queue, has_tokens, addresses)
+    return (DatabaseHost if has_database(queue._engine) else StorageHost)(queue, has_tokens, addresses)

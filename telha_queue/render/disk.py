@@ -5,10 +5,11 @@ from __future__ import annotations
 import os
 import shutil
 from contextlib import suppress
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from telha_queue._internal.last_snapshot import snapshot_age_secs
 from telha_queue._internal.named_tuples import attribute_only
+from telha_queue.engines.optional import has_database, owns_directory, shares_directory
 from telha_queue.errors import path_error
 
 if TYPE_CHECKING:
@@ -31,16 +32,14 @@ def disk_usage(queue: Queue) -> DiskUsage | None:
     """Measure a queue in a directory or on PostgreSQL. Returns None for one in memory or behind a server."""
     if (directory := directory_of(queue)) is not None:
         return directory_usage(directory)
-    size_bytes = getattr(queue._engine, "size_bytes", None)
-    return None if size_bytes is None else DiskUsage(size_bytes())
+    return DiskUsage(queue._engine.size_bytes()) if has_database(queue._engine) else None
 
 
 def directory_of(queue: Queue) -> str | None:
     """Return the current path of an exclusive or shared queue, or None for any other."""
-    engine: Any = queue._engine
-    if hasattr(engine, "launcher"):
+    if shares_directory(engine := queue._engine):
         return str(engine.launcher.directory.current_path())
-    return os.fsdecode(engine.directory()) if hasattr(engine, "directory") else None
+    return os.fsdecode(engine.directory()) if owns_directory(engine) else None
 
 
 def directory_usage(directory: str) -> DiskUsage:

@@ -19,6 +19,7 @@ from telha_queue._internal.extras import install_command
 from telha_queue._internal.green import green_library, reject_green_threads
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue._internal.unix_socket import is_dead_socket
+from telha_queue.engines.optional import has_database, owns_directory
 from telha_queue.errors import ConfigError, InvalidPath
 from telha_queue.queue import Queue
 from telha_queue.server.address import Address, Exposure
@@ -160,8 +161,7 @@ def import_listeners(settings: ServerSettings) -> None:
 
 def _owned_directory(queue: Queue) -> str | None:
     """Return the directory of a queue that is open exclusively in this process, or None."""
-    directory = getattr(queue._engine, "directory", None)
-    return os.fsdecode(directory()) if callable(directory) else None
+    return os.fsdecode(queue._engine.directory()) if owns_directory(queue._engine) else None
 
 
 def _directory_to_share(queue: Queue) -> str | None:
@@ -198,7 +198,7 @@ def _with_effective_limits(settings: ServerSettings, queue: Queue) -> ServerSett
 
 def _create_listeners(queue: Queue, directory: str | None, settings: ServerSettings) -> Sequence[Listener]:
     """Create the configured listeners. Their optional dependencies are imported only if needed."""
-    if directory is None or hasattr(queue._engine, "database"):
+    if directory is None or has_database(queue._engine):
         tokens, snapshots, directory = Tokens(queue), None, directory or os.curdir
     else:
         tokens, snapshots = Tokens(directory), Snapshots(directory, settings.snapshots_dir)

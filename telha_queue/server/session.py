@@ -23,6 +23,7 @@ from telha_queue.bulk import BulkReport
 from telha_queue.config import MAX_FILTER_KINDS, QueueConfig
 from telha_queue.data import MAX_KEY_BYTES, STEPS_FAMILY, Data, Rows
 from telha_queue.doctor.results import Result
+from telha_queue.engines.optional import has_database
 from telha_queue.errors import (
     InvalidScope,
     JobError,
@@ -211,8 +212,8 @@ class Session(Operations):
     @property
     def was_recently_full(self) -> bool:
         """Whether PostgreSQL has rejected a write of this process for lack of space in the last five minutes."""
-        database = getattr(self._target._engine, "database", None)
-        return database is not None and time.monotonic() - database.full_at < _RECENTLY_FULL_SECS
+        engine = self._target._engine
+        return has_database(engine) and time.monotonic() - engine.database.full_at < _RECENTLY_FULL_SECS
 
     # Operations declared with Check.CUSTOM. The permission has been verified; these methods restrict the scope.
     # Some deliberately take other arguments than `Queue` does, hence the ignored override errors.
@@ -446,7 +447,7 @@ class Session(Operations):
     def snapshot(self, name: str) -> SnapshotReport:  # type: ignore[override]
         """Create a named snapshot in the server's snapshot directory."""
         self.principal.require_scope(None)
-        if hasattr(self._target._engine, "database"):
+        if has_database(self._target._engine):
             return self._target.snapshot(name)  # raises the engine's advice, without creating a directory
         if self._snapshots is None:
             raise UnsupportedByEngine("this server has no snapshot directory")
@@ -484,8 +485,7 @@ class Session(Operations):
     def xmin_age(self) -> int | None:
         """Return the age in transactions of PostgreSQL's oldest snapshot, or None. Requires all scopes."""
         self.principal.check(Permission.READ, None)
-        read = getattr(self._target._engine, "xmin_age", None)
-        return None if read is None else int(read())
+        return self._target._engine.xmin_age() if has_database(self._target._engine) else None
 
     def disk_usage(self) -> DiskUsage | None:
         """Return the queue's size and free space, or None if it is in memory. Requires all scopes."""

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Protocol
 from telha_queue._internal.directory import DirectoryHandle
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue._internal.token_document import FILE_NAME
+from telha_queue.engines.optional import has_database
 from telha_queue.errors import ConfigError, InvalidPath, path_error
 
 if TYPE_CHECKING:
@@ -49,12 +50,11 @@ def storage_of(location: str | os.PathLike[str] | Queue) -> TokenStorage:
     """Return the token storage of a queue directory, or of a queue on PostgreSQL."""
     if isinstance(location, (str, bytes, os.PathLike)):
         return _TokenFile(location)
-    database = getattr(location._engine, "database", None)
-    if database is None:
+    if not has_database(location._engine):
         raise ConfigError("this queue is not on PostgreSQL, so its tokens are in a file: pass the queue directory")
     from telha_queue.postgres import TokenTable
 
-    return TokenTable(database)
+    return TokenTable(location._engine.database)
 
 
 class _TokenFile:

@@ -80,7 +80,7 @@ def test_upper_layers_import_no_engine():
     files = [(name, path) for name, path in modules().items() if within(name, *UPPER_LAYERS)]
     files += [("", path) for path in (ROOT / "demo").glob("*.py")]
     for_implementers = "telha_queue.engines.interface", "telha_queue.engines.separate_calls"
-    engine_neutral = "telha_queue.engines.long_filter", "telha_queue.engines.rules.settings"
+    engine_neutral = [f"telha_queue.engines.{name}" for name in ("long_filter", "optional", "rules.settings")]
     violations = {
         f"{path.relative_to(ROOT)}: {used}"
         for name, path in files

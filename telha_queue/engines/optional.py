@@ -1,0 +1,71 @@
+"""What only some engines offer beyond `Engine`, with a test for each part.
+
+Each test looks up a distinctive attribute, because a server wraps its engine in a proxy. `isinstance` does not see
+through one, even for a runtime-checkable protocol since Python 3.12.
+"""
+
+from __future__ import annotations
+
+from typing import Any, Protocol, TypeGuard
+
+
+class DirectoryEngine(Protocol):
+    """Has a queue directory open in this process."""
+
+    def directory(self) -> bytes: ...
+    def is_retention_behind(self) -> bool: ...
+    def retention_idle_secs(self) -> float: ...
+
+
+class SharingEngine(Protocol):
+    """Reaches a queue directory through the process that owns it."""
+
+    launcher: Any
+
+    def describe_owner(self) -> dict[str, Any]: ...
+
+
+class DatabaseEngine(Protocol):
+    """Stores the queue in PostgreSQL."""
+
+    database: Any
+
+    def size_bytes(self) -> int: ...
+    def xmin_age(self) -> int: ...
+
+
+class ClockFollower(Protocol):
+    """Follows the clock of another process."""
+
+    def sync_clock(self) -> None: ...
+
+
+class ClockStore(Protocol):
+    """Stores a time that the queue's clock does not fall below after a crash."""
+
+    def save_clock(self, at_us: int) -> None: ...
+
+
+def owns_directory(engine: object) -> TypeGuard[DirectoryEngine]:
+    """True for a directory that is open exclusively."""
+    return hasattr(engine, "is_retention_behind")
+
+
+def shares_directory(engine: object) -> TypeGuard[SharingEngine]:
+    """True in shared mode."""
+    return hasattr(engine, "launcher")
+
+
+def has_database(engine: object) -> TypeGuard[DatabaseEngine]:
+    """True for a direct connection to PostgreSQL."""
+    return hasattr(engine, "xmin_age")
+
+
+def follows_clock(engine: object) -> TypeGuard[ClockFollower]:
+    """True in shared mode and for a server's client."""
+    return hasattr(engine, "sync_clock")
+
+
+def stores_clock(engine: object) -> TypeGuard[ClockStore]:
+    """True for a directory, exclusive or shared."""
+    return hasattr(engine, "save_clock")
