@@ -10,13 +10,13 @@ from typing import Any, NamedTuple
 
 from telha_queue._internal.last_snapshot import FILE_NAME as LAST_SNAPSHOT_NAME
 from telha_queue.config import ENV_PREFIX, QueueConfig
-from telha_queue.doctor.growth import DAY_SECS, forecast
 from telha_queue.doctor.hosts import Host, TenantHost
 from telha_queue.doctor.mounts import NETWORK_TYPES
 from telha_queue.doctor.results import NOT_APPLICABLE, NOT_CHECKED, PASSED, WARNING, NotApplicable, Result, Unknown
 from telha_queue.doctor.schedules import survey
 from telha_queue.errors import JobError, ServerUnreachable, UnsupportedByEngine
 from telha_queue.job import JobState, listed_at
+from telha_queue.queue import Queue
 from telha_queue.render.internal import without_internal
 from telha_queue.render.scopes import label
 from telha_queue.render.text import duration, plural, size
@@ -35,6 +35,10 @@ MAX_SNAPSHOT_AGE_SECS = 26 * 3600
 _SUGGESTED_RETENTION_DAYS = 30
 _SAMPLED_JOBS = 100
 _NAMED_KINDS = 5
+_GROWTH_JOBS = 1000
+"""The completed jobs from which growth is measured. With fewer, fixed overhead dominates the queue's size."""
+_DAY_SECS = 86_400
+_MAX_DAYS = 3650
 
 
 class _Subject(NamedTuple):
@@ -71,18 +75,18 @@ def _retention(subject: _Subject) -> Result:
     if purge.value:
         return Result(PASSED, f"finished jobs are purged after {duration(round(purge.value * 1_000_000))}")
     try:
-        outlook, capacity_days = forecast(subject.host)
+        outlook, capacity_days = _forecast(subject.host)
     except (Unknown, UnsupportedByEngine) as error:
         outlook, capacity_days = f"the days until the disk fills cannot be estimated: {error}", math.inf
     days = max(
         int(min(_SUGGESTED_RETENTION_DAYS, capacity_days / 2)),  # compaction needs room too
-        int(settings["archive_after_secs"].value // DAY_SECS) + 1,
-        math.ceil(settings["idempotency_secs"].value / DAY_SECS),
+        int(settings["archive_after_secs"].value // _DAY_SECS) + 1,
+        math.ceil(settings["idempotency_secs"].value / _DAY_SECS),
     )
     message = f"finished jobs are kept forever; {outlook}"
     remedy = f"permanently delete jobs {plural(days, 'day')} after they finish"
     if purge.source == "older":  # a release without stored settings
-        return Result(WARNING, message, f"{remedy}: restart with {ENV_PREFIX}PURGE_AFTER_SECS={days * DAY_SECS}")
+        return Result(WARNING, message, f"{remedy}: restart with {ENV_PREFIX}PURGE_AFTER_SECS={days * _DAY_SECS}")
     return Result(WARNING, message, remedy, f"telha config set purge_after_secs={days}d")
 
 
@@ -302,3 +306,30 @@ def diagnose(host: Host, scopes: Collection[Scope] | None = None, names: Collect
             result = Result(NOT_CHECKED, str(error) if scopes is None else "the server could not read the queue")
         results.append(result._replace(check=name))
     return results
+
+
+def _forecast(host: Host) -> tuple[str, float]:
+    """Describe the growth, and return how many days of jobs the disk holds (infinity if unknown). Raises Unknown."""
+    disk, queue = host.disk(), host.queue
+    counts = queue.counts()
+    recent = queue.list(state=JobState.COMPLETED, newest=True, limit=_GROWTH_JOBS)
+    if len(recent) < _GROWTH_JOBS:
+        raise Unknown(f"fewer than {_GROWTH_JOBS:,} jobs have completed")
+    job_bytes = disk.size_bytes / max(sum(counts.values()) + queue.archived_estimate(), len(recent))
+    secs = max((queue.now_us() - listed_at(recent[-1])) / 1_000_000, 1)
+    daily_bytes = max(job_bytes * len(recent) / secs * _DAY_SECS, 1)
+    growth = f"at the rate of the last {_GROWTH_JOBS:,} jobs, the queue grows by {size(round(daily_bytes))} a day"
+    if disk.free_bytes is None:
+        return f"{growth}; PostgreSQL does not report its free space, so the days left cannot be estimated", math.inf
+    days = disk.free_bytes / daily_bytes
+    when = "less than a day" if days < 1 else "over ten years" if days > _MAX_DAYS else plural(round(days), "day")
+    # The capacity decides how soon jobs are deleted, so a burst must not shorten it.
+    usual_bytes = min(daily_bytes, max(disk.size_bytes / max(_age_days(queue), 1), 1))
+    return f"{growth} and fills the disk in {when}", (disk.size_bytes + disk.free_bytes) / usual_bytes
+
+
+def _age_days(queue: Queue) -> float:
+    """Return the age of the first completed jobs in key order, which are the oldest of their scope and priority."""
+    jobs = [job for archived in (False, True) for job in queue.list(state=JobState.COMPLETED, archived=archived)]
+    now_us = queue.now_us()
+    return (now_us - min((job.created_at for job in jobs), default=now_us)) / 1_000_000 / _DAY_SECS

@@ -24,7 +24,7 @@ def send(job: Job) -> None:
 
 
 def test_overview_shows_worker_lanes(queue: Queue, directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("telha_queue.server.pages.lanes.TIMEOUT_SECS", TIMEOUT_SECS)
+    monkeypatch.setattr("telha_queue.server.pages.overview.LANES_TIMEOUT_SECS", TIMEOUT_SECS)
     reachable, unreachable = (f"unix:{directory}/{name}.sock" for name in ("at", "gone"))
     settings = ServerSettings(grpc=None, http="127.0.0.1:0", workers=(reachable, unreachable))
     lanes = [Lane("urgent", ["mail"], 2)]

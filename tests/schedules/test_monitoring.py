@@ -10,7 +10,7 @@ from telha_queue.doctor.checks import diagnose
 from telha_queue.doctor.hosts import host_of
 from telha_queue.doctor.schedules import survey
 from telha_queue.schedules import get_schedule, pause_schedule, resume_schedule, set_schedule
-from telha_queue.server.http.schedule_metrics import ScheduleMetrics
+from telha_queue.server.http.queue_metrics import ScheduleMetrics
 from telha_queue.testing import memory_queue
 from tests.schedules.helpers import ACME, GLOBEX, REPORT
 

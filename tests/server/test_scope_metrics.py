@@ -13,7 +13,7 @@ from telha_queue.errors import ConfigError
 from telha_queue.render.internal import mark_internal
 from telha_queue.server import ServerSettings
 from telha_queue.server.access import OWNER
-from telha_queue.server.http import scope_selection
+from telha_queue.server.http import scope_metrics
 from telha_queue.server.http.queue_metrics import QueueMetrics
 from telha_queue.server.http.scope_metrics import OTHER
 from telha_queue.server.session import Session
@@ -135,7 +135,7 @@ def test_labels_are_distinct_and_internal_scopes_stay_out(queue, clock, scraper)
 
 def test_sweep_finds_a_delayed_job_behind_backlogs_and_paused_scopes(queue, clock, scraper, monkeypatch):
     for name in ("SWEEP_PAGES", "PAGE_JOBS", "MAX_SUSPECTS"):
-        monkeypatch.setattr(scope_selection, name, 2)
+        monkeypatch.setattr(scope_metrics, name, 2)
     *paused, late = TENANTS
     for scope in paused:
         queue.enqueue_many(scope, [JobSpec("mail")] * 9)
@@ -171,7 +171,7 @@ def test_calls_do_not_grow_with_the_scopes(queue, clock, scraper):
         assert str(worst) in read().by("scope", WAIT)
     finally:
         queue._engine = engine
-    assert scope_selection.MAX_SUSPECTS < calls.total() < 250, calls
+    assert scope_metrics.MAX_SUSPECTS < calls.total() < 250, calls
 
 
 def test_setting_is_bounded_and_a_tenant_cannot_read_the_metrics(jobs, serve, http_client, make_token):

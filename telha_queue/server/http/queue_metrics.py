@@ -5,20 +5,22 @@ from __future__ import annotations
 import logging
 import threading
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from types import SimpleNamespace
 from typing import Any
 
 from telha_queue._internal.extras import import_extra
+from telha_queue.doctor.schedules import Survey, survey
 from telha_queue.errors import StorageError
 from telha_queue.job import JobState
+from telha_queue.limits import Limit, LimitUsage
+from telha_queue.queue import MAX_LIST
+from telha_queue.render import limits
 from telha_queue.render.counts import STATES
 from telha_queue.render.internal import without_internal
 from telha_queue.render.workers import unserved_kinds
 from telha_queue.server.http.deaths import Deaths
 from telha_queue.server.http.kind_labels import KindLabels
-from telha_queue.server.http.limit_metrics import limit_gauges
-from telha_queue.server.http.schedule_metrics import ScheduleMetrics
 from telha_queue.server.http.scope_metrics import ScopeMetrics
 from telha_queue.server.session import Session
 
@@ -29,6 +31,17 @@ _DISK_HELP = {
     "total_bytes": ("telha_queue_disk_total_bytes", "Size of the queue directory's file system."),
     "snapshot_age_secs": ("telha_queue_last_snapshot_age_seconds", "Time since the last snapshot; +Inf if none."),
 }
+_LIMIT_HELP = {
+    "keys": f"Keys in use, up to {MAX_LIST}. The other gauges of a limit cover only these.",
+    "full_keys": "Keys that have used all their slots, all their starts or their whole budget.",
+    "cooldown_keys": "Keys in cooldown.",
+    "full_backlogs": "Keys that reject new jobs.",
+    "budget": "Cost that a key without an override may start in one window.",
+    "cost": "Cost started in the current window, summed over the keys.",
+    "budget_used_ratio": "Highest share of its own budget that a key has used.",
+    "oversized_jobs": "Due jobs that cost more than their key's whole budget.",
+}
+SCHEDULES_CACHE_US = 60_000_000
 
 
 class QueueMetrics:
@@ -97,7 +110,7 @@ class QueueMetrics:
         yield core.GaugeMetricFamily("telha_queue_paused", "Active pauses.", value=len(paused))
         timed = sum(pause.until is not None for pause in paused)
         yield core.GaugeMetricFamily("telha_queue_timed_pauses", "Active pauses that end by themselves.", value=timed)
-        yield from limit_gauges(core, session)
+        yield from _limit_gauges(core, session)
         yield core.GaugeMetricFamily("telha_queue_workers", "Workers, busy or idle.", value=workers)
         unserved = core.GaugeMetricFamily(
             "telha_queue_unserved", "1 if the kind has waiting jobs and no worker in some scope.", labels=["kind"]
@@ -148,3 +161,57 @@ class QueueMetrics:
             if self._scopes is None:
                 return [ages]
             return [ages, *self._scopes.collect(session, totals, self._deaths.by_scope)]
+
+
+def _limit_gauges(core: Any, session: Session) -> Iterable[Any]:
+    """Return one series per limit, because a limit can have millions of keys. `core` is `prometheus_client.core`."""
+    gauges = {
+        name: core.GaugeMetricFamily(f"telha_queue_limit_{name}", text, labels=["limit"])
+        for name, text in _LIMIT_HELP.items()
+    }
+    for limit in session.limits():
+        for name, value in _limit_values(limit, session.limit_usage(limit.name, max_keys=MAX_LIST)).items():
+            gauges[name].add_metric([limit.name], value)
+    return gauges.values()
+
+
+def _limit_values(limit: Limit, keys: list[LimitUsage]) -> dict[str, float]:
+    values: dict[str, float] = {
+        "keys": len(keys),
+        "full_keys": sum(limits.is_full(limit, key) for key in keys),
+        "cooldown_keys": sum(key.cooldown_until is not None for key in keys),
+    }
+    if limit.waiting is not None:
+        values["full_backlogs"] = sum(limits.has_full_backlog(limit, key) for key in keys)
+    if limit.cost_rate is not None:
+        values |= {
+            "budget": limit.cost_rate[0],
+            "cost": sum(key.cost for key in keys),
+            "budget_used_ratio": max((limits.budget_share(limit, key) for key in keys), default=0),
+            "oversized_jobs": sum(key.oversized for key in keys),
+        }
+    return values
+
+
+class ScheduleMetrics:
+    """Examines the stored schedules at most once in `SCHEDULES_CACHE_US`. Thread-safe."""
+
+    def __init__(self, core: Any) -> None:
+        """`core` is the module `prometheus_client.core`."""
+        self._gauge = core.GaugeMetricFamily
+        self._lock = threading.Lock()
+        self._survey: Survey | None = None
+        self._surveyed_at = 0
+
+    def collect(self, session: Session) -> Iterator[Any]:
+        """Yield gauges without labels, because tenants choose the names. The session must read all scopes."""
+        with self._lock:
+            if self._survey is None or session.now_us() - self._surveyed_at >= SCHEDULES_CACHE_US:
+                self._survey, self._surveyed_at = survey(session, None), session.now_us()
+            stopped, overdue_us, _ = self._survey
+        yield self._gauge("telha_queue_stopped_schedules", "Stored schedules whose job is dead.", value=len(stopped))
+        yield self._gauge(
+            "telha_queue_schedule_overdue_seconds",
+            "Wait time of the most overdue tick of a stored schedule; 0 if there is none.",
+            value=overdue_us / 1_000_000,
+        )

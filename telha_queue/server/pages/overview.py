@@ -1,7 +1,11 @@
-"""The overview page: counts, throughput, wait time, workers and failure causes."""
+"""The overview page: counts, throughput, wait time, workers, lanes, warnings and failure causes."""
 
 from __future__ import annotations
 
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from telha_queue.doctor.checks import CHECKS
 from telha_queue.errors import InvalidArgument, short_repr
 from telha_queue.job import JobRecord, JobState, listed_at
 from telha_queue.scope import Scope
@@ -9,10 +13,9 @@ from telha_queue.server.pages import plots
 from telha_queue.server.pages.buckets import PERIODS, Period
 from telha_queue.server.pages.causes import causes_of
 from telha_queue.server.pages.context import Page, PageContext
-from telha_queue.server.pages.lanes import fetch_lanes
 from telha_queue.server.pages.paging import page_of
-from telha_queue.server.pages.warnings import warnings_of
 from telha_queue.server.pages.workers import fleet_of
+from telha_queue.worker.monitoring.status_client import WorkerUnreachable, fetch_status
 
 MAX_ROWS = 12
 """Rows per table. Kinds and scopes are sorted by dead jobs, then by unfinished jobs."""
@@ -21,6 +24,8 @@ _MAX_DEAD_JOBS = 500
 _DAY_US = 24 * 3600 * 1_000_000
 
 Counts = dict[JobState, int]
+LANES_TIMEOUT_SECS = 1
+"""Short, because the workers are local and the fetch blocks page rendering."""
 
 
 def overview(ctx: PageContext) -> Page:
@@ -51,7 +56,7 @@ def overview(ctx: PageContext) -> Page:
             "is_dead_sample": len(dead) > _MAX_DEAD_JOBS,
             "last_death_us": listed_at(dead[0]) if dead else None,
             "paused": session.paused(),
-            "warnings": warnings_of(ctx),
+            "warnings": [(CHECKS[result.check].title, result) for result in session.warnings()],
         },
     )
 
@@ -80,3 +85,28 @@ def _scopes(ctx: PageContext) -> list[tuple[Scope, Counts]]:
 
 def _urgency(counts: Counts) -> tuple[int, int]:
     return -counts[JobState.DEAD], -counts[JobState.PENDING] - counts[JobState.LEASED]
+
+
+class LaneLoad(NamedTuple):
+    """Usage of one lane of one worker."""
+
+    worker_id: str
+    """The worker's id, or its address if it is unreachable."""
+    lane: str
+    """Empty if the worker is unreachable."""
+    used: int = 0
+    permits: int = 0
+    waiting: int = 0
+    """Prefetched jobs that have not started."""
+
+
+def fetch_lanes(addresses: Sequence[str]) -> Iterator[LaneLoad]:
+    """Yield the lanes of each worker, in the order of `addresses`. The queue does not track lanes."""
+    for address in addresses:
+        try:
+            status = fetch_status(address, LANES_TIMEOUT_SECS)
+        except WorkerUnreachable:
+            yield LaneLoad(address, "")
+            continue
+        for lane, load in status["lanes"].items():
+            yield LaneLoad(status["worker"], lane, load["used"], load["permits"], load["waiting"])

@@ -4,8 +4,8 @@ import pytest
 from celery import chord
 
 from telha_queue import Exact, JobState, Scope
-from telha_queue.contrib.celery.limits import Limits
 from telha_queue.contrib.celery.options import Options
+from telha_queue.contrib.celery.worker import Limits
 from telha_queue.errors import BacklogFull, InvalidArgument
 from telha_queue.testing import memory_queue
 from tests.conftest import TIMEOUT_SECS
