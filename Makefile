@@ -65,7 +65,7 @@ demo: compile .venv/.cli ## Ingest a folder of real files: make demo [DOCS=folde
 	@touch $@
 
 # An overrun is only a warning, because the time depends on the machine and its load.
-TEST_BUDGET_SECS := 300
+TEST_BUDGET_SECS := 240
 
 # Three processes keep two cores busy, because tests spend about a quarter of their time waiting.
 # With ARGS, every matching test runs, in one process, which starts faster and gives more detailed output.
@@ -78,6 +78,11 @@ test: build .venv/.browser ## Run the quick test suite: make test [ARGS="tests/u
 		echo "telha-queue: warning: the quick suite should take at most $(TEST_BUDGET_SECS) s; see CONTRIBUTING.md" >&2; \
 	fi; \
 	exit $$status
+
+.PHONY: test-part
+test-part: ## Run all tests of one part (under 10 minutes): make test-part PART=worker
+	@$(if $(PART),,$(error set PART to one of the parts in tests/parts.py, as in make test-part PART=worker))
+	@$(MAKE) --no-print-directory test ARGS="--part=$(PART) --numprocesses=3 --dist=worksteal $(ARGS)"
 
 .PHONY: test-matrix
 test-matrix: .venv/.browser ## Run every test with the oldest dependencies, newest RocksDB and PostgreSQL (needs micromamba)

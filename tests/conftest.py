@@ -22,7 +22,7 @@ from telha_queue.engines.interface import Engine
 from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
 from telha_queue.testing import ManualClock
-from tests import selection
+from tests import parts, selection
 from tests.owners import shared_path as shared_path
 from tests.polling import TIMEOUT_SECS
 from tests.postgres.fixtures import make_postgres_url, pgbouncer, postgres, postgres_schema, postgres_url  # noqa: F401
@@ -184,8 +184,9 @@ def tmpfs_path(request: pytest.FixtureRequest) -> Iterator[Path]:
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    """Add the option that `make test` uses."""
+    """Add the options that `make test` and `make test-part` use."""
     parser.addoption("--quick", action="store_true", help="omit long tests and repeated combinations")
+    parser.addoption("--part", choices=parts.DIRECTORIES, help="run only the tests of one part of the project")
 
 
 @pytest.hookimpl(tryfirst=True)
@@ -203,12 +204,19 @@ def pytest_configure(config: pytest.Config) -> None:
         config.option.basetemp = directory.name
 
 
+def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
+    """Skip the directories of other parts than that of `--part`."""
+    part = config.getoption("part")
+    return True if part and parts.has_no_tests(part, collection_path) else None
+
+
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """Deselect the tests that `--quick` omits."""
-    if selection.is_quick:
-        selected = dict.fromkeys(selection.quick_tests(items))
-        config.hook.pytest_deselected(items=[item for item in items if item not in selected])
-        items[:] = selected
+    """Deselect the tests that `--quick` and `--part` omit."""
+    part = config.getoption("part")
+    candidates = selection.quick_tests(items) if selection.is_quick else items
+    selected = dict.fromkeys(item for item in candidates if not part or parts.part_of(item) == part)
+    config.hook.pytest_deselected(items=[item for item in items if item not in selected])
+    items[:] = selected
 
 
 @pytest.hookimpl(wrapper=True)

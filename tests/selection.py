@@ -6,14 +6,37 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 from fnmatch import fnmatchcase
 from math import inf
+from typing import NamedTuple
 
 import pytest
 
+
+class Share(NamedTuple):
+    """How much of the tests with some costly resource is run: the first cases of the first tests in each file."""
+
+    cases_per_test: float = inf
+    cases_per_file: float = inf
+
+
 MARKER = "matrix(keep=[]): omit the test with --quick, except for the cases whose id matches a glob in `keep`"
-TESTS_PER_FILE = {"shared": 1, "served": 2, "tls": 1, "async": 2, "postgres": 2, "pgbouncer": 0, "async_postgres": 0}
-"""How many tests of each file run on each remote engine. They cost several times as much as on a local engine."""
-CASES_PER_TEST = {"start_child": 1, "run_and_kill": 1, "ldb": 1, "telha_process": 1, "postgres": 1, "telha": 3}
-"""How many cases of a test run if it uses one of these fixtures. Each case starts processes or opens several queues."""
+OMITTED = Share(0, 0)
+ENGINE_SHARES = {
+    "memory": Share(),
+    "rocks": Share(1, 3),
+    "shared": Share(1, 1),
+    "served": Share(1, 2),
+    "tls": Share(1, 1),
+    "async": Share(1, 2),
+}
+"""Other engines are omitted."""
+CONFORMANCE_SHARES = ENGINE_SHARES | {"rocks": Share(2), "postgres": Share(1, 2)}
+"""For tests/engine/ and tests/model/, whose subject is the engine."""
+FIXTURE_SHARES = {
+    **dict.fromkeys(("postgres", "start_child", "run_and_kill", "ldb", "telha_process", "shared_path"), Share(1, 3)),
+    **dict.fromkeys(("serve", "server", "telha"), Share(1, 4)),
+    **dict.fromkeys(("tmp_path", "tmpfs_path"), Share(2)),
+}
+"""For a test without an engine, the first fixture that it uses applies."""
 QUICK_DIVISOR = 5
 
 is_quick = False
@@ -26,32 +49,28 @@ def scaled(count: int) -> int:
 
 
 def quick_tests(items: Iterable[pytest.Item]) -> Iterator[pytest.Item]:
-    """Yield the tests of the quick suite. A remote engine runs only the first few of each file."""
+    """Yield the tests of the quick suite. A kept case is exempt from the shares, except from an engine's per file."""
     counts: Counter[object] = Counter()
-    for item in _quick_cases(items):
-        engine = _engine(item)
-        if engine == "postgres" and item.path.parent.name != "engine":
-            continue
-        counts[item.path, engine] += 1
-        if engine not in TESTS_PER_FILE or counts[item.path, engine] <= TESTS_PER_FILE[engine]:
+    for item in items:
+        resource, share = _share_of(item)
+        test, file = (item.nodeid.partition("[")[0], resource), (item.path, resource)
+        if marker := item.get_closest_marker("matrix"):
+            if not any(fnmatchcase(_case_id(item), pattern) for pattern in marker.kwargs.get("keep", ())):
+                continue
+            share = Share(inf, share.cases_per_file) if "engines" in item.fixturenames else Share()
+        if counts[test] < share.cases_per_test and counts[file] < share.cases_per_file:
+            counts.update((test, file))
             yield item
 
 
-def _quick_cases(items: Iterable[pytest.Item]) -> Iterator[pytest.Item]:
-    """Apply the `matrix` markers. An unmarked test runs only its first cases on a remote engine or a slow fixture."""
-    counts: Counter[object] = Counter()
-    for item in items:
-        case, engine = getattr(item, "callspec", None), _engine(item)
-        if marker := item.get_closest_marker("matrix"):
-            if case and any(fnmatchcase(case.id, pattern) for pattern in marker.kwargs.get("keep", ())):
-                yield item
-        else:
-            limits = [1] if engine in TESTS_PER_FILE else (CASES_PER_TEST.get(name, inf) for name in item.fixturenames)
-            key = item.nodeid.partition("[")[0], engine
-            counts[key] += 1
-            if counts[key] <= min(limits, default=inf):
-                yield item
+def _share_of(item: pytest.Item) -> tuple[str | None, Share]:
+    """Return the engine or fixture that makes a test costly, if any, and its share."""
+    if "engines" in item.fixturenames:
+        engine = item.callspec.params["engines"]
+        shares = CONFORMANCE_SHARES if item.path.parent.name in ("engine", "model") else ENGINE_SHARES
+        return engine, shares.get(engine, OMITTED)
+    return next(((name, share) for name, share in FIXTURE_SHARES.items() if name in item.fixturenames), (None, Share()))
 
 
-def _engine(item: pytest.Item) -> str | None:
-    return item.callspec.params.get("engines") if hasattr(item, "callspec") else None
+def _case_id(item: pytest.Item) -> str:
+    return item.callspec.id if hasattr(item, "callspec") else ""

@@ -85,6 +85,7 @@ def test_detects_throwing_call_in_nogil_block(check):
     assert "_planted.pyx:16: the `with nogil:` block uses" in found
 
 
+@pytest.mark.matrix
 def test_detects_gil_acquisition_in_nogil_block(check):
     taken = "with nogil:\n            with gil:\n                print(1)"
     assert "the `with nogil:` block uses" in check(CLEAN_PYX.replace("with nogil:", taken))

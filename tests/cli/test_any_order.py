@@ -119,6 +119,7 @@ def test_server_settings_override_worker_variables(telha: Telha, telha_process: 
     assert owner_pids(path) == []
 
 
+@pytest.mark.matrix
 def test_watcher_neither_reaps_nor_imposes_settings(
     telha: Telha, telha_process: Start, open_queue: Callable[[], Queue], path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

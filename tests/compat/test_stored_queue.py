@@ -68,6 +68,7 @@ def job_of(queue, kind, archived=False):
     return job
 
 
+@pytest.mark.matrix(keep=["*"])
 def test_contents_are_unchanged(queue, expected):
     assert contents(queue, fields=expected["job running"]) == expected
 

@@ -121,6 +121,7 @@ def test_active_leases_do_not_starve_expired_ones(queue, clock):
     assert queue.counts(ACME)[JobState.LEASED] == 1000
 
 
+@pytest.mark.matrix
 def test_reap_spans_multiple_batches(queue, clock):
     for _ in range(3):
         queue.enqueue_many(ACME, [JobSpec("embed")] * 1000)

@@ -107,6 +107,7 @@ def test_overview_omits_old_jobs_if_there_are_recent_ones(
     assert dead_ids(queue) == {job.job_id for job in old}
 
 
+@pytest.mark.matrix
 def test_samples_are_labelled(client: DashboardClient, make_dead_jobs) -> None:
     make_dead_jobs(500)
     assert "sample" not in client.text_of("/") + client.text_of("/dead")

@@ -77,6 +77,7 @@ def keeper_threads():
 
 
 @pytest.mark.skipif(bool(sysconfig.get_config_var("Py_GIL_DISABLED")), reason="needs the GIL")
+@pytest.mark.matrix
 def test_lease_is_renewed_while_gil_is_held_for_three_ttls(run_child):
     program = """
 leased_at_us = time.time_ns() // 1000

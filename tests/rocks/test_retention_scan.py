@@ -45,6 +45,7 @@ def test_job_retried_between_scan_and_lock_is_not_purged(path, clock):
 
 
 @pytest.mark.parametrize("is_archived", [False, True], ids=["live", "archived"])
+@pytest.mark.matrix
 def test_job_that_gains_a_blocked_dependent_during_a_pass_stays_in_place(path, clock, is_archived):
     with Queue.open(path, CONFIG, clock) as queue, ThreadPoolExecutor(1) as pool:
         for _ in range(20):
@@ -66,6 +67,7 @@ def test_job_that_gains_a_blocked_dependent_during_a_pass_stays_in_place(path, c
             assert queue.counts() == expected_counts(queue)
 
 
+@pytest.mark.matrix
 def test_job_that_loses_its_blocked_dependent_during_a_pass_is_due_in_the_next(path, clock):
     config = CONFIG.replace(archive_after_secs=30)
     with Queue.open(path, config, clock) as queue, ThreadPoolExecutor(1) as pool:

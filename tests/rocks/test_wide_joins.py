@@ -41,7 +41,7 @@ def marked_ids(ldb):
 
 @pytest.mark.parametrize("parents", [100, 1000])
 @pytest.mark.parametrize("order", ["forward", "backward", "shuffled"])
-@pytest.mark.matrix(keep=["shuffled-*"])
+@pytest.mark.matrix
 def test_bytes_written_per_parent_are_bounded(path, clock, parents, order):
     with Queue.open(path, CONFIG, clock) as queue:
         leases, (join_id,) = start_joins(queue, parents)

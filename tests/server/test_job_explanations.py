@@ -84,6 +84,7 @@ def test_backoff_workers_and_readiness(jobs, clock):
     assert reasons() == ["delay"]
 
 
+@pytest.mark.matrix
 def test_id_prefix_finds_only_jobs_in_the_tokens_scopes(jobs, http_client, make_token, run, clock):
     own, foreign = (str(jobs.enqueue(scope, "mail").job_id) for scope in (ACME, GLOBEX))
     clock.advance(100)

@@ -316,6 +316,7 @@ def test_every_operation_has_a_row() -> None:
 
 
 @pytest.mark.parametrize("name", ROWS)
+@pytest.mark.matrix(keep=["*"])
 def test_operation_against_every_permission(name: str) -> None:
     row = ROWS[name]
     own_scope = None if row.reach == "all" else frozenset({ACME})

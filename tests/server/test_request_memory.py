@@ -75,6 +75,7 @@ def json_cases():
     ]
 
 
+@pytest.mark.matrix
 def test_json_bodies(http_client):
     http = http_client()
     for path, text, status in json_cases():

@@ -68,7 +68,7 @@ def take_number(number, path):
     return open(number, "rb")
 
 
-@pytest.mark.matrix(keep=["none-sockets"])
+@pytest.mark.matrix
 @pytest.mark.parametrize("reuse", ["sockets", "files"])
 @pytest.mark.parametrize("fork", ["none", "python", "c"])
 def test_daemon_reconnects_and_keeps_its_own_descriptors(shared_path, fork, reuse):

@@ -165,6 +165,7 @@ def test_malformed_frame_closes_only_its_connection(connect):
         assert bystander.call("failure", ()) is None
 
 
+@pytest.mark.matrix
 def test_mutated_frames(tmpfs_path):
     result = fuzz(tmpfs_path / "fuzzed", 1000, random.Random(1))
     assert result.failures == ()

@@ -174,6 +174,7 @@ def test_slow_handlers_hold_only_their_own_jobs(queue, start_worker, wait_until)
     assert worker.counters.total("completed") == 200
 
 
+@pytest.mark.matrix
 def test_lane_whose_jobs_finish_at_once_does_not_starve_other_kinds(monkeypatch, wait_until):
     order, positions = count(), []
 

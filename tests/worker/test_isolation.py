@@ -18,6 +18,7 @@ from telha_queue.testing import memory_queue, run_due
 from telha_queue.worker import Job, task
 from telha_queue.worker.execution import event_loop
 from telha_queue.worker.execution.thread_pool import ThreadPool
+from tests.selection import scaled
 
 ACME = Scope.named("acme")
 SLOW_MODULE = """
@@ -206,7 +207,7 @@ def test_nap_ends_if_its_thread_is_delayed_past_the_timeout(monkeypatch):
     was_idle = threading.Event()
     pool = ThreadPool("test", 1, lambda item: None, was_idle.set)
     try:
-        for _ in range(10_000):
+        for _ in range(scaled(10_000)):
             pool.submit(*range(8))
             for _ in range(3):
                 assert was_idle.wait(20)

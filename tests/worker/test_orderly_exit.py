@@ -91,6 +91,7 @@ def test_interrupted_stop_releases_running_jobs(queue, start_worker, monkeypatch
     assert [(job.state, job.attempts) for job in queue.list()] == [(JobState.PENDING, 0)]
 
 
+@pytest.mark.matrix
 def test_run_returns_when_a_handler_closes_the_queue(queue):
     queue.enqueue(Scope.SYSTEM, "close")
     worker = Worker(queue, tasks=[task("close")(lambda job: queue.close())])

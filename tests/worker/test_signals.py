@@ -126,7 +126,7 @@ def test_second_signal_skips_grace_period(spawn_worker):
 
 
 @pytest.mark.parametrize("kind", ["hold_gil", "block_loop"])
-@pytest.mark.matrix(keep=["hold_gil"])
+@pytest.mark.matrix
 def test_lease_survives_blocked_gil_or_loop_for_three_ttls(spawn_worker, kind):
     process, path, job = spawn_worker(kind)
     process.terminate()  # handled once the GIL is released

@@ -74,6 +74,7 @@ def bad_in_a_process(job: Job) -> None:
     raise KeyError("no")
 
 
+@pytest.mark.matrix
 def test_span_records_failure_in_a_child_process(queue, start_worker, wait_until, spans):
     spans.clear()
     bad_in_a_process.enqueue(queue, ACME)

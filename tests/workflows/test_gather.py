@@ -49,7 +49,7 @@ def test_results_are_in_order_and_replayed(queue, clock, calls, echo):
     assert set(states(queue, WAKE_KIND)) == {"completed"}
 
 
-@pytest.mark.matrix(keep=["rocks"])
+@pytest.mark.matrix
 def test_more_children_than_fit_in_a_transaction(queue, calls, echo):
     names = [str(number) for number in range(2100)]
     run = Run(queue, gathers(echo, names), echo)
