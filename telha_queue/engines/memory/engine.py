@@ -41,7 +41,7 @@ from telha_queue.engines.interface import (
     Weights,
 )
 from telha_queue.engines.memory.fairness import RoundRobin
-from telha_queue.engines.memory.lanes import Lane, lane_of
+from telha_queue.engines.memory.lanes import Branch, flow_of
 from telha_queue.engines.memory.monitor import Monitor
 from telha_queue.engines.memory.pauses import Pauses, StoredPause
 from telha_queue.engines.memory.store import MemoryStore
@@ -120,7 +120,8 @@ class MemoryEngine:
         with self._store.writing() as store:
             now_us = max(now_us, self._limits.trimmed_at_us)  # another thread may have overtaken this call
             leased: list[StoredJob] = []
-            ready = self._ready_in_turns(kinds, now_us) if is_fair else self._ready(scope, kinds, now_us)
+            usage = self._usage(now_us, skips_parked=True)
+            ready = self._ready(usage, scope, kinds, now_us, is_fair)
             while len(leased) < n and (job := next(ready, None)):
                 updated = store.step(job.fields, command, now_us)
                 if isinstance(updated, RecordFields):
@@ -130,6 +131,7 @@ class MemoryEngine:
                     leased.append(StoredJob(job.scope, updated))
                     if is_fair:
                         self._round_robin.advance(kinds, job.scope)
+            usage.park_refused()
             self._limits.record_leases(leased, now_us)
             if any(map(self._limits.has_budget, leased)):  # other jobs may have waited behind these
                 self._monitor.notify_ready()
@@ -247,7 +249,8 @@ class MemoryEngine:
             keys = (self._rows.archive if archived else self._rows.live).keys(scope, state, after or b"")
             jobs = (job for job in map(self._rows.at, keys) if matches_kind(job.fields.kind, kinds))
             if ready_at_us is not None:
-                ready = {job.fields.job_id for job in self._ready(scope, kinds, ready_at_us)}
+                admitted = self._ready(self._usage(ready_at_us), scope, kinds, ready_at_us, is_fair=False)
+                ready = {job.fields.job_id for job in admitted}
                 jobs = (job for job in jobs if job.fields.job_id in ready)
             if group is not None:
                 jobs = (job for job in jobs if job.fields.group == group)
@@ -312,7 +315,8 @@ class MemoryEngine:
 
     def ready_counts(self, scope: bytes | None, kinds: Kinds, now_us: int) -> dict[str, int]:
         with self._monitor.locked():
-            return dict(sorted(Counter(job.fields.kind for job in self._ready(scope, kinds, now_us)).items()))
+            ready = self._ready(self._usage(now_us), scope, kinds, now_us, is_fair=False)
+            return dict(sorted(Counter(job.fields.kind for job in ready).items()))
 
     def keep_changes(self, kept: int) -> int:
         with self._monitor.locked():
@@ -336,9 +340,7 @@ class MemoryEngine:
         with self._monitor.locked():
             if any(spec.cost_count for spec in self._limits.specs()):
                 # A later call may have trimmed the costs that blocked a job.
-                ready = (
-                    self._ready_in_turns(kinds, now_us) if self._is_fair(scope) else self._ready(scope, kinds, now_us)
-                )
+                ready = self._ready(self._usage(now_us), scope, kinds, now_us, self._is_fair(scope))
                 if any(map(self._limits.has_budget, ready)):
                     return now_us
             usage = self._usage(now_us)
@@ -552,27 +554,29 @@ class MemoryEngine:
     def _is_fair(self, scope: bytes | None) -> bool:
         return scope is None and self._store.config.fairness == "fair"
 
-    def _usage(self, now_us: int) -> Usage:
+    def _usage(self, now_us: int, skips_parked: bool = False) -> Usage:
+        self._rows.lanes.unpark(now_us if skips_parked else None)
         return Usage(self._limits, self._rows, self._pauses, now_us)
 
-    def _leasable(self, scope: bytes | None, kinds: Kinds, now_us: int, closed: set[Lane]) -> Iterator[StoredJob]:
+    def _leasable(self, scope: bytes | None, kinds: Kinds, now_us: int, closed: set[Branch]) -> Iterator[StoredJob]:
         """Yield, in priority order, the pending jobs that can be leased once they are due and the limits allow it."""
         for job in map(self._rows.at, self._rows.lanes.pending(scope, closed)):
             row = job.fields
             if not matches_kind(row.kind, kinds) or self._pauses.applies(job.scope, row.kind, now_us):
-                closed.add(lane_of(job))
+                closed.add(flow_of(job))
             elif not is_expired(row, now_us) and not row.waits_for:
                 yield job
 
-    def _due(self, scope: bytes | None, kinds: Kinds, now_us: int, closed: set[Lane]) -> Iterator[StoredJob]:
+    def _due(self, scope: bytes | None, kinds: Kinds, now_us: int, closed: set[Branch]) -> Iterator[StoredJob]:
         return (job for job in self._leasable(scope, kinds, now_us, closed) if (job.fields.not_before or 0) <= now_us)
 
-    def _ready(self, scope: bytes | None, kinds: Kinds, now_us: int) -> Iterator[StoredJob]:
-        usage, call = self._usage(now_us), Call.PRIORITY if scope is None else Call.SCOPED
-        return usage.admit(self._due(scope, kinds, now_us, usage.closed), call)
-
-    def _ready_in_turns(self, kinds: Kinds, now_us: int) -> Iterator[StoredJob]:
-        usage, scopes = self._usage(now_us), self._rows.live.scopes()
+    def _ready(
+        self, usage: Usage, scope: bytes | None, kinds: Kinds, now_us: int, is_fair: bool
+    ) -> Iterator[StoredJob]:
+        if not is_fair:
+            call = Call.PRIORITY if scope is None else Call.SCOPED
+            return usage.admit(self._due(scope, kinds, now_us, usage.closed), call)
+        scopes = self._rows.live.scopes()
         by_scope = {scope: usage.admit(self._due(scope, kinds, now_us, usage.closed), Call.FAIR) for scope in scopes}
         return self._round_robin.interleave(kinds, by_scope)
 

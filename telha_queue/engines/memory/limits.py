@@ -99,6 +99,7 @@ class Limits:
             limit.starts.clear()
         if not keeps_costs(limit.spec, spec):
             limit.costs.clear()
+        self._rows.lanes.unpark()
         limit.spec = spec
         limit.resize_windows()
         limit.reindex(map(self._rows.at, self._rows.live.keys(spec.scope, None)))
@@ -106,6 +107,7 @@ class Limits:
         return True
 
     def remove(self, name: str) -> bool:
+        self._rows.lanes.unpark()
         return self.by_name.pop(name, None) is not None
 
     def set_override(self, spec: OverrideSpec) -> bool:
@@ -117,6 +119,7 @@ class Limits:
         elif limit.overrides.pop(key, None) is None:
             return False
         limit.resize_windows()
+        self._rows.lanes.unpark()
         return True
 
     def overrides(self, name: str, after: LimitKey | None) -> list[OverrideSpec]:
@@ -154,6 +157,7 @@ class Limits:
                     limit.costs.add(Charge(now_us, key, job.cost, lease))
 
     def report_cost(self, job_id: bytes, generation: int, cost: int, now_us: int) -> None:
+        self._rows.lanes.unpark()
         for limit in self.by_name.values():
             limit.costs.set_cost((job_id, generation), cost, now_us)
 

@@ -10,7 +10,7 @@ from itertools import islice
 from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.engines.interface import KeyUsages, LimitBlocks, LimitKey
 from telha_queue.engines.memory.job_table import JobTable
-from telha_queue.engines.memory.lanes import LEASE_ORDER_OFFSET, Lane, lane_of
+from telha_queue.engines.memory.lanes import LEASE_ORDER_OFFSET, Branch, flow_of, lane_of
 from telha_queue.engines.memory.limits import Limits, StoredLimit
 from telha_queue.engines.memory.pauses import Pauses
 from telha_queue.engines.rules.budgets import Budget, Call, Contender, Level
@@ -30,25 +30,46 @@ class Usage:
         self._pauses = pauses
         self._now_us = now_us
         self._budgets: dict[tuple[_LimitState, LimitKey], Budget] = {}
-        self.closed: set[Lane] = set()
-        """The lanes whose further jobs cannot affect the result of `admit`, or the minimum of `due_us`."""
+        self._peers_of = lane_of if any(spec.by == "group" for spec in limits.specs()) else flow_of
+        """Returns a branch whose jobs have the same keys as a given job."""
+        self._refused: list[StoredJob] = []
+        self.closed: set[Branch] = set()
+        """The lanes and flows whose further jobs cannot affect the result of `admit`, or the minimum of `due_us`."""
 
     def admit(self, jobs: Iterable[StoredJob], call: Call) -> Iterator[StoredJob]:
         """Yield those of the due jobs that the limits allow, counting each one as leased."""
         for job in jobs:
             if blocks := self._rule_blocks(job):
-                if any(self._blocks_rest_of_lane(job, rule, holder) for _, rule, _, holder in blocks):
-                    self.closed.add(lane_of(job))
+                if any(self._blocks_later_peers(job, rule, holder) for _, rule, _, holder in blocks):
+                    self.closed.add(self._peers_of(job))
                 continue
             budgets, contender = self._budgets_of(job), _contender(job)
-            if any(budget.has_refused(contender) for budget in budgets):
-                self.closed.add(lane_of(job))
+            if levels := {budget.level for budget in budgets if budget.has_refused(contender)}:
+                self.closed.add(lane_of(job) if levels == {Level.GROUP} else flow_of(job))
             elif all(budget.admits(contender, call, self._is_holder(job)) for budget in budgets):
                 for budget in budgets:
                     budget.take(contender)
                 for state, key in self._keys(job):
                     state.take(key)
                 yield job
+            else:
+                self._refused.append(job)
+
+    def park_refused(self) -> None:
+        """After `admit`, park each lane whose first job costs more than remains of its group's budget.
+
+        That job holds back the lane, and affects no other, until a charge leaves the window. A job that a later one can
+        overtake, because of a delay, an expiry or an ordered limit, parks nothing.
+        """
+        lanes = self._rows.lanes
+        for job in self._refused:
+            keys = self._keys(job)
+            if not lanes.is_first(job) or job.key in lanes.timed or any(state.spec.ordered for state, _ in keys):
+                continue
+            for state, key in keys:
+                costs, size = state.limit.costs, state.limit.spec_of(key).cost_count
+                if state.spec.by == "group" and size and costs.total(key, self._now_us) + job.cost > size:
+                    lanes.park(job, costs.end_of(next(costs.recent(key, self._now_us))))
 
     def unblocked(self, jobs: Iterable[StoredJob], call: Call) -> list[StoredJob]:
         """Return those of the due jobs, which are in lease order, that `Engine.oldest_ready` counts."""
@@ -79,12 +100,12 @@ class Usage:
         times = [job.fields.not_before or 0]
         for _, rule, until_us, holder in self._rule_blocks(job):
             if until_us is None:
-                if self._blocks_rest_of_lane(job, rule, holder):
-                    self.closed.add(lane_of(job))
+                if self._blocks_later_peers(job, rule, holder):
+                    self.closed.add(self._peers_of(job))
                 return None
             times.append(until_us)
         if times[0] <= self._now_us and (len(times) > 1 or self._budgets_of(job)):
-            self.closed.add(lane_of(job))
+            self.closed.add(self._peers_of(job))
         if self._budgets_of(job) and max(times) <= self._now_us:
             return self._next_budget_change_us
         if any(state.spec.rate_count for state, _ in self._keys(job)):
@@ -114,12 +135,12 @@ class Usage:
         """Return every block except "cost", which depends on the call and on the other waiting jobs."""
         return [block for state, key in self._keys(job) for block in state.blocks(key, job)]
 
-    def _blocks_rest_of_lane(self, job: StoredJob, rule: str, holder_id: bytes | None) -> bool:
-        """Whether a rule that blocks a job also blocks all later jobs of its lane. The holder may be one of those."""
+    def _blocks_later_peers(self, job: StoredJob, rule: str, holder_id: bytes | None) -> bool:
+        """Whether a rule that blocks a job also blocks its later peers. The holder may be one of those."""
         if holder_id is None:
             return rule != "oversized"
         holder = self._rows.find(holder_id)
-        return holder is None or lane_of(holder) != lane_of(job) or holder.key < job.key
+        return holder is None or self._peers_of(holder) != self._peers_of(job) or holder.key < job.key
 
     def _refusing_levels(self, job: StoredJob, call: Call) -> set[Level]:
         contender, is_holder = _contender(job), self._is_holder(job)
@@ -160,9 +181,11 @@ class Usage:
         for costs in (state.limit.costs for state in self._states.values()):
             for key in costs.charges:
                 times += (min(costs.end_of(each), MAX_TIME_US) for each in islice(costs.recent(key, self._now_us), 1))
-        lanes = self._rows.lanes
-        job_keys = lanes.timed.union(keys[0] for keys in lanes.keys.values())  # rates and cooldowns end for whole lanes
-        for job in filter(self._budgets_of, map(self._rows.at, job_keys)):
+        jobs, seen = [*map(self._rows.at, self._rows.lanes.timed)], set[Branch]()
+        for job in map(self._rows.at, self._rows.lanes.pending(None, seen)):
+            jobs.append(job)
+            seen.add(self._peers_of(job))  # rates and cooldowns end for all peers at once
+        for job in filter(self._budgets_of, jobs):
             times += (job.fields.not_before or 0, job.fields.expires_at or 0)
             times += (until_us or 0 for _, _, until_us, _ in self._rule_blocks(job))
         return min((at_us for at_us in times if at_us > self._now_us), default=None)
