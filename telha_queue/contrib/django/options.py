@@ -54,9 +54,13 @@ def is_testing() -> bool:
 
 
 def _place(options: Mapping[str, Any]) -> str:
-    """Identify the queue that OPTIONS name."""
-    path = options.get("PATH")
-    return os.path.realpath(path) if isinstance(path, (str, os.PathLike)) else str(options.get("ADDRESS")).strip()
+    """Identify the queue that OPTIONS name. A server's default socket stands for the directory that holds it."""
+    path, address = options.get("PATH"), str(options.get("ADDRESS")).strip()
+    if isinstance(path, (str, os.PathLike)):
+        return os.path.realpath(path)
+    if address.startswith("unix:"):
+        return os.path.realpath(address.removeprefix("unix:")).removesuffix("/telha.sock")
+    return address
 
 
 def _places(holder: Any) -> set[str]:

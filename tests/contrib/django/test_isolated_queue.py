@@ -87,6 +87,19 @@ def test_other_overrides_stay_isolated(configure_project, configure, tmp_path, n
     assert not (tmp_path / name).exists()
 
 
+@pytest.mark.parametrize("name", ["project", "link"])
+@pytest.mark.parametrize("order", [1, -1])
+def test_a_directory_and_its_socket_are_one_queue(configure_project, configure, tmp_path, name, order):
+    (tmp_path / "link").symlink_to(tmp_path / "project")
+    socket = {"ADDRESS": f"unix:{tmp_path}/{name}/telha.sock", "PATIENCE_SECS": 0.1}
+    own, overriding = [{"PATH": tmp_path / "project"}, socket][::order]
+    configure_project(**own)
+    with django_tests():
+        backend = configure(**overriding)
+        assert [tasks.echo.enqueue().id] == job_ids(backend)
+    assert not (tmp_path / "project").exists()
+
+
 def test_isolation_can_be_turned_off(configure, location):
     backend = configure(**location, ISOLATE_TESTS=False)
     with django_tests():
