@@ -325,7 +325,9 @@ def _run(queue: Queue, name: str, *args: Any) -> object:
 def _snapshot(queue: Queue, directory: str) -> object:
     """Skip the limit on a path's length: the client has checked its own, and sends a longer, temporary one."""
     engine = queue._engine
-    return take_snapshot(engine, directory) if isinstance(engine, RocksEngine) else engine.snapshot(directory)
+    if isinstance(engine, RocksEngine):
+        return take_snapshot(engine, directory, is_final=False)
+    return engine.snapshot(directory)
 
 
 def _renew(queue: Queue, request: bytes) -> object:

@@ -15,7 +15,6 @@ from telha_queue import JobSpec, Queue, QueueConfig, Scope
 from telha_queue.doctor import mounts
 from telha_queue.doctor.checks import CHECKS, diagnose
 from telha_queue.doctor.hosts import host_of
-from telha_queue.engines.rocks.snapshots import staging_path
 from telha_queue.errors import InvalidPath, StorageError
 from telha_queue.render.disk import DiskUsage
 from telha_queue.server import Server, ServerSettings
@@ -326,8 +325,8 @@ def test_age_of_the_last_snapshot(telha, path, tmp_path, way):
         os.utime(path / "telha.last-snapshot", (time.time() - 2 * DAY,) * 2)
         with suppress(InvalidPath):
             snapshot(tmp_path / "first")  # a failure does not count
-        with staging_path(str(tmp_path / "unfinished")) as staged:  # nor does an owner's part of a client's call
-            queue.snapshot(staged) if way != "shared" else queue._engine._pool.call("snapshot", (staged,))
+        if way == "shared":  # nor does an owner's part of a client's call
+            queue._engine._pool.call("snapshot", (str(tmp_path / "unfinished"),))
         assert check(queue, "backup")[:2] == ("warning", "the last snapshot was taken 2 d ago")
         snapshot(tmp_path / "second")
         assert check(queue, "backup").status == "passed"

@@ -39,13 +39,15 @@ _LABEL = re.compile(rb"(telha snapshot 1\nseen_us (0|[1-9][0-9]{0,18})\n)crc32c 
 _LABEL_BYTES = 100
 """Longer than any valid label."""
 _NOT_RESTORED = (SNAPSHOT_NAME, NO_TOKENS_NAME, LOCK_NAME, "LOCK")
-_STAGING_NAME, _STAGED_NAME = ".telha.%s.tmp", "made"
 _FILE_MODE = 0o600
 _LINK_UNSUPPORTED_ERRNOS = (errno.EXDEV, errno.EPERM, errno.EMLINK, errno.EOPNOTSUPP, errno.ENOSYS, errno.EACCES)
 
 
-def take_snapshot(store: Store, directory: str) -> SnapshotReport:
-    """Snapshot an open store, which stays usable meanwhile. The caller validates the path's syntax and length."""
+def take_snapshot(store: Store, directory: str, *, is_final: bool = True) -> SnapshotReport:
+    """Snapshot an open store, which stays usable meanwhile. The caller validates the path's syntax and length.
+
+    Without `is_final`, it does not count as the last snapshot: the caller has yet to move it into place.
+    """
     source = os.fsdecode(store.directory())
     destination = check_destination(directory, source)
     with staging_path(destination) as staged:
@@ -56,7 +58,7 @@ def take_snapshot(store: Store, directory: str) -> SnapshotReport:
         _save_tokens(os.fsdecode(store.directory()), staged)
         _sync_all(staged)
         mark_copy(os.fsencode(staged), sequence)
-    if not Path(destination).match(f"{_STAGING_NAME % '*'}/{_STAGED_NAME}"):  # else the owner's client must finish it
+    if is_final:
         record_snapshot(source)
     return snapshot_report(destination)
 
@@ -150,8 +152,8 @@ def check_destination(destination: str, source: str) -> str:
 def staging_path(destination: str) -> Iterator[str]:
     """Yield a temporary path for a new directory. Rename it to `destination` on success and delete it on error."""
     parent = os.path.dirname(destination)
-    staging = os.path.join(parent, _STAGING_NAME % os.urandom(8).hex())
-    staged = os.path.join(staging, _STAGED_NAME)
+    staging = os.path.join(parent, f".telha.{os.urandom(8).hex()}.tmp")
+    staged = os.path.join(staging, "made")
     try:
         os.mkdir(staging, DIRECTORY_MODE)
         try:
