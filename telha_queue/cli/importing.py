@@ -292,7 +292,7 @@ class _Importer:
         if outcome == "missing":
             self._unsent_schedules.add((job.scope, name))
             return False
-        if outcome == "kept":
+        if outcome == "not_applied":
             remedy = "to replace it, remove it and import this line again"
             self._warnings[job.number] = f"{warning}: it may have been changed or stopped more recently; {remedy}"
         self._existed += 1

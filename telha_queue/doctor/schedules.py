@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import suppress
+from itertools import islice
 from typing import NamedTuple
 
-from telha_queue.config import MAX_BATCH_JOBS, SCHEDULE_KIND
+from telha_queue.config import SCHEDULE_KIND
 from telha_queue.errors import CorruptRecord, InvalidArgument, JobNotFound
-from telha_queue.job import Exact, JobRecord, JobState, shown_error
-from telha_queue.schedules.listing import SUPERSEDED, Source, read_bounded_record
+from telha_queue.job import Exact, JobRecord, JobState
+from telha_queue.schedules.listing import Source, is_superseded, read_bounded_record, schedule_jobs
 from telha_queue.scope import Scope
 from telha_queue.worker.scheduling.schedule_record import name_of
 
@@ -33,11 +34,7 @@ class Survey(NamedTuple):
 
 def survey(queue: Source, scope: Scope | None) -> Survey:
     """Examine the schedules of a scope, or of all scopes. A tick that a pause holds back is not overdue."""
-    stopped = {
-        name: None
-        for name, job in _named_jobs(queue, scope, JobState.DEAD)
-        if not (shown_error(job) or "").endswith(SUPERSEDED)
-    }
+    stopped = {name: None for name, job in _named_jobs(queue, scope, JobState.DEAD) if not is_superseded(job)}
     paused = {pause.scope for pause in queue.paused() if pause.kind in (None, SCHEDULE_KIND)}
     now_us, payloads = queue.now_us(), 0
     earliest_us, overdue = now_us, None
@@ -61,15 +58,6 @@ def survey(queue: Source, scope: Scope | None) -> Survey:
 
 
 def _named_jobs(queue: Source, scope: Scope | None, state: JobState) -> Iterator[tuple[Name, JobRecord]]:
-    """An exact limit ends the scan at the last schedule. A job is dropped once yielded, as it keeps its payload."""
-    count, after = min(queue.counts(scope, _KIND)[state], MAX_JOBS), None
-    for start in range(0, count, MAX_BATCH_JOBS):
-        page = queue.list(scope, state=state, kinds=_KIND, limit=min(count - start, MAX_BATCH_JOBS), after=after)
-        if not page:
-            return
-        after = page[-1].key
-        page.reverse()
-        while page:
-            job = page.pop()
-            if name := name_of(job):
-                yield (job.scope, name), job
+    for job in islice(schedule_jobs(queue, scope, state), MAX_JOBS):
+        if name := name_of(job):
+            yield (job.scope, name), job

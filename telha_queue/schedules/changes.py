@@ -35,7 +35,7 @@ from telha_queue.worker.scheduling.schedule_record import Definition, ScheduleRe
 from telha_queue.worker.scheduling.stored_schedules import purge_previous
 
 T = TypeVar("T")
-Merged = Literal["missing", "unchanged", "updated", "kept"]
+Merged = Literal["missing", "unchanged", "updated", "not_applied"]
 
 _MAX_TRIES = 50
 _NO_JOB = UUID(int=1)
@@ -139,8 +139,8 @@ def remove_schedule(queue: Source, scope: Scope, name: str) -> None:
 def merge_schedule(queue: Source, scope: Scope, exported: ScheduleRecord, created_at: int | None) -> Merged:
     """Bring an existing schedule up to date with an exported one, whose job was enqueued at `created_at`.
 
-    The later change wins, and no tick that either has run is repeated. Returns "kept" if they differ and the export is
-    not known to be newer. Raises InvalidArgument if the stored schedule is unreadable.
+    The later change wins, and no tick that either has run is repeated. Returns "not_applied" if they differ and the
+    export is not known to be newer. Raises InvalidArgument if the stored schedule is unreadable.
     """
     return _change(queue, scope, exported.name, lambda current: current.merge(exported, created_at))
 
@@ -175,6 +175,19 @@ def _holder(queue: Queue, scope: Scope, name: str) -> JobRecord | None:
         return queue.enqueue(scope, SCHEDULE_KIND, unique=Unique(key_of(name)), depends_on=[_NO_JOB])
     except JobNotFound:
         return None
+
+
+def _settings(record: ScheduleRecord) -> tuple[Definition, bool]:
+    """Return what only a change can alter: the definition, and whether the schedule is paused."""
+    return record.definition, record.next_at is None
+
+
+def _with_later_tick(exported: ScheduleRecord, stored: ScheduleRecord) -> ScheduleRecord:
+    """Return the exported schedule, with the stored one's progress if that has come as far along the same ticks."""
+    has_same_ticks = exported.definition.timing == stored.definition.timing
+    if has_same_ticks and exported.next_at and stored.next_at and stored.next_at >= exported.next_at:
+        return stored._replace(definition=exported.definition)
+    return exported
 
 
 class _Current:
@@ -233,25 +246,22 @@ class _Current:
             return describe(self._queue, self.job)
         return self._store_paused(self.job, record._replace(next_at=None).after_change(self._now_us))
 
-    def merge(self, new: ScheduleRecord, created_at: int | None) -> Merged:
+    def merge(self, exported: ScheduleRecord, created_at: int | None) -> Merged:
         if self.job is None:
             return "missing"
-        old = self.record()
+        stored = self.record()
         # Without `changed_at`, the job's age is that of the change, unless a tick has enqueued the job.
-        new_at = new.changed_at or (created_at if new.previous is None else None) or 0
-        old_at = listed_at(self.job) if self._is_stopped else old.changed_at or self.job.created_at
-        is_same = (new.definition, new.next_at is None) == (old.definition, old.next_at is None)
-        if new_at > old_at:
-            new = new._replace(changed_at=new_at)
-        elif is_same and not self._is_stopped:
-            new = new._replace(changed_at=old.changed_at)
-        else:
-            return "kept"
-        if new.next_at and old.next_at and new.definition.timing == old.definition.timing:
-            ahead = new if new.next_at > old.next_at else old
-            new = ahead._replace(definition=new.definition, changed_at=new.changed_at)
-        if new_at <= old_at and new.next_at == old.next_at:
+        exported_at = exported.changed_at or (created_at if exported.previous is None else None) or 0
+        stored_at = listed_at(self.job) if self._is_stopped else stored.changed_at or self.job.created_at
+        new = _with_later_tick(exported, stored)
+        if exported_at > stored_at:
+            new = new._replace(changed_at=exported_at)
+        elif self._is_stopped or _settings(exported) != _settings(stored):
+            return "not_applied"
+        elif new.next_at == stored.next_at:
             return "unchanged"
+        else:  # the export differs only in having run further ticks
+            new = new._replace(changed_at=stored.changed_at)
         new.require_room(self._queue.config.max_payload_bytes)
         if new.next_at is None:
             self._store_paused(self.job, new._replace(previous=None))

@@ -109,7 +109,7 @@ def _read(queue: Source, scope: Scope, job: JobRecord | UUID) -> StoredSchedule 
     """Return None if a tick or a change has replaced the job."""
     with suppress(JobNotFound):
         job = queue.get(scope, job) if isinstance(job, UUID) else job
-        if job.state is not JobState.COMPLETED and not _is_superseded(job):
+        if job.state is not JobState.COMPLETED and not is_superseded(job):
             return describe(queue, job)
     return None
 
@@ -162,10 +162,11 @@ def stopped_job(queue: Source, scope: Scope, name: str) -> JobRecord | None:
 
 
 def _stopped_jobs(queue: Source, scope: Scope | None) -> Iterator[JobRecord]:
-    return (job for job in _jobs(queue, scope, JobState.DEAD) if name_of(job) and not _is_superseded(job))
+    return (job for job in schedule_jobs(queue, scope, JobState.DEAD) if name_of(job) and not is_superseded(job))
 
 
-def _is_superseded(job: JobRecord) -> bool:
+def is_superseded(job: JobRecord) -> bool:
+    """Whether a change to its schedule has cancelled a job."""
     return job.state is JobState.DEAD and (shown_error(job) or "").endswith(SUPERSEDED)
 
 
@@ -180,7 +181,7 @@ def _live_jobs(queue: Source, scope: Scope | None) -> dict[tuple[Scope, str], Jo
     nameless = set()
     for _ in range(_MAX_READS):
         for state in (JobState.PENDING, JobState.LEASED):
-            for job in _jobs(queue, scope, state):
+            for job in schedule_jobs(queue, scope, state):
                 if name_of(job):
                     found.update([_entry(job)])
                 else:
@@ -191,20 +192,23 @@ def _live_jobs(queue: Source, scope: Scope | None) -> dict[tuple[Scope, str], Jo
     return found
 
 
-def _jobs(queue: Source, scope: Scope | None, state: JobState) -> Iterator[JobRecord]:
+def schedule_jobs(queue: Source, scope: Scope | None, state: JobState) -> Iterator[JobRecord]:
     """Yield the schedule jobs in a state. They come first in their scope, so an exact limit ends the scan early."""
     left = queue.counts(scope, _KIND)[state]
     if left and scope is None:
         every_scope = queue.scopes()
         if queue.counts(None)[state] > _SCANNED_JOBS_PER_CALL * len(every_scope):
             for each in every_scope:
-                yield from _jobs(queue, each, state)
+                yield from schedule_jobs(queue, each, state)
             return
     after = None
     while left > 0:
         limit = min(left, MAX_BATCH_JOBS)
         page = queue.list(scope, state=state, kinds=_KIND, limit=limit, after=after)
-        yield from page
-        if len(page) < limit:
+        if not page:
             return
-        left, after = left - limit, page[-1]
+        left = left - limit if len(page) == limit else 0
+        after = page[-1].key
+        page.reverse()
+        while page:
+            yield page.pop()  # a job keeps its payload once that is loaded

@@ -9,7 +9,7 @@ from telha_queue.doctor import schedules
 from telha_queue.doctor.checks import diagnose
 from telha_queue.doctor.hosts import host_of
 from telha_queue.doctor.schedules import survey
-from telha_queue.schedules import get_schedule, pause_schedule, resume_schedule, set_schedule
+from telha_queue.schedules import get_schedule, listing, pause_schedule, resume_schedule, set_schedule
 from telha_queue.server.http.queue_metrics import ScheduleMetrics
 from telha_queue.testing import memory_queue
 from tests.schedules.helpers import ACME, GLOBEX, REPORT
@@ -80,7 +80,7 @@ def test_many_schedules_neither_multiply_the_reads_nor_hide_a_waiting_tick(queue
     clock.advance(60)
     for name in ("MAX_JOBS", "MAX_PAYLOADS"):
         monkeypatch.setattr(schedules, name, 2)
-    monkeypatch.setattr(schedules, "MAX_BATCH_JOBS", 1)
+    monkeypatch.setattr(listing, "MAX_BATCH_JOBS", 1)
     edited = set_schedule(queue, ACME, "nightly", REPORT, every_secs=120)  # now behind the others
     clock.advance(100)
     assert survey(queue, None) == ([], queue.now_us() - edited.next_at, None)
