@@ -101,7 +101,8 @@ def export(
             err=True,
         )
     if omitted:
-        click.echo(f"warning: the export omits the queue's {', '.join(omitted)}; set them in the target", err=True)
+        names = " and ".join(filter(None, (", ".join(omitted[:-1]), omitted[-1])))
+        click.echo(f"warning: the export omits the queue's {names}; set them in the target", err=True)
     if exporter.failed:
         raise click.exceptions.Exit(exits.STORAGE)
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import Any
 
 from telha_queue._internal.overriding import with_override
-from telha_queue.config import CONTROL_KINDS
-from telha_queue.engines.rules.limits import matches_kind
+from telha_queue.engines.interface import LimitSpec
+from telha_queue.engines.rules.limits import limit_key
 from telha_queue.facade.arguments import kind_filter
 from telha_queue.job import JobRecord
 from telha_queue.limits import Limit, LimitOverride, LimitUsage, Rate
@@ -62,8 +62,9 @@ def target(limit: Limit) -> str:
 
 def covers(limit: Limit, job: JobRecord) -> bool:
     """Whether a limit's rules for leases apply to a job."""
-    is_keyed = job.kind not in CONTROL_KINDS and (job.group is not None or limit.by != "group")
-    return is_keyed and limit.scope in (None, job.scope) and matches_kind(job.kind, kind_filter(limit.kinds))
+    scope, no_rules = None if limit.scope is None else limit.scope.key, (None, None, None, False, None)
+    spec = LimitSpec(limit.name, scope, kind_filter(limit.kinds), limit.by, *no_rules)
+    return limit_key(spec, job.scope.key, job.kind, job.group) is not None
 
 
 def key_label(row: LimitUsage | LimitOverride) -> str:

@@ -194,7 +194,7 @@ def test_an_export_warns_of_lost_order_and_rules(telha, open_queue):
         queue.pause(kind="mail")
     telha("config", "set", "max_attempts=7")
     warnings = telha("jobs", "export").stderr
-    assert ("order" in warnings, "omits the queue's pauses, limits, stored settings;" in warnings) == (False, True)
+    assert ("order" in warnings, "omits the queue's pauses, limits and stored settings;" in warnings) == (False, True)
     assert "the order of 2 jobs" in telha("jobs", "export", "--newest").stderr
     with open_queue() as queue:
         queue.fail(queue.lease_next(ACME, worker_id="w"), "gateway timeout")

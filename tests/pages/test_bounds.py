@@ -174,7 +174,7 @@ def reader_of(queue, scopes):
 
 
 def test_kinds_beyond_the_bound_share_one_label(client, queue, clock, make_dead_job, monkeypatch):
-    monkeypatch.setattr(kind_labels, "MAX_KINDS", 4)
+    monkeypatch.setattr(kind_labels, "MAX_LABELS", 4)
     enqueue_kinds(queue, 4, "old")
     assert "(other)" not in scrape(client).text
     for kind in [*enqueue_kinds(queue, 10), "named", "ran"]:

@@ -9,7 +9,7 @@ from telha_queue.job import JobState
 from telha_queue.reports import WorkerInfo
 from telha_queue.server.http.scope_metrics import OTHER
 
-MAX_KINDS = 1000
+MAX_LABELS = 1000
 
 
 class KindLabels:
@@ -21,7 +21,7 @@ class KindLabels:
     def update(
         self, counts: Mapping[str, Mapping[JobState, int]], died: Iterable[str], workers: Iterable[WorkerInfo]
     ) -> Callable[[str], str]:
-        """Return a function from a kind to its label, which is `OTHER` for all but `MAX_KINDS` kinds.
+        """Return a function from a kind to its label, which is `OTHER` for all but `MAX_LABELS` kinds.
 
         Kinds that a worker names come first, and then those that have run, because a producer can cause neither alone.
         """
@@ -33,9 +33,9 @@ class KindLabels:
             return kind in named, has_run, kind in previous, sum(row.values())
 
         def label(kind: str) -> str:
-            if len(selected) < MAX_KINDS:  # for a kind that appears during the scrape
+            if len(selected) < MAX_LABELS:  # for a kind that appears during the scrape
                 selected.add(kind)
             return kind if kind in selected else OTHER
 
-        self._selected = selected = set(heapq.nlargest(MAX_KINDS, dict.fromkeys([*counts, *died]), rank))
+        self._selected = selected = set(heapq.nlargest(MAX_LABELS, dict.fromkeys([*counts, *died]), rank))
         return label
