@@ -37,7 +37,8 @@ def test_links_resolve(path: Path) -> None:
 @each_page
 def test_named_files_exist(path: Path) -> None:
     names = [name for name in quoted(path.read_text()) if name.endswith(SUFFIXES) and re.fullmatch(r"\w[\w./-]*", name)]
-    bases = [path.parent, ROOT, ROOT / "telha_queue" / "engines", *(ROOT / "tests").iterdir()]
+    package = ROOT / "telha_queue"
+    bases = [path.parent, ROOT, package, package / "engines", *(ROOT / "tests").iterdir()]
     assert [name for name in names if not any((base / name).exists() for base in bases)] == []
 
 
