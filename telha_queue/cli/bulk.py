@@ -14,7 +14,7 @@ from telha_queue.cli import arguments, filters, tables
 from telha_queue.cli.by_id import change_each
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.exits import CommandError, print_error
-from telha_queue.cli.options import FALLBACK_ACTOR, actor_option, queue_options
+from telha_queue.cli.options import FALLBACK_ACTOR, actor_option, limit_option, queue_options
 from telha_queue.cli.tables import now_us
 from telha_queue.errors import JobError
 from telha_queue.job import JobRecord
@@ -34,7 +34,7 @@ _bulk_options = filters.combine(
     filters.filter_options,
     click.option("--older-secs", type=arguments.secs, metavar="SECS", help="Only jobs enqueued at least SECS ago."),
     click.option("--dry-run", is_flag=True, help="Show the matching jobs without changing them."),
-    click.option("--limit", metavar="N", type=arguments.limit, help="Process at most N jobs."),
+    limit_option(help="Process at most N jobs."),
     click.option("--per-second", type=float, metavar="N", help="Process at most N jobs per second."),
     click.option("--after", metavar="CURSOR", help="Resume from the cursor printed by a run with --limit."),
 )

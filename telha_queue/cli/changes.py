@@ -10,7 +10,7 @@ import click
 from telha_queue.cli import arguments, tables
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.hints import command_hint
-from telha_queue.cli.options import queue_options
+from telha_queue.cli.options import integer_option, queue_options
 from telha_queue.queue import MAX_KEPT_CHANGES, MAX_LIST
 from telha_queue.render import scopes
 from telha_queue.render.text import timestamp
@@ -22,21 +22,13 @@ if TYPE_CHECKING:
 
 @click.command()
 @queue_options
-@click.option(
-    "--after", metavar="N", type=arguments.integer("--after", 0), default="0", help="Start after sequence number N."
-)
-@click.option(
-    "--limit",
-    metavar="N",
-    type=arguments.integer("--limit", 1, MAX_LIST),
-    default="100",
-    help="List at most N changes.",
-)
+@integer_option("--after", low=0, default="0", help="Start after sequence number N.")
+@integer_option("--limit", low=1, high=MAX_LIST, default="100", help="List at most N changes.")
 @click.option("--scope", metavar="SCOPE", type=arguments.scope, help="List only changes in this scope.")
-@click.option(
+@integer_option(
     "--keep",
-    metavar="N",
-    type=arguments.integer("--keep", 0, MAX_KEPT_CHANGES),
+    low=0,
+    high=MAX_KEPT_CHANGES,
     help="Instead of listing, retain the latest N changes (at least 1000) from now on; 0 deletes them all.",
 )
 def changes(path: str | None, as_json: bool, after: int, limit: int, scope: Scope | None, keep: int | None) -> None:

@@ -11,10 +11,10 @@ from uuid import UUID
 
 import click
 
-from telha_queue.cli import arguments, tables
+from telha_queue.cli import tables
 from telha_queue.cli.by_id import find_job_or_task
 from telha_queue.cli.connection import open_queue
-from telha_queue.cli.options import queue_options
+from telha_queue.cli.options import integer_option, limit_option, queue_options
 from telha_queue.cli.tables import now_us
 from telha_queue.errors import JobNotFound
 from telha_queue.job import JobRecord, JobState
@@ -41,22 +41,8 @@ class Branch(NamedTuple):
 @click.command()
 @queue_options
 @click.argument("id_text", metavar="ID")
-@click.option(
-    "--depth",
-    metavar="N",
-    type=arguments.integer("--depth", 1, 100),
-    default=3,
-    show_default=True,
-    help="Levels to follow in each direction.",
-)
-@click.option(
-    "--limit",
-    metavar="N",
-    type=arguments.limit,
-    default=10,
-    show_default=True,
-    help="Neighbours to draw per job and direction; the rest are only counted.",
-)
+@integer_option("--depth", low=1, high=100, default=3, show_default=True, help="Levels to follow in each direction.")
+@limit_option(default=10, help="Neighbours to draw per job and direction; the rest are only counted.")
 def graph(path: str | None, as_json: bool, id_text: str, depth: int, limit: int) -> None:
     """Draw a job's dependencies above it and its dependents below it.
 

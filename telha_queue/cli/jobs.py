@@ -17,7 +17,7 @@ from telha_queue.cli.by_id import change_each, find_job_or_task
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.filters import flag_of
 from telha_queue.cli.hints import command_hint
-from telha_queue.cli.options import create_option, queue_options
+from telha_queue.cli.options import create_option, integer_option, queue_options
 from telha_queue.cli.tables import now_us
 from telha_queue.cli.workflows import WorkflowParts
 from telha_queue.config import HARD_PAYLOAD_BYTES, MAX_ATTEMPTS
@@ -52,13 +52,7 @@ _not_before_option = click.option(
 @click.argument("kind", required=False)
 @click.option("--jsonl", type=arguments.INPUT, metavar="FILE", help="Enqueue a job for each line of FILE; - is stdin.")
 @click.option("--dry-run", is_flag=True, help="With --jsonl: check the lines without enqueueing them.")
-@click.option(
-    "--from-line",
-    metavar="N",
-    type=arguments.integer("--from-line", 1),
-    default=1,
-    help="With --jsonl: start at line N.",
-)
+@integer_option("--from-line", low=1, default=1, help="With --jsonl: start at line N.")
 @click.option(
     "--id-map",
     metavar="FILE",
@@ -70,21 +64,14 @@ _not_before_option = click.option(
 @click.option(
     "--scope", metavar="SCOPE", type=arguments.scope, default="system", show_default=True, help="The job's scope."
 )
-@click.option(
-    "--priority",
-    metavar="N",
-    type=arguments.integer("--priority", 0, 255),
-    default=128,
-    show_default=True,
-    help="0 to 255; lower is leased sooner.",
-)
+@integer_option("--priority", low=0, high=255, default=128, show_default=True, help="0 to 255; lower is leased sooner.")
 @_delay_option
 @_not_before_option
 @click.option("--group", metavar="GROUP", help="The job's group, which limits can count by.")
-@click.option(
+@integer_option(
     "--cost",
-    metavar="N",
-    type=arguments.integer("--cost", 0, MAX_COST),
+    low=0,
+    high=MAX_COST,
     default=1,
     show_default=True,
     help="What a lease of the job takes from the budgets of its limits.",
@@ -106,12 +93,7 @@ _not_before_option = click.option(
     metavar="SECS",
     help="With --on-conflict debounce: postpone a job until at most SECS after its first enqueue.",
 )
-@click.option(
-    "--max-attempts",
-    metavar="N",
-    type=arguments.integer("--max-attempts", 1, MAX_ATTEMPTS),
-    help="Attempt limit for this job.",
-)
+@integer_option("--max-attempts", low=1, high=MAX_ATTEMPTS, help="Attempt limit for this job.")
 @click.option("--expires-secs", type=arguments.secs, metavar="SECS", help="Stop leasing the job SECS from now.")
 @click.option(
     "--depends-on", multiple=True, metavar="ID", type=arguments.job_id, help="Wait for job ID to complete; repeatable."
@@ -229,15 +211,8 @@ def _explain_missing_dependency(scope: Scope, is_explicit: bool) -> Iterator[Non
 @queue_options
 @click.argument("id_text", metavar="ID")
 @click.option("--payload", "payload_only", is_flag=True, help="Write only the raw payload to stdout.")
-@click.option(
-    "--step",
-    metavar="N",
-    type=arguments.integer("--step", 1),
-    help="List a workflow's steps from N, and that step's children.",
-)
-@click.option(
-    "--child", metavar="N", type=arguments.integer("--child", 0), help="With --step: list the children from position N."
-)
+@integer_option("--step", low=1, help="List a workflow's steps from N, and that step's children.")
+@integer_option("--child", low=0, help="With --step: list the children from position N.")
 def show(
     path: str | None, as_json: bool, id_text: str, payload_only: bool, step: int | None, child: int | None
 ) -> None:
@@ -289,9 +264,7 @@ def show(
 @click.command()
 @queue_options
 @click.argument("job_ids", metavar="ID...", type=arguments.job_id, nargs=-1, required=True)
-@click.option(
-    "--priority", metavar="N", type=arguments.integer("--priority", 0, 255), help="0 to 255; lower is leased sooner."
-)
+@integer_option("--priority", low=0, high=255, help="0 to 255; lower is leased sooner.")
 @_delay_option
 @_not_before_option
 @click.pass_context

@@ -12,7 +12,7 @@ from telha_queue.cli import arguments, tables
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.hints import command_hint
 from telha_queue.cli.limits import named_limit, override_table, require_rule, rule_options
-from telha_queue.cli.options import Command, queue_options
+from telha_queue.cli.options import Command, limit_option, queue_options
 from telha_queue.limits import Limit, LimitOverride
 from telha_queue.render import limits, overrides, scopes
 from telha_queue.render.text import duration, printable
@@ -74,15 +74,7 @@ def remove_override(path: str | None, as_json: bool, name: str, **key: Any) -> N
 @click.command("overrides")
 @queue_options
 @click.argument("name")
-@click.option(
-    "--limit",
-    "count",
-    metavar="N",
-    type=arguments.limit,
-    default=100,
-    show_default=True,
-    help="Maximum number of overrides.",
-)
+@limit_option("count", default=100, help="Maximum number of overrides.")
 @click.option("--after", metavar="CURSOR", help="Continue after the previous page.")
 def list_overrides(path: str | None, as_json: bool, name: str, count: int, after: str | None) -> None:
     """List the overrides of the limit NAME."""

@@ -12,7 +12,7 @@ import click
 from telha_queue.cli import arguments, exits, tables
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.hints import command_hint
-from telha_queue.cli.options import Command, create_option, queue_options
+from telha_queue.cli.options import Command, create_option, integer_option, queue_options
 from telha_queue.errors import UnsupportedByEngine
 from telha_queue.job import Exact
 from telha_queue.limits import LIMIT_KEYS, MAX_LIMIT_JOBS, MAX_WEIGHT, Limit, LimitOverride, LimitUsage
@@ -22,9 +22,7 @@ from telha_queue.render.text import printable
 from telha_queue.scope import Scope
 
 _RULE_OPTIONS = (
-    click.option(
-        "--running", metavar="N", type=arguments.integer("--running", 1, MAX_LIMIT_JOBS), help="Leased jobs per key."
-    ),
+    integer_option("--running", low=1, high=MAX_LIMIT_JOBS, help="Leased jobs per key."),
     click.option(
         "--rate",
         metavar="N/DURATION",
@@ -37,11 +35,8 @@ _RULE_OPTIONS = (
         type=arguments.rate("--cost-rate"),
         help="Total cost of the starts per key in any window, as in 90000/1m.",
     ),
-    click.option(
-        "--waiting",
-        metavar="N",
-        type=arguments.integer("--waiting", 1, MAX_LIMIT_JOBS),
-        help="Pending jobs per key; further enqueues are rejected.",
+    integer_option(
+        "--waiting", low=1, high=MAX_LIMIT_JOBS, help="Pending jobs per key; further enqueues are rejected."
     ),
 )
 
@@ -70,11 +65,11 @@ def named_limit(queue: Queue, name: str) -> Limit:
 @click.command("list")
 @queue_options
 @click.argument("name", required=False)
-@click.option(
+@integer_option(
     "--keys",
     "max_keys",
-    metavar="N",
-    type=arguments.integer("--keys", 1, MAX_LIST),
+    low=1,
+    high=MAX_LIST,
     default=10,
     show_default=True,
     help="Maximum number of keys, and of overrides, per limit.",

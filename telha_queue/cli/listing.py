@@ -12,7 +12,7 @@ import click
 
 from telha_queue.cli import arguments, exits, filters, tables
 from telha_queue.cli.connection import open_queue
-from telha_queue.cli.options import queue_options
+from telha_queue.cli.options import limit_option, queue_options
 from telha_queue.cli.tables import now_us
 from telha_queue.facade import framework_tasks
 from telha_queue.job import JobRecord
@@ -34,14 +34,7 @@ PAGE_JOBS = 1000
 @filters.ready_option
 @filters.archived_option
 @click.option("--newest", is_flag=True, help="List the jobs that ended or were enqueued last, first.")
-@click.option(
-    "--limit",
-    metavar="N",
-    type=arguments.limit,
-    default=50,
-    show_default=True,
-    help="Maximum number of jobs.",
-)
+@limit_option(default=50, help="Maximum number of jobs.")
 @click.option("--after", metavar="ID|CURSOR", help="Start after this job, or at the cursor that a search printed.")
 def list_jobs(path: str | None, as_json: bool, limit: int, after: str | None, ready: bool, **options: Any) -> None:
     """List jobs, ordered by scope, state, priority and age, or search for them.

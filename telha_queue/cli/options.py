@@ -108,6 +108,18 @@ log_option = click.option(
 )
 
 
+def integer_option(*names: str, low: int, high: int | None = None, **attributes: Any) -> Callable[[Command], Command]:
+    """Declare an integer option with inclusive bounds."""
+    return click.option(*names, metavar="N", type=arguments.integer(names[0], low, high), **attributes)
+
+
+def limit_option(*names: str, default: int | None = None, help: str) -> Callable[[Command], Command]:
+    """Declare a --limit that has no upper bound."""
+    return click.option(
+        "--limit", *names, metavar="N", type=arguments.limit, default=default, show_default=True, help=help
+    )
+
+
 def queue_options(command: Command) -> Command:
     """Add --path, --server and --json."""
     return path_option(server_option(json_option(command)))

@@ -11,7 +11,7 @@ import click
 
 from telha_queue.cli import arguments, exits, tables
 from telha_queue.cli.connection import open_queue
-from telha_queue.cli.options import Command, create_option, queue_options
+from telha_queue.cli.options import Command, create_option, integer_option, queue_options
 from telha_queue.cli.workers import periodic_table
 from telha_queue.config import HARD_PAYLOAD_BYTES, MAX_ATTEMPTS
 from telha_queue.errors import PermissionDenied, UnsupportedByEngine
@@ -50,17 +50,10 @@ _DEFINITION_OPTIONS = (
     ),
     click.option("--payload", metavar="TEXT", help="The payload of each job, as UTF-8."),
     click.option("--payload-file", type=arguments.INPUT, help="Read the payload from a file; - is stdin."),
-    click.option(
-        "--priority", metavar="N", type=arguments.integer("--priority", 0, 255), help="0 to 255 (default 128)."
-    ),
+    integer_option("--priority", low=0, high=255, help="0 to 255 (default 128)."),
     click.option("--group", metavar="GROUP", help="The group of each job."),
-    click.option("--cost", metavar="N", type=arguments.integer("--cost", 0, MAX_COST), help="The cost of each job."),
-    click.option(
-        "--max-attempts",
-        metavar="N",
-        type=arguments.integer("--max-attempts", 1, MAX_ATTEMPTS),
-        help="Attempt limit of each job.",
-    ),
+    integer_option("--cost", low=0, high=MAX_COST, help="The cost of each job."),
+    integer_option("--max-attempts", low=1, high=MAX_ATTEMPTS, help="Attempt limit of each job."),
     click.option("--delay-secs", type=arguments.secs, metavar="SECS", help="Delay each job by SECS."),
     click.option("--expires-secs", type=arguments.secs, metavar="SECS", help="Stop leasing each job after SECS."),
     click.option("--unique", metavar="KEY", type=Unique, help="Skip a tick while an unfinished job holds this key."),
