@@ -3,25 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import NamedTuple, Protocol
+from typing import NamedTuple
 
 from telha_queue.job import Exact, JobState
 from telha_queue.render import scopes
+from telha_queue.render.source import Source
 from telha_queue.scope import Scope
 
 STATES = (JobState.PENDING, JobState.LEASED, JobState.COMPLETED, JobState.DEAD)
 """The states that a job can be in, in display order."""
 MAX_READY_SCAN_JOBS = 100_000
 """Counting ready jobs may read every pending job, so monitors skip it for larger backlogs unless asked."""
-
-
-class Countable(Protocol):
-    """The counting methods common to a queue and a server session."""
-
-    def counts(self, scope: Scope, /) -> dict[JobState, int]: ...
-    def counts_by_kind(self, scope: Scope, /) -> dict[str, dict[JobState, int]]: ...
-    def oldest_ready(self, scope: Scope, kinds: str | None = None, /) -> int | None: ...
-    def ready_counts_by_kind(self, scope: Scope, /) -> dict[str, int]: ...
 
 
 class ScopeCounts(NamedTuple):
@@ -34,12 +26,12 @@ class ScopeCounts(NamedTuple):
     """None for the whole scope; "" for undecodable rows."""
 
 
-def of_scopes(queue: Countable, selection: Iterable[Scope], now_us: int) -> list[ScopeCounts]:
+def of_scopes(queue: Source, selection: Iterable[Scope], now_us: int) -> list[ScopeCounts]:
     """Return the counts of each scope."""
     return [ScopeCounts(scope, queue.counts(scope), _wait_us(queue, scope, None, now_us)) for scope in selection]
 
 
-def of_kinds(queue: Countable, scope: Scope, now_us: int) -> list[ScopeCounts]:
+def of_kinds(queue: Source, scope: Scope, now_us: int) -> list[ScopeCounts]:
     """Return the counts of each kind in a scope. Undecodable rows are never ready, so they have no wait time."""
     return [
         ScopeCounts(scope, counts, _wait_us(queue, scope, Exact(kind), now_us) if kind else None, kind)
@@ -47,7 +39,7 @@ def of_kinds(queue: Countable, scope: Scope, now_us: int) -> list[ScopeCounts]:
     ]
 
 
-def ready_by_scope(queue: Countable, entries: Iterable[ScopeCounts]) -> dict[Scope, dict[str, int]]:
+def ready_by_scope(queue: Source, entries: Iterable[ScopeCounts]) -> dict[Scope, dict[str, int]]:
     """Return each scope's ready jobs by kind. Scopes that share a limit each count its free slots."""
     return {
         entry.scope: queue.ready_counts_by_kind(entry.scope) if entry.counts[JobState.PENDING] else {}
@@ -84,6 +76,6 @@ def as_json(
     return document if kinds is None else document | {"kinds": [{"kind": row.kind, **numbers(row)} for row in kinds]}
 
 
-def _wait_us(queue: Countable, scope: Scope, kind: Exact | None, now_us: int) -> int | None:
+def _wait_us(queue: Source, scope: Scope, kind: Exact | None, now_us: int) -> int | None:
     since = queue.oldest_ready(scope, kind)
     return None if since is None else max(now_us - since, 0)

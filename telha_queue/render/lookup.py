@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterable
-from typing import Protocol
 from uuid import UUID
 
 from telha_queue.errors import InvalidArgument, JobNotFound, PermissionDenied, short_repr
@@ -12,6 +11,7 @@ from telha_queue.facade.arguments import id_prefix
 from telha_queue.facade.framework_tasks import ID_HEADER
 from telha_queue.job import JobRecord
 from telha_queue.render import describe, parse
+from telha_queue.render.source import Source
 from telha_queue.scope import Scope
 from telha_queue.search import JobFilter, SearchPage
 
@@ -21,15 +21,7 @@ _ID_DIGITS = 32
 _MAX_TASK_JOBS = 100
 
 
-class JobSource(Protocol):
-    """A queue or a server session."""
-
-    def find(self, job_id: UUID, /) -> JobRecord: ...
-    def search(self, which: JobFilter, /, *, limit: int, after: str | None = None) -> SearchPage: ...
-    def scopes(self) -> list[Scope]: ...
-
-
-def find_job(source: JobSource, text: str, scopes: Iterable[Scope] | None = None) -> JobRecord:
+def find_job(source: Source, text: str, scopes: Iterable[Scope] | None = None) -> JobRecord:
     """Return the only job among `candidates`. Raises InvalidArgument, which lists them, if there are several."""
     jobs = candidates(source, text, scopes)
     if len(jobs) > 1:
@@ -38,7 +30,7 @@ def find_job(source: JobSource, text: str, scopes: Iterable[Scope] | None = None
     return jobs[0]
 
 
-def candidates(source: JobSource, text: str, scopes: Iterable[Scope] | None = None) -> list[JobRecord]:
+def candidates(source: Source, text: str, scopes: Iterable[Scope] | None = None) -> list[JobRecord]:
     """Return the newest jobs whose id is `text` or starts with it: from 1 to `MAX_CANDIDATES` + 1.
 
     `scopes` are those that the caller's token is restricted to, if that is known. Raises JobNotFound, and
@@ -78,7 +70,7 @@ def _digits(text: str) -> str:
 
 
 def find_task(
-    source: JobSource, scope: Scope | None, task_id: str, max_scanned: float = math.inf
+    source: Source, scope: Scope | None, task_id: str, max_scanned: float = math.inf
 ) -> tuple[SearchPage, bool]:
     """Find the latest jobs of a framework's task, which has one for each retry, and whether they are archived.
 
@@ -99,6 +91,6 @@ def find_task(
     return SearchPage([], None, 0), False
 
 
-def _search(source: JobSource, digits: str, scopes: Iterable[Scope | None]) -> list[JobRecord]:
+def _search(source: Source, digits: str, scopes: Iterable[Scope | None]) -> list[JobRecord]:
     filters = (JobFilter(scope, id_prefix=digits) for scope in scopes)
     return [job for which in filters for job in source.search(which, limit=MAX_CANDIDATES + 1).jobs]

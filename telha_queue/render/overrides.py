@@ -2,19 +2,14 @@
 
 from __future__ import annotations
 
-from typing import Any, NamedTuple, Protocol
+from typing import Any, NamedTuple
 
 from telha_queue.errors import InvalidArgument, InvalidScope, short_repr
 from telha_queue.limits import LimitOverride
 from telha_queue.queue import MAX_LIST
 from telha_queue.render.limits import override_json
+from telha_queue.render.source import Source
 from telha_queue.scope import Scope
-
-
-class OverrideSource(Protocol):
-    """A queue or a server session."""
-
-    def limit_overrides(self, name: str, /, *, limit: int, after: LimitOverride | None) -> list[LimitOverride]: ...
 
 
 class OverridePage(NamedTuple):
@@ -29,7 +24,7 @@ class OverridePage(NamedTuple):
         return {"overrides": [*map(override_json, self.rows)], "next": self.after}
 
 
-def read_page(source: OverrideSource, name: str, count: int, after: str | None = None) -> OverridePage:
+def read_page(source: Source, name: str, count: int, after: str | None = None) -> OverridePage:
     """Return up to `count` overrides that follow a cursor. Raises InvalidArgument for a malformed cursor."""
     rows: list[LimitOverride] = []
     last = _key_of(after) if after else None
@@ -54,7 +49,7 @@ def _key_of(cursor: str) -> LimitOverride:
         raise InvalidArgument(f"{short_repr(cursor)} is not a cursor; pass the one of the previous page") from None
 
 
-def find(source: OverrideSource, name: str, scope: Scope | None, key: str | None) -> LimitOverride | None:
+def find(source: Source, name: str, scope: Scope | None, key: str | None) -> LimitOverride | None:
     """Return the override of one key. A queue has no such lookup, so this lists from a position shortly before it."""
     wanted = _order(LimitOverride(scope, key))
     after = _position_before(scope, key)

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from difflib import get_close_matches
 from heapq import nsmallest
-from typing import Any, Protocol
+from typing import Any
 
 from telha_queue.errors import PermissionDenied
-from telha_queue.job import JobState
 from telha_queue.render import scopes
+from telha_queue.render.source import Source
 from telha_queue.render.text import duration
 from telha_queue.reports import Pause
 from telha_queue.scope import Scope
@@ -16,13 +16,6 @@ from telha_queue.scope import Scope
 _MAX_SUGGESTIONS = 3
 _MAX_COMPARED_NAMES = 100
 """Comparing two spellings can take a millisecond, and producers choose how many names there are."""
-
-
-class KindCountSource(Protocol):
-    """The methods of a queue or a server session that show what a pause could match."""
-
-    def counts_by_kind(self, scope: Scope | None, /) -> dict[str, dict[JobState, int]]: ...
-    def scopes(self) -> list[Scope]: ...
 
 
 def label(pause: Pause) -> str:
@@ -46,7 +39,7 @@ def as_json_of(pause: Pause) -> dict[str, Any]:
     return pause._asdict() | scopes.as_json(pause.scope)
 
 
-def unmatched_warning(queue: KindCountSource, scope: Scope | None, kind: str | None) -> str | None:
+def unmatched_warning(queue: Source, scope: Scope | None, kind: str | None) -> str | None:
     """Return a warning if a pause matches no live job in any state, with similar names if there are any.
 
     Reads only counts. Returns None if the pause matches a job, or if the caller may not read the counts.

@@ -11,8 +11,9 @@ from telha_queue.bulk import BulkReport
 from telha_queue.config import SCHEDULE_KIND
 from telha_queue.job import JobRecord, JobState, shown_error
 from telha_queue.render import scopes
+from telha_queue.render.source import Source
 from telha_queue.render.text import duration, plural
-from telha_queue.render.workers import WorkerStatusSource, leased_at
+from telha_queue.render.workers import leased_at
 from telha_queue.scope import Scope
 from telha_queue.ticks import SCHEDULE_HEADER, SKIPPED_PREFIX, TICK_HEADER, tick_key
 
@@ -54,7 +55,7 @@ class ScheduleStatus(NamedTuple):
     """None if no run was found."""
 
 
-def schedules(queue: WorkerStatusSource, scope: Scope | None = None) -> list[ScheduleStatus]:
+def schedules(queue: Source, scope: Scope | None = None) -> list[ScheduleStatus]:
     """Return the periodic tasks of a scope, or of all scopes, sorted by kind and scope.
 
     `queue` is a `Queue` or a server `Session`. The ticks that workers announce are looked up by idempotency key, four
@@ -96,9 +97,7 @@ def schedules(queue: WorkerStatusSource, scope: Scope | None = None) -> list[Sch
     return sorted(statuses, key=lambda status: (status.kind, str(status.scope), status.schedule))
 
 
-def _look_up(
-    queue: WorkerStatusSource, key: _Key, times_us: set[int], ticks: defaultdict[_Key, _Ticks], now_us: int
-) -> None:
+def _look_up(queue: Source, key: _Key, times_us: set[int], ticks: defaultdict[_Key, _Ticks], now_us: int) -> None:
     """Add the jobs of announced ticks, latest first, until one has run. Many workers may each announce an older one."""
     kind, scope, text = key
     for tick_us in sorted(times_us, reverse=True):

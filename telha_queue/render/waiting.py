@@ -4,28 +4,21 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable
-from typing import Any, NamedTuple, Protocol
+from typing import Any, NamedTuple
 from uuid import UUID
 
 from telha_queue.errors import JobNotFound, UnsupportedByEngine
 from telha_queue.job import JobRecord, JobState
 from telha_queue.limits import WaitReason
 from telha_queue.render import pauses, scopes, workers
+from telha_queue.render.source import Source
 from telha_queue.render.text import duration, plural
-from telha_queue.scope import Scope
 
 _NOTE_PREFIXES = {"oversized": "oversized for", "cooldown": "in cooldown of"}
 _DELAY_EVENTS = ("enqueued", "failed", "reaped", "released", "rescheduled", "coalesced", "retried")
 """The events that can set a job's due time."""
 _PRIORITY_CHANGE = r"priority [0-9]+"
 """The detail of a "rescheduled" event that leaves the due time alone."""
-
-
-class WaitReasonSource(workers.WorkerStatusSource, Protocol):
-    """A queue or a server session."""
-
-    def why_waiting(self, job: JobRecord, /) -> list[WaitReason]: ...
-    def get(self, scope: Scope, job_id: UUID, /) -> JobRecord: ...
 
 
 class Wait(NamedTuple):
@@ -40,7 +33,7 @@ class Wait(NamedTuple):
     jobs: tuple[UUID, ...] = ()
 
 
-def waits_of(queue: WaitReasonSource, job: JobRecord, workflow_wait: str = "") -> list[Wait]:
+def waits_of(queue: Source, job: JobRecord, workflow_wait: str = "") -> list[Wait]:
     """Return every reason why a job has not started: at least one if it is pending, and otherwise none.
 
     `workflow_wait` is what a suspended workflow waits for, which explains its delay. The list is also empty if the
@@ -49,7 +42,7 @@ def waits_of(queue: WaitReasonSource, job: JobRecord, workflow_wait: str = "") -
     return _waits(queue, job, reasons_of(queue, job), workflow_wait)
 
 
-def _waits(queue: WaitReasonSource, job: JobRecord, reasons: list[WaitReason] | None, workflow_wait: str) -> list[Wait]:
+def _waits(queue: Source, job: JobRecord, reasons: list[WaitReason] | None, workflow_wait: str) -> list[Wait]:
     if reasons is None:
         return []
     now_us = queue.now_us()
@@ -83,7 +76,7 @@ def _delay(job: JobRecord, wait: Wait, now_us: int, workflow_wait: str) -> Wait:
     return wait._replace(reason="backoff", text=text)
 
 
-def _pauses(queue: WaitReasonSource, job: JobRecord, now_us: int) -> list[Wait]:
+def _pauses(queue: Source, job: JobRecord, now_us: int) -> list[Wait]:
     waits = []
     for pause in queue.paused():
         if pause.scope in (None, job.scope) and pause.kind in (None, job.kind):
@@ -93,7 +86,7 @@ def _pauses(queue: WaitReasonSource, job: JobRecord, now_us: int) -> list[Wait]:
     return waits
 
 
-def count_dead_dependencies(queue: WaitReasonSource, jobs: Iterable[JobRecord]) -> dict[UUID, int]:
+def count_dead_dependencies(queue: Source, jobs: Iterable[JobRecord]) -> dict[UUID, int]:
     """Map the ID of each blocked job to its number of dead dependencies, omitting zeros."""
     is_dead: dict[UUID, bool] = {}
     counts: dict[UUID, int] = {}
@@ -109,7 +102,7 @@ def count_dead_dependencies(queue: WaitReasonSource, jobs: Iterable[JobRecord]) 
     return counts
 
 
-def reasons_of(queue: WaitReasonSource, job: JobRecord) -> list[WaitReason] | None:
+def reasons_of(queue: Source, job: JobRecord) -> list[WaitReason] | None:
     """Return a job's wait reasons, or None if it is not pending or the server is too old to report them."""
     try:
         return queue.why_waiting(job) if job.state == JobState.PENDING else None
@@ -146,7 +139,7 @@ def explain(reason: WaitReason, now_us: int) -> str:
     return phrases.get(reason.reason, unknown)
 
 
-def notes(queue: WaitReasonSource, jobs: Iterable[JobRecord]) -> dict[UUID, str]:
+def notes(queue: Source, jobs: Iterable[JobRecord]) -> dict[UUID, str]:
     """Name the pause and limits that hold back each pending job of a list. Its other reasons are in its record."""
     by_job: dict[UUID, str] = {}
     cache: dict[object, str] = {}
@@ -169,7 +162,7 @@ def _note(reasons: list[WaitReason]) -> str:
     return ", ".join([*paused, *limits])
 
 
-def as_json(queue: WaitReasonSource, job: JobRecord, workflow_wait: str = "") -> dict[str, list[dict[str, Any]]]:
+def as_json(queue: Source, job: JobRecord, workflow_wait: str = "") -> dict[str, list[dict[str, Any]]]:
     """Return the JSON fields `wait_reasons`, from `waits_of`, and `waiting`, from `Queue.why_waiting`."""
     reasons = reasons_of(queue, job)
     return {

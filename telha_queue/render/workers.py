@@ -5,16 +5,17 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator
 from itertools import chain
-from typing import Any, NamedTuple, Protocol
+from typing import Any, NamedTuple
 
 from telha_queue.config import MAX_FILTER_KINDS, MAX_KINDS
 from telha_queue.engines.rules.limits import matches_kind
 from telha_queue.errors import UnsupportedByEngine
 from telha_queue.facade.arguments import kind_filter
-from telha_queue.job import Exact, JobRecord, JobState, KindArgument
+from telha_queue.job import Exact, JobRecord, JobState
 from telha_queue.limits import Limit
 from telha_queue.render import kinds, scopes
-from telha_queue.reports import WORKER_HEARTBEAT_SECS, Pause, WorkerInfo
+from telha_queue.render.source import Source
+from telha_queue.reports import WORKER_HEARTBEAT_SECS, WorkerInfo
 from telha_queue.scope import SCOPE_BYTES, Scope
 
 UNSERVED_AFTER_SECS = 2 * WORKER_HEARTBEAT_SECS
@@ -34,31 +35,6 @@ _KIND_JOBS = 1000
 _ALL_KINDS_JOBS = 50_000
 """The approximate maximum for all kinds of a scope."""
 _Pauses = set[tuple[Scope | None, str | None]]
-
-
-class WorkerStatusSource(Protocol):
-    """The methods common to a queue and a server session from which workers and schedules are described."""
-
-    def now_us(self) -> int: ...
-    def workers(self, scope: Scope | None, /) -> list[WorkerInfo]: ...
-    def scopes(self) -> list[Scope]: ...
-    def limits(self) -> list[Limit]: ...
-    def paused(self) -> list[Pause]: ...
-    def counts_by_kind(self, scope: Scope | None, /) -> dict[str, dict[JobState, int]]: ...
-    def oldest_ready(self, scope: Scope | None, kinds: str, /) -> int | None: ...
-    def get_by_idempotency_key(self, scope: Scope, key: str, /) -> JobRecord | None: ...
-    def list(
-        self,
-        scope: Scope | None,
-        /,
-        *,
-        state: JobState,
-        limit: int,
-        kinds: KindArgument = None,
-        after: bytes | None = None,
-        newest: bool = False,
-        since: int | None = None,
-    ) -> list[JobRecord]: ...
 
 
 class UnservedKind(NamedTuple):
@@ -127,7 +103,7 @@ def leased_at(job: JobRecord) -> int:
     return next((event.at for event in reversed(job.events) if event.transition == "leased"), job.created_at)
 
 
-def unserved_kinds(queue: WorkerStatusSource, scope: Scope | None = None) -> list[UnservedKind]:
+def unserved_kinds(queue: Source, scope: Scope | None = None) -> list[UnservedKind]:
     """Return the kinds in a scope, or in all scopes, that have waiting jobs and no worker, longest wait first.
 
     `queue` is a `Queue` or a server `Session`. A kind is unserved if no listed worker leases it in its scope, and a
@@ -148,7 +124,7 @@ def unserved_kinds(queue: WorkerStatusSource, scope: Scope | None = None) -> lis
     return sorted(waiting, key=lambda entry: (-entry.wait_us, entry.kind))
 
 
-def lacks_worker(queue: WorkerStatusSource, scope: Scope, kind: str) -> bool:
+def lacks_worker(queue: Source, scope: Scope, kind: str) -> bool:
     """Return whether no worker is listed for a kind in a scope, and none shows itself as in `unserved_kinds`."""
     try:
         if _is_served(kind, queue.workers(scope)):
@@ -163,7 +139,7 @@ def lacks_worker(queue: WorkerStatusSource, scope: Scope, kind: str) -> bool:
 
 
 def _without_listed_worker(
-    queue: WorkerStatusSource, scope: Scope | None
+    queue: Source, scope: Scope | None
 ) -> Iterator[tuple[str, Scope | None, dict[JobState, int]]]:
     """Yield the kinds that have pending jobs and no listed worker, each with the affected scope and its counts."""
     everywhere: list[WorkerInfo] = []  # workers that serve the whole selection
@@ -201,7 +177,7 @@ def _distinct(workers: Iterable[WorkerInfo]) -> list[WorkerInfo]:
     return [*{tuple((kind, type(kind)) for kind in each.kinds or ()): each for each in workers}.values()]
 
 
-def _waiting(queue: WorkerStatusSource, selection: Scope | None, now_us: int) -> Iterator[UnservedKind]:
+def _waiting(queue: Source, selection: Scope | None, now_us: int) -> Iterator[UnservedKind]:
     """Describe the kinds that have no listed worker, unless no job has waited long enough or one is running."""
     entries = sorted(_without_listed_worker(queue, selection), key=lambda entry: -entry[2][JobState.PENDING])
     scope_count = len(queue.scopes()) if selection is None and len(entries) > _FEW_KINDS else 1
@@ -230,7 +206,7 @@ def _waiting(queue: WorkerStatusSource, selection: Scope | None, now_us: int) ->
 
 
 def _waiting_by_listing(
-    queue: WorkerStatusSource, scope: Scope | None, pending: dict[str, int], pauses: _Pauses, now_us: int
+    queue: Source, scope: Scope | None, pending: dict[str, int], pauses: _Pauses, now_us: int
 ) -> Iterator[UnservedKind]:
     """Describe the kinds that have an overdue job among their first pending ones. `pending` counts those by kind."""
     most_jobs = min(_ALL_KINDS_JOBS // len(pending) + 1, _KIND_JOBS)
@@ -258,7 +234,7 @@ def _may_hold_back(limit: Limit, scope: Scope | None, kind: str) -> bool:
 
 
 def _due_times(
-    queue: WorkerStatusSource, scope: Scope | None, unread: dict[str, int], pauses: _Pauses, now_us: int
+    queue: Source, scope: Scope | None, unread: dict[str, int], pauses: _Pauses, now_us: int
 ) -> dict[str, int]:
     """Return when each kind's first overdue jobs became due. Skips blocked, expired and paused jobs.
 

@@ -16,7 +16,7 @@ from telha_queue.workflows.rows import batches
 from telha_queue.workflows.steps import Step
 
 if TYPE_CHECKING:
-    from telha_queue.workflows.rows import Source
+    from telha_queue.render.source import Source
 
 R = TypeVar("R")
 R_co = TypeVar("R_co", covariant=True)

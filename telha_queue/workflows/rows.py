@@ -3,20 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import Any, TypeVar
 from uuid import UUID
 
 from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS
 from telha_queue.data import MAX_SCAN, STEPS_FAMILY
 from telha_queue.job import JobRecord
 from telha_queue.scope import Scope
-
-if TYPE_CHECKING:
-    from telha_queue.facade.operations import Operations
-    from telha_queue.queue import Queue
-
-    Source = Queue | Operations
-    """A queue, or a server's `Session`."""
 
 T = TypeVar("T")
 

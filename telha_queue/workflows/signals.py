@@ -17,7 +17,7 @@ from telha_queue.workflows.rows import MAX_NAME_BYTES
 from telha_queue.workflows.values import explain, format_of
 
 if TYPE_CHECKING:
-    from telha_queue.workflows.rows import Source
+    from telha_queue.render.source import Source
 
 
 def send_signal(

@@ -35,7 +35,7 @@ from telha_queue.workflows.steps import Step, decode_step
 from telha_queue.workflows.waits import MAX_SIGNALS
 
 if TYPE_CHECKING:
-    from telha_queue.workflows.rows import Source
+    from telha_queue.render.source import Source
 
 _LISTED_SIGNALS = 20
 _VALUE_BYTES = 65 * 1024

@@ -14,7 +14,7 @@ from telha_queue.scope import Scope
 from telha_queue.workflows.rows import Rows
 
 if TYPE_CHECKING:
-    from telha_queue.workflows.rows import Source
+    from telha_queue.render.source import Source
 
 
 class Step(NamedTuple):
