@@ -49,3 +49,14 @@ def test_old_module_works_as_the_first_import():
 def test_error_pickled_by_an_earlier_release_loads():
     error = pickle.loads(b"ctelha_queue.errors\n_made_again\n(ctelha_queue.errors\nStoreClosed\n(Vclosed\nttR.")
     assert (type(error), str(error)) == (StoreClosed, "closed")
+
+
+def test_task_reader_is_imported_on_first_use_and_needs_no_framework():
+    output = run_python(
+        "import sys; sys.modules['celery'] = sys.modules['kombu'] = None;"
+        "from telha_queue import Scope; from telha_queue.search import JobFilter;"
+        "from telha_queue.testing import memory_queue; queue = memory_queue();"
+        """queue.enqueue(Scope.SYSTEM, 'a', b'{"body":1,"properties":1,"headers":{"task":"add","argsrepr":"(1,)"}}');"""
+        "print('telha_queue.contrib' in sys.modules, len(queue.search(JobFilter(text='add(1)')).jobs))"
+    )
+    assert output == "False 1\n"
