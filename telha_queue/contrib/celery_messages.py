@@ -56,7 +56,7 @@ def task_in_headers(job: JobRecord) -> FrameworkTask:
 
 def _task(job: JobRecord, task_id: str, call: str, **fields: Any) -> FrameworkTask:
     advice = f"in Celery's result backend: celery -A APP result {shlex.quote(task_id)}"
-    return FrameworkTask("Celery", advice, task_id, call, **fields, **_outcome(job))
+    return FrameworkTask(task_id, call, "Celery", advice, **fields, **_outcome(job))
 
 
 def job_headers(task_id: str, message_headers: dict[str, Any], payload_bytes: int) -> dict[str, str]:

@@ -37,13 +37,13 @@ MAX_SUMMARY_CHARS = 160
 class FrameworkTask(NamedTuple):
     """What a job says about its task. All text is untrusted."""
 
+    id: str
+    call: str
+    """Such as `shop.total([3, 4], tax=0.2)`."""
     framework: str
     """The framework's name, for headings and for the key in JSON."""
     result_advice: str
     """Where the task's result is."""
-    id: str
-    call: str
-    """Such as `shop.total([3, 4], tax=0.2)`."""
     retries: int = 0
     """How often the task had called `retry()` before this message."""
     parent_id: str | None = None
