@@ -3,15 +3,15 @@
 import threading
 
 from telha_queue.postgres import migration_sql
-from tests.compat.stored_postgres import dump
+from tests.compat.stored_postgres import dump, load
+from tests.compat.stored_queue import STORED
 from tests.polling import wait_until
 
 
 def create_schema(server, schema, version):
-    """Create an empty queue as the release with that schema version did."""
-    script, found, _ = migration_sql(server.url(schema=schema), after=0).partition(f"\n-- {version + 1:04}_")
-    assert found
-    server.execute(f"{script}\nCOMMIT")
+    """Create an empty queue from the recording of the release with that schema version."""
+    load(server, schema, (STORED / f"postgres_{version}" / "queue.sql").read_text())
+    server.empty(schema)
 
 
 def wait_for_background_upgrade():

@@ -189,9 +189,13 @@ class Endpoint(Daemon):
         """
         name = self._empty_schemas.pop() if self._empty_schemas else f"queue_{next(self._schema_numbers)}"
         yield name
-        with self.connect() as connection:
-            connection.execute("".join(statement for (statement,) in connection.execute(EMPTYING_STATEMENTS, [name])))
+        self.empty(name)
         self._empty_schemas.append(name)
+
+    def empty(self, schema: str) -> None:
+        """Return each table of a queue to its state after the migrations."""
+        with self.connect() as connection:
+            connection.execute("".join(statement for (statement,) in connection.execute(EMPTYING_STATEMENTS, [schema])))
 
 
 class Server(Endpoint):

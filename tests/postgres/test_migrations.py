@@ -166,6 +166,22 @@ def test_upgrade_by_a_superuser_keeps_the_owner(postgres, postgres_url, postgres
     assert migrate(url) == [name]
 
 
+@pytest.mark.matrix
+def test_owner_upgrades_functions_that_a_superuser_added(postgres, postgres_schema, role):
+    create_schema(postgres, postgres_schema, 2)
+    objects = postgres.execute(
+        """SELECT CASE relkind WHEN 'r' THEN 'TABLE ' ELSE 'TYPE ' END || oid::regclass FROM pg_class
+        WHERE relnamespace = %(schema)s::regnamespace AND relkind IN ('r', 'c')
+        UNION ALL SELECT 'FUNCTION ' || oid::regprocedure FROM pg_proc WHERE pronamespace = %(schema)s::regnamespace
+            AND proname NOT IN ('list_finished_v1', 'list_bands_v1', 'list_unfinished_v1')
+        UNION ALL SELECT 'SCHEMA ' || %(schema)s::regnamespace""",
+        {"schema": postgres_schema},
+    )
+    postgres.execute("".join(f"ALTER {name} OWNER TO {role['user']};" for (name,) in objects))
+    assert migrate(postgres.url(schema=postgres_schema, **role))
+    assert_fully_upgraded(postgres, postgres_schema)
+
+
 def test_printed_sql_creates_the_queue(postgres, postgres_url):
     sql = migration_sql(postgres_url)
     assert sql == migration_sql(postgres_url, after=0)
@@ -185,6 +201,16 @@ def test_migrate_applies_pending_migrations(postgres, postgres_url, postgres_sch
     assert postgres.execute(f"SELECT extra FROM {postgres_schema}.job") == [(7,)]
     with connect(postgres_url) as queue:
         assert queue.list() == [job]
+
+
+def test_later_migration_delivers_an_edited_function(postgres, postgres_url, add_migration, monkeypatch, tmp_path):
+    migrate(postgres_url)
+    monkeypatch.setattr(migration_script, "FUNCTIONS", shutil.copytree(migration_script.FUNCTIONS, tmp_path / "edited"))
+    source = migration_script.FUNCTIONS / "write.sql"
+    source.write_text(source.read_text().replace("\nBEGIN\n", "\nBEGIN -- edited\n", 1))
+    name = add_migration("-- Only functions change.")
+    assert migrate(postgres_url) == [name]
+    assert postgres.execute("SELECT count(*) FROM pg_proc WHERE prosrc LIKE '%BEGIN -- edited%'") == [(1,)]
 
 
 def test_blocked_upgrade_changes_nothing(postgres, postgres_url, postgres_schema, add_migration):

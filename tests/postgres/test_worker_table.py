@@ -1,9 +1,9 @@
 """The `worker` table: its migration, and its use by several clients."""
 
 from telha_queue import connect
-from telha_queue.engines.postgres import migration_script
 from telha_queue.postgres import migrate
 from telha_queue.reports import WORKER_EXPIRY_SECS
+from tests.postgres.schemas import create_schema
 
 
 def test_clients_share_the_list_and_delete_expired_rows(postgres, postgres_url, postgres_schema, clock):
@@ -15,11 +15,8 @@ def test_clients_share_the_list_and_delete_expired_rows(postgres, postgres_url, 
     assert postgres.execute(f"SELECT id FROM {postgres_schema}.worker") == [(b"new",)]
 
 
-def test_upgrade_extends_existing_grants_to_the_table(postgres, postgres_url, postgres_schema, monkeypatch):
-    first = migration_script.migrations()[:1]
-    with monkeypatch.context() as patch:
-        patch.setattr(migration_script, "migrations", lambda after=0: first[after:])
-        migrate(postgres_url)
+def test_upgrade_extends_existing_grants_to_the_table(postgres, postgres_url, postgres_schema):
+    create_schema(postgres, postgres_schema, 1)
     postgres.execute(f"GRANT SELECT, UPDATE ON ALL TABLES IN SCHEMA {postgres_schema} TO pg_monitor")
     postgres.execute(f"GRANT INSERT ON ALL TABLES IN SCHEMA {postgres_schema} TO PUBLIC")
     migrate(postgres_url)

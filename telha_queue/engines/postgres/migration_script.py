@@ -1,4 +1,8 @@
-"""Builds the SQL of the numbered migrations. Each is a directory of SQL files that run in name order.
+"""Builds the SQL that creates or upgrades a schema, in three phases.
+
+1. The tables, types and indexes of each pending migration, which is a directory of files that run in name order.
+2. Every function, from the files of `functions/` in name order.
+3. Each pending migration's `after_functions.sql`: the triggers and data changes that need those functions.
 
 From version 3, the function `schema_version` holds the version, and the table `migration` holds only the versions that
 earlier releases cannot use. A migration is therefore additive unless it inserts its number into that table.
@@ -7,12 +11,15 @@ earlier releases cannot use. A migration is therefore additive unless it inserts
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable
 from pathlib import Path
 from typing import NamedTuple
 
 from telha_queue.engines.postgres.timeouts import NO_TIME_LIMITS
 
 DIRECTORY = Path(__file__).with_name("migrations")
+FUNCTIONS = Path(__file__).with_name("functions")
+_AFTER_FUNCTIONS = "after_functions.sql"
 WRONG_VERSION = "23T01"
 """The SQLSTATE of a script that was built for another version. Its class makes it an IntegrityError."""
 
@@ -96,11 +103,11 @@ class Migration(NamedTuple):
     path: Path
 
     def text(self) -> str:
-        """Return the contents of its files."""
-        return "\n".join(file.read_text("utf-8") for file in sorted(self.path.glob("*.sql")))
+        """Return the contents of the files that precede the functions."""
+        return _read(file for file in self.path.glob("*.sql") if file.name != _AFTER_FUNCTIONS)
 
     def sql(self, omits_steps: bool) -> str:
-        """Return its statements, including those that record the version."""
+        """Return its statements that precede the functions, including those that record the version."""
         if self.version < 3:
             record = f"INSERT INTO {{schema}}.migration VALUES ({self.version});"
         else:
@@ -123,6 +130,11 @@ def latest_version() -> int:
     return migrations()[-1].version
 
 
+def functions() -> str:
+    """Return the statements that create or replace every function."""
+    return _read(FUNCTIONS.glob("*.sql"))
+
+
 def steps(after: int = 1) -> list[Step]:
     """Return the last step for each object in the migrations that follow a version. Never reuse an index's name."""
     found = {}
@@ -139,7 +151,13 @@ def transaction(after: int, *, includes_steps: bool) -> str:
         RAISE 'this script needs schema version {after}; run telha migrate' USING ERRCODE = '{WRONG_VERSION}';
     END IF;
 END $$;"""
-    body = [migration.sql(omits_steps=after > 0) for migration in migrations(after)]
+    pending = migrations(after)
+    body = [
+        *(migration.sql(omits_steps=after > 0) for migration in pending),
+        "SET LOCAL check_function_bodies = off; -- a quoted body may call a function that follows it",
+        functions(),
+        _read(file for migration in pending for file in migration.path.glob(_AFTER_FUNCTIONS)),
+    ]
     if after > 0:
         body = [_NOTE_OBJECTS, *body, _EXTEND_PRIVILEGES]
     if after > 0 and includes_steps:
@@ -149,3 +167,7 @@ END $$;"""
     start = f"BEGIN;\n{NO_TIME_LIMITS};\nSET LOCAL lock_timeout = 0;"
     settings = [LOCK_TIMEOUT, "SET LOCAL search_path = {schema}, pg_temp;"]
     return "\n".join([start, LOCK, check, *settings, *body, "COMMIT;\n"])
+
+
+def _read(files: Iterable[Path]) -> str:
+    return "\n".join(file.read_text("utf-8") for file in sorted(files))

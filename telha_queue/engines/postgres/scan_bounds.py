@@ -1,6 +1,6 @@
 """Keeps the scan bound of each lease filter, which lets leases skip dead index entries.
 
-See migrations/0003_operations/30_scan_bounds.sql. An outdated bound is slower but still correct.
+See functions/scan_bounds.sql. An outdated bound is slower but still correct.
 """
 
 from __future__ import annotations

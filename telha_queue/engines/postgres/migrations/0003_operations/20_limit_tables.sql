@@ -74,38 +74,3 @@ CREATE TABLE {schema}.pause_end (
     until bigint NOT NULL,
     PRIMARY KEY (scope, kind)
 );
-
--- Returns a limit with the numbers that apply to one key. An override cannot add a rule.
-CREATE FUNCTION {schema}.overridden_v1(l {schema}.job_limit, o {schema}.key_setting) RETURNS {schema}.job_limit
-LANGUAGE plpgsql IMMUTABLE AS $$
-BEGIN
-    IF l.running IS NOT NULL AND NOT l.ordered THEN
-        l.running := coalesce(o.running, l.running);
-    END IF;
-    IF l.rate_count IS NOT NULL AND o.rate_count IS NOT NULL THEN
-        l.rate_count := o.rate_count;
-        l.rate_us := o.rate_us;
-    END IF;
-    IF l.waiting IS NOT NULL THEN
-        l.waiting := coalesce(o.waiting, l.waiting);
-    END IF;
-    RETURN l;
-END $$;
-
-CREATE FUNCTION {schema}.limit_of_key_v1(l {schema}.job_limit, p_key bytea) RETURNS {schema}.job_limit
-LANGUAGE plpgsql STABLE AS $$
-BEGIN
-    RETURN coalesce(
-        (SELECT {schema}.overridden_v1(l, o) FROM {schema}.key_setting o WHERE name = l.name AND key = p_key), l
-    );
-END $$;
-
--- The limits that leases must check. The planner inlines this function.
-CREATE FUNCTION {schema}.lease_limits_v1() RETURNS SETOF {schema}.job_limit LANGUAGE sql STABLE AS $$
-    SELECT * FROM {schema}.job_limit l
-    WHERE coalesce(running, rate_count) IS NOT NULL OR (SELECT true FROM {schema}.limit_budget WHERE name = l.name)
-$$;
-
--- See check_limits_v1.
-CREATE FUNCTION {schema}.level_of_v1(p_per text, p_scope bytea) RETURNS integer LANGUAGE sql IMMUTABLE
-RETURN CASE p_per WHEN 'group' THEN 2 WHEN 'scope' THEN 1 ELSE num_nonnulls(p_scope) END;

@@ -1,3 +1,12 @@
+-- Lanes are an index of ready jobs that lets a lease pass a saturated key without reading its jobs. For their tables
+-- and invariants, see migrations/0001_initial/27_lanes.sql.
+
+-- Held until commit. Its holder never waits for a job's row, so it may be taken after those.
+CREATE OR REPLACE FUNCTION {schema}.lock_scheduler_v1() RETURNS void LANGUAGE plpgsql AS $$
+BEGIN
+    PERFORM pg_advisory_xact_lock(tableoid::integer, 1818324581) FROM {schema}.meta;  -- "lane"
+END $$;
+
 -- Applies one batch of lane_update and of ended reservations, and opens rows whose time has come. Returns false if
 -- more may remain. Requires the scheduler lock.
 CREATE OR REPLACE FUNCTION {schema}.update_lanes_v1(p_now bigint) RETURNS boolean LANGUAGE plpgsql

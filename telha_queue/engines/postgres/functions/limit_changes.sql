@@ -3,8 +3,8 @@
 
 -- Opens the closed lanes and scope heads of a group, of a scope, or of all, and takes the scheduler lock. If p_unparks,
 -- it also makes the parked jobs of that key ready if they now fit. For the timeout, see restart_feed_v1.
-CREATE FUNCTION {schema}.reconsider_v1(p_scope bytea, p_kind bytea, p_group bytea, p_unparks boolean) RETURNS void
-LANGUAGE plpgsql SET lock_timeout = '3s' SET plan_cache_mode = force_generic_plan SET enable_seqscan = off
+CREATE OR REPLACE FUNCTION {schema}.reconsider_v1(p_scope bytea, p_kind bytea, p_group bytea, p_unparks boolean)
+RETURNS void LANGUAGE plpgsql SET lock_timeout = '3s' SET plan_cache_mode = force_generic_plan SET enable_seqscan = off
 SET enable_bitmapscan = off SET jit = off AS $$
 BEGIN
     IF p_unparks THEN  -- any wait for a job's row should not hold up leases
@@ -28,7 +28,7 @@ END $$;
 
 -- Replaces the override of a key with that in `o`, or its cooldown if p_is_cooldown. Returns NULL if the limit does not
 -- count by o.per, and otherwise whether the key had an override.
-CREATE FUNCTION {schema}.set_key_v1(o {schema}.key_setting, p_is_cooldown boolean, p_only_extends boolean)
+CREATE OR REPLACE FUNCTION {schema}.set_key_v1(o {schema}.key_setting, p_is_cooldown boolean, p_only_extends boolean)
 RETURNS boolean LANGUAGE plpgsql SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET jit = off AS $$
 DECLARE
     v_limit_scope bytea;
@@ -74,7 +74,7 @@ BEGIN
 END $$;
 
 -- Requires the scheduler lock.
-CREATE FUNCTION {schema}.drop_spends_v1(p_name bytea) RETURNS void LANGUAGE plpgsql AS $$
+CREATE OR REPLACE FUNCTION {schema}.drop_spends_v1(p_name bytea) RETURNS void LANGUAGE plpgsql AS $$
 BEGIN
     DELETE FROM {schema}.limit_spend WHERE name = p_name;
     DELETE FROM {schema}.limit_total WHERE name = p_name;

@@ -1,5 +1,7 @@
--- Folds the count differences and deletes expired receipts. Does nothing while another call is doing so.
-CREATE FUNCTION {schema}.tidy_v1() RETURNS void LANGUAGE plpgsql SET jit = off AS $$
+-- Periodic cleanup, and the handling of corrupt rows.
+
+-- Folds the count differences and deletes expired receipts and old arrivals, unless another call is doing so.
+CREATE OR REPLACE FUNCTION {schema}.tidy_v1() RETURNS void LANGUAGE plpgsql SET jit = off AS $$
 DECLARE
     v_now bytea := int8send({schema}.clock_v1());
 BEGIN
@@ -17,16 +19,26 @@ BEGIN
     SELECT scope, kind, state, sum(delta), max(at) FROM folded GROUP BY scope, kind, state
     HAVING sum(delta) <> 0 OR max(at) = (SELECT max(at) FROM {schema}.count_delta);  -- keeps the latest time
 
+    -- Completions and failures are totalled by kind. A kind that has had none for an hour moves to its scope's empty
+    -- kind, so that the table does not grow with every kind ever used.
+    WITH idle AS (
+        DELETE FROM {schema}.count_delta
+        WHERE state < 0 AND kind <> '' AND at < (SELECT max(at) - 3600000000 FROM {schema}.count_delta)
+        RETURNING *
+    )
+    INSERT INTO {schema}.count_delta SELECT scope, '', state, sum(delta), max(at) FROM idle GROUP BY scope, state;
+
     EXECUTE $delete$
         DELETE FROM {schema}.receipt WHERE call = ANY (ARRAY(
             SELECT call FROM {schema}.receipt WHERE call < $1 ORDER BY call LIMIT 10000 FOR UPDATE SKIP LOCKED
         ))
     $delete$ USING v_now;
+    PERFORM {schema}.trim_arrivals_v1();
 END $$;
 
 -- Excludes a row whose record cannot be used from leasing, reaping and expiry, and counts it under the empty kind.
 -- The record is kept. A stamp is revoked.
-CREATE FUNCTION {schema}.set_aside_v1(p_id bytea, p_version bigint) RETURNS void LANGUAGE plpgsql AS $$
+CREATE OR REPLACE FUNCTION {schema}.set_aside_v1(p_id bytea, p_version bigint) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
     v_job {schema}.job;
     v_state smallint;
@@ -45,27 +57,4 @@ BEGIN
         INSERT INTO {schema}.count_delta
         VALUES (v_job.scope, v_job.kind, v_job.state, -1, 0), (v_job.scope, '', v_state, 1, 0);
     END IF;
-END $$;
-
--- Applies lane updates, and deletes old starts and the turns of filters that have been unused for a week.
-CREATE FUNCTION {schema}.tidy_scheduler_v1(p_now bigint) RETURNS void LANGUAGE plpgsql
-SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_bitmapscan = off SET jit = off AS $$
-DECLARE
-    v_unused_before bigint := p_now - 604800000000;
-    l {schema}.job_limit;
-BEGIN
-    IF NOT EXISTS (SELECT FROM {schema}.lane_update) AND NOT EXISTS (SELECT FROM {schema}.limit_start)
-        AND NOT EXISTS (SELECT FROM {schema}.turn WHERE at < v_unused_before)
-    THEN
-        RETURN;
-    END IF;
-    PERFORM {schema}.lock_scheduler_v1();
-    DELETE FROM {schema}.turn WHERE at < v_unused_before;
-    DELETE FROM {schema}.lane_update
-    WHERE coalesce(width_bucket(kind, (SELECT limited_kinds FROM {schema}.meta)), 0) % 2 = 0;
-    PERFORM {schema}.update_lanes_v1(0);
-    FOR l IN SELECT * FROM {schema}.job_limit WHERE rate_us IS NOT NULL LOOP
-        -- The extra 10 seconds are for callers whose time is behind this one's.
-        DELETE FROM {schema}.limit_start WHERE name = l.name AND at <= greatest(p_now - l.rate_us, 0) - 10000000;
-    END LOOP;
 END $$;

@@ -1,25 +1,16 @@
--- Budgets. Unless noted, these functions require the settings of claim_v1.
-
--- The budget of one key, with its override applied.
-CREATE TYPE {schema}.budget_v1 AS (
-    name bytea, key bytea, level integer, per text, kind_bounds bytea[], cost_count bigint, cost_us bigint,
-    used bigint  -- NULL until it is read
-);
-
-CREATE TYPE {schema}.candidate_v1 AS (
-    place bytea, scope bytea, kind bytea, job_group bytea, cost bigint, version bigint, expires_at bigint,
-    requeued boolean
-);
+-- Cost budgets (`cost_rate`). A lease checks each job with check_budgets_v1, at the end of this file.
+-- Unless noted, these functions require the settings of claim_v1.
 
 -- Returns at most one row. The planner inlines this function, and the next.
-CREATE FUNCTION {schema}.candidate_at_v1(p_place bytea) RETURNS SETOF {schema}.candidate_v1 LANGUAGE sql STABLE AS $$
+CREATE OR REPLACE FUNCTION {schema}.candidate_at_v1(p_place bytea)
+RETURNS SETOF {schema}.candidate_v1 LANGUAGE sql STABLE AS $$
     SELECT place, scope, kind, job_group, coalesce((SELECT cost FROM {schema}.job_cost WHERE id = j.id), 1), version,
         expires_at, requeued
     FROM {schema}.job j WHERE id = substr(p_place, 10)
 $$;
 
-CREATE FUNCTION {schema}.lane_budgets_v1(p_scope bytea, p_kind bytea, p_group bytea) RETURNS SETOF {schema}.budget_v1
-LANGUAGE sql STABLE AS $$
+CREATE OR REPLACE FUNCTION {schema}.lane_budgets_v1(p_scope bytea, p_kind bytea, p_group bytea)
+RETURNS SETOF {schema}.budget_v1 LANGUAGE sql STABLE AS $$
     SELECT b.name, {schema}.limit_key_v1(b.per, p_scope, p_kind, p_group), {schema}.level_of_v1(b.per, b.scope), b.per,
         b.kind_bounds, coalesce(o.cost_count, b.cost_count), coalesce(o.cost_us, b.cost_us), NULL::bigint
     FROM {schema}.limit_budget b LEFT JOIN LATERAL (
@@ -31,13 +22,13 @@ LANGUAGE sql STABLE AS $$
 $$;
 
 -- Returns the highest cost that is not oversized in a lane, or NULL if it has no budget.
-CREATE FUNCTION {schema}.max_cost_v1(p_scope bytea, p_kind bytea, p_group bytea) RETURNS bigint
+CREATE OR REPLACE FUNCTION {schema}.max_cost_v1(p_scope bytea, p_kind bytea, p_group bytea) RETURNS bigint
 LANGUAGE plpgsql STABLE AS $$
 BEGIN
     RETURN (SELECT min(cost_count) FROM {schema}.lane_budgets_v1(p_scope, p_kind, p_group));
 END $$;
 
-CREATE FUNCTION {schema}.is_oversized_v1(p_place bytea) RETURNS boolean LANGUAGE plpgsql STABLE AS $$
+CREATE OR REPLACE FUNCTION {schema}.is_oversized_v1(p_place bytea) RETURNS boolean LANGUAGE plpgsql STABLE AS $$
 BEGIN
     RETURN EXISTS (
         SELECT FROM {schema}.candidate_at_v1(p_place)
@@ -47,12 +38,13 @@ END $$;
 
 -- Returns a row if a job costs more than p_max_cost. The planner inlines this function, which makes it much cheaper
 -- than is_oversized_v1 for the jobs of a backlog.
-CREATE FUNCTION {schema}.cost_above_v1(p_place bytea, p_max_cost bigint) RETURNS SETOF bigint LANGUAGE sql STABLE AS $$
+CREATE OR REPLACE FUNCTION {schema}.cost_above_v1(p_place bytea, p_max_cost bigint)
+RETURNS SETOF bigint LANGUAGE sql STABLE AS $$
     SELECT cost FROM {schema}.job_cost WHERE id = substr(p_place, 10) AND cost > p_max_cost OFFSET 0
 $$;
 
 -- Returns the sum of a key's costs after a time. It reads only those between that time and the stored total's.
-CREATE FUNCTION {schema}.spent_v1(p_name bytea, p_key bytea, p_after bigint) RETURNS bigint
+CREATE OR REPLACE FUNCTION {schema}.spent_v1(p_name bytea, p_key bytea, p_after bigint) RETURNS bigint
 LANGUAGE plpgsql STABLE AS $$
 BEGIN
     RETURN coalesce((
@@ -67,13 +59,8 @@ BEGIN
     ), 0);
 END $$;
 
--- A row of limit_spend, and its key's row of limit_total once that includes it.
-CREATE TYPE {schema}.spend_v1 AS (
-    name bytea, key bytea, at bigint, cost bigint, id bytea, counted_after bigint, total bigint
-);
-
 -- Stores the costs of a call's leases, and writes each key's total once. Requires the scheduler lock.
-CREATE FUNCTION {schema}.record_spends_v1(p_spends {schema}.spend_v1[]) RETURNS void LANGUAGE plpgsql AS $$
+CREATE OR REPLACE FUNCTION {schema}.record_spends_v1(p_spends {schema}.spend_v1[]) RETURNS void LANGUAGE plpgsql AS $$
 BEGIN
     IF cardinality(p_spends) > 0 THEN
         INSERT INTO {schema}.limit_spend (name, key, at, cost, id) SELECT name, key, at, cost, id FROM unnest(p_spends);
@@ -85,7 +72,7 @@ BEGIN
 END $$;
 
 -- Returns when a cost that is within the budget will fit. After p_max_rows, it returns an earlier time.
-CREATE FUNCTION {schema}.fits_at_v1(b {schema}.budget_v1, p_cost bigint, p_now bigint, p_max_rows integer)
+CREATE OR REPLACE FUNCTION {schema}.fits_at_v1(b {schema}.budget_v1, p_cost bigint, p_now bigint, p_max_rows integer)
 RETURNS bigint LANGUAGE plpgsql STABLE AS $$
 BEGIN
     RETURN (
@@ -99,12 +86,12 @@ END $$;
 
 -- Whether room may be kept for a due job. A lease passes the oversized jobs that it could not park, and parks any other
 -- that it finds. A report passes NULL.
-CREATE FUNCTION {schema}.may_keep_v1(p_place bytea, p_oversized bytea[]) RETURNS boolean LANGUAGE sql STABLE
+CREATE OR REPLACE FUNCTION {schema}.may_keep_v1(p_place bytea, p_oversized bytea[]) RETURNS boolean LANGUAGE sql STABLE
 RETURN CASE WHEN p_oversized IS NULL THEN NOT {schema}.is_oversized_v1(p_place) ELSE p_place <> ALL (p_oversized) END;
 
 -- Returns the first place before p_before of a ready job that room may be kept for. A NULL group is any, and a NULL
 -- scope is any but p_excluded.
-CREATE FUNCTION {schema}.first_waiting_v1(
+CREATE OR REPLACE FUNCTION {schema}.first_waiting_v1(
     p_scope bytea, p_kind bytea, p_group bytea, p_excluded bytea, p_before bytea, p_now bigint, p_oversized bytea[]
 ) RETURNS bytea LANGUAGE plpgsql STABLE AS $$
 DECLARE
@@ -167,7 +154,7 @@ END $$;
 -- Returns, in order, the places of the jobs that a budget may keep room for: the first of each kind in its key that
 -- precedes x. That of x's own kind counts only if the call names a scope, and is taken from the other scopes. For
 -- p_oversized, see may_keep_v1.
-CREATE FUNCTION {schema}.kept_places_v1(
+CREATE OR REPLACE FUNCTION {schema}.kept_places_v1(
     b {schema}.budget_v1, x {schema}.candidate_v1, p_names_scope boolean, p_now bigint, p_oversized bytea[]
 ) RETURNS bytea[] LANGUAGE plpgsql STABLE AS $$
 DECLARE
@@ -218,7 +205,7 @@ END $$;
 
 -- Returns the cost that is kept for a job. None is kept while it waits for the holder of an ordered key, which could
 -- in turn be waiting for that room.
-CREATE FUNCTION {schema}.kept_cost_v1(h {schema}.candidate_v1, p_limits {schema}.job_limit[], p_now bigint)
+CREATE OR REPLACE FUNCTION {schema}.kept_cost_v1(h {schema}.candidate_v1, p_limits {schema}.job_limit[], p_now bigint)
 RETURNS bigint LANGUAGE plpgsql STABLE AS $$
 DECLARE
     l {schema}.job_limit;
@@ -234,106 +221,125 @@ BEGIN
     RETURN coalesce(h.cost, 0);
 END $$;
 
--- Parks the run of oversized jobs that starts at x, except those that are locked. Returns whether it has parked x.
--- Requires the scheduler lock.
-CREATE FUNCTION {schema}.park_v1(x {schema}.candidate_v1, p_now bigint) RETURNS boolean LANGUAGE plpgsql AS $$
+-- Checks a job against its budgets, narrowest first. If it finds an oversized job, it parks that instead, and the
+-- caller must search again. A refusal also closes the job's lane or scope_head until the job may fit.
+--
+-- p_spends are the call's costs that are not yet stored, and p_spend_keys their keys, as in skipped_keys. A refusal
+-- stores them, because it reads the window, so the caller must then empty both.
+CREATE OR REPLACE FUNCTION {schema}.check_budgets_v1(
+    s {schema}.search_v1, p_place bytea, p_names_scope boolean, p_is_fair boolean, p_oversized bytea[],
+    p_skipped_flows bytea[], p_spends {schema}.spend_v1[], p_spend_keys bytea[]
+) RETURNS {schema}.verdict_v1 LANGUAGE plpgsql AS $$
 DECLARE
-    v_max_cost bigint := {schema}.max_cost_v1(x.scope, x.kind, x.job_group);
-    v_job record;
-    v_has_parked boolean := false;
+    v_max_rows CONSTANT integer := 256;
+    v {schema}.verdict_v1;
+    x {schema}.candidate_v1;
+    v_places bytea[];
+    v_first bytea;
+    v_kept_cost bigint;
+    v_may_get_holder boolean;
+    v_kept {schema}.candidate_v1;
+    v_oversized {schema}.candidate_v1;
+    b {schema}.budget_v1;
+    v_budgets {schema}.budget_v1[];
+    v_own_spends integer[];
+    v_latest {schema}.spend_v1;
+    v_is_holder boolean := false;
+    v_takes_turns boolean;
+    v_need bigint;
+    v_until bigint;
 BEGIN
-    FOR v_job IN
-        SELECT place, c.* FROM (
-            SELECT place FROM {schema}.lane_jobs_v1(x.scope, x.kind, x.job_group, x.place, p_now) LIMIT 1000
-        ) head, LATERAL (SELECT cost, version FROM {schema}.candidate_at_v1(place) OFFSET 0) c
-    LOOP
-        EXIT WHEN v_job.cost <= v_max_cost;
-        WITH locked AS (
-            SELECT ctid AS location, id, version, scope, kind, job_group, not_before FROM {schema}.job
-            WHERE id = substr(v_job.place, 10) AND (version = v_job.version) IS TRUE FOR NO KEY UPDATE SKIP LOCKED
-        ), parked AS (
-            UPDATE {schema}.job SET ready = false, not_before = NULL WHERE ctid = (SELECT location FROM locked)
-        )
-        INSERT INTO {schema}.parked_job SELECT id, version, scope, kind, job_group, not_before, v_job.cost FROM locked
-        ON CONFLICT (id) DO UPDATE
-        SET version = excluded.version, not_before = excluded.not_before, cost = excluded.cost;
-        v_has_parked := v_has_parked OR (FOUND AND v_job.place = x.place);
-    END LOOP;
-    RETURN v_has_parked;
-END $$;
-
--- Makes the parked jobs that now fit their budgets ready again. A NULL scope, kind or group is any. It reads
--- one row of each lane, and the rows of those jobs.
-CREATE FUNCTION {schema}.unpark_v1(p_scope bytea, p_kind bytea, p_group bytea) RETURNS void LANGUAGE plpgsql AS $$
-DECLARE
-    v_last CONSTANT bytea := decode(repeat('ff', 33), 'hex');
-    v_ids bytea[];
-BEGIN
-    v_ids := ARRAY(
-        WITH RECURSIVE lanes (scope, job_group, kind) AS (
-            SELECT coalesce(p_scope, ''), coalesce(p_group, ''), ''::bytea  -- sorts before every kind
-            UNION ALL SELECT later.* FROM lanes l, LATERAL (
-                SELECT scope, job_group, kind FROM {schema}.parked_job
-                WHERE (scope, job_group, kind) >= (l.scope, l.job_group, l.kind || decode('00', 'hex'))
-                ORDER BY scope, job_group, kind LIMIT 1
-            ) later WHERE (later.scope, later.job_group) <= (coalesce(p_scope, v_last), coalesce(p_group, v_last))
-        )
-        SELECT id FROM lanes l, {schema}.max_cost_v1(scope, kind, job_group) max_cost, LATERAL (
-            SELECT id FROM {schema}.parked_job WHERE scope = l.scope AND job_group = l.job_group AND kind = l.kind
-                AND cost <= coalesce(max_cost, 9223372036854775807) OFFSET 0
-        ) jobs WHERE kind = coalesce(p_kind, kind)
+    SELECT * INTO x FROM {schema}.candidate_at_v1(p_place);
+    v_budgets := ARRAY(
+        SELECT budget FROM {schema}.lane_budgets_v1(x.scope, x.kind, x.job_group) budget ORDER BY level DESC, name
     );
-    WITH fitting AS (
-        DELETE FROM {schema}.parked_job WHERE id = ANY (v_ids)
-        RETURNING id, version, not_before
-    ), unparked AS (
-        UPDATE {schema}.job j SET ready = true, not_before = f.not_before FROM fitting f
-        WHERE j.id = ANY (ARRAY[f.id]) AND (j.version = f.version) IS TRUE  -- see update_jobs_v1
-        RETURNING scope, kind, job_group, place
-    ), lanes AS (
-        INSERT INTO {schema}.lane_update
-        SELECT scope, kind, job_group, (min(ARRAY[place]))[1] FROM unparked GROUP BY scope, kind, job_group
-    )
-    INSERT INTO {schema}.arrival (scope, kind, place)
-    SELECT scope, kind, (min(ARRAY[place]))[1] FROM unparked GROUP BY scope, kind;
-END $$;
-
--- The next two functions take and return the result of write_v1, and act on the jobs that it wrote. The version keeps a
--- call that is sent again from undoing a later one.
-
-CREATE FUNCTION {schema}.store_costs_v1(p_result integer, p_version bigint, p_ids bytea[], p_costs bigint[])
-RETURNS integer LANGUAGE plpgsql SET plan_cache_mode = force_generic_plan SET enable_seqscan = off
-SET enable_bitmapscan = off SET jit = off AS $$
-BEGIN
-    WITH written AS MATERIALIZED (
-        SELECT * FROM unnest(p_ids, p_costs) c (id, cost)
-        WHERE (SELECT version FROM {schema}.job WHERE id = c.id) = p_version
-    ), defaulted AS (
-        DELETE FROM {schema}.job_cost WHERE id = ANY (ARRAY(SELECT id FROM written WHERE cost = 1))
-    )
-    INSERT INTO {schema}.job_cost SELECT * FROM written WHERE cost <> 1
-    ON CONFLICT (id) DO UPDATE SET cost = excluded.cost;
-    RETURN p_result;
-END $$;
-
-CREATE FUNCTION {schema}.report_cost_v1(p_result integer, p_version bigint, p_id bytea, p_cost bigint)
-RETURNS integer LANGUAGE plpgsql SET plan_cache_mode = force_generic_plan SET enable_seqscan = off
-SET enable_bitmapscan = off SET jit = off AS $$
-DECLARE
-    v_spend record;
-BEGIN
-    INSERT INTO {schema}.lane_update SELECT scope, kind, job_group FROM {schema}.job
-    WHERE id = p_id AND (version = p_version) IS TRUE AND EXISTS (SELECT FROM {schema}.limit_spend WHERE id = p_id);
-    IF FOUND THEN
-        PERFORM {schema}.lock_scheduler_v1();
-        FOR v_spend IN
-            SELECT DISTINCT ON (name) * FROM (SELECT ctid, * FROM {schema}.limit_spend WHERE id = p_id OFFSET 0) spends
-            ORDER BY name, at DESC, number DESC
-        LOOP
-            UPDATE {schema}.limit_spend SET cost = p_cost WHERE ctid = v_spend.ctid;
-            UPDATE {schema}.limit_total SET total = total + p_cost - v_spend.cost
-            WHERE name = v_spend.name AND key = v_spend.key AND counted_after < v_spend.at;
-        END LOOP;
+    FOREACH b IN ARRAY v_budgets LOOP
+        IF x.cost > b.cost_count THEN
+            v_oversized := x;
+        END IF;
+    END LOOP;
+    IF x.requeued THEN  -- it has passed its ordered limits, so it holds their keys
+        v_is_holder := EXISTS (
+            SELECT FROM unnest(s.limits) l
+            WHERE l.ordered AND {schema}.limit_matches_v1(l, x.scope, x.kind, x.job_group <> '')
+        );
     END IF;
-    RETURN p_result;
+    v := (ARRAY[]::{schema}.budget_v1[], x.cost, x.version, NULL::bytea, NULL::bytea, false);
+    v_until := x.expires_at;
+    FOREACH b IN ARRAY v_budgets LOOP
+        EXIT WHEN v_oversized.place IS NOT NULL;
+        v_own_spends := array_positions(p_spend_keys, sha256(b.name) || b.key);
+        IF cardinality(v_own_spends) = 0 THEN
+            b.used := {schema}.spent_v1(b.name, b.key, s.now - b.cost_us);
+        ELSE  -- the total's window stays, because an override can change it without the scheduler lock
+            v_latest := p_spends[v_own_spends[cardinality(v_own_spends)]];
+            b.used := v_latest.total;
+            b.cost_us := s.now - v_latest.counted_after;
+        END IF;
+        v_need := x.cost;
+        v_takes_turns := p_is_fair AND b.level = 0;
+        v_places := '{}';
+        v_first := NULL;
+        v_may_get_holder := false;
+        IF NOT v_is_holder THEN
+            v_places := {schema}.kept_places_v1(b, x, p_names_scope, s.now, p_oversized);
+            IF v_takes_turns THEN  -- a scope can lose its turn, so room is also kept for the key's first job
+                v_first := {schema}.first_waiting_v1(
+                    NULL, x.kind, NULL, NULL, coalesce(v_places[1], x.place), s.now, p_oversized
+                );
+                v_places := array_remove(v_places || v_first, NULL);
+            END IF;
+        END IF;
+        FOR i IN 1..cardinality(v_places) LOOP
+            SELECT * INTO v_kept FROM {schema}.candidate_at_v1(v_places[i]);
+            IF v_kept.cost > {schema}.max_cost_v1(v_kept.scope, v_kept.kind, v_kept.job_group) THEN
+                v_oversized := v_kept;
+                EXIT;
+            END IF;
+            v_kept_cost := {schema}.kept_cost_v1(v_kept, s.limits, s.now);
+            IF v_places[i] = v_first THEN
+                v_need := greatest(v_need, CASE WHEN v_kept.cost > x.cost THEN x.cost + v_kept_cost END);
+            ELSIF v_need - x.cost + v_kept_cost <= b.cost_count THEN
+                v_need := v_need + v_kept_cost;
+            END IF;
+            v_until := least(v_until, v_kept.expires_at);
+            v_may_get_holder := v_may_get_holder OR EXISTS (
+                SELECT FROM unnest(s.limits) l WHERE l.ordered AND {schema}.level_of_v1(l.per, l.scope) < b.level
+                    AND {schema}.limit_matches_v1(l, v_kept.scope, v_kept.kind, v_kept.job_group <> '')
+            );
+        END LOOP;
+        EXIT WHEN v_oversized.place IS NOT NULL;
+        v.budgets := v.budgets || b;
+        CONTINUE WHEN b.used + least(v_need, CASE WHEN v_takes_turns THEN b.cost_count END) <= b.cost_count;
+
+        v.budgets := NULL;
+        v.skipped_key := sha256(b.name) || b.key || CASE WHEN v_takes_turns THEN '' ELSE sha256(x.kind) END;
+        PERFORM {schema}.record_spends_v1(p_spends);
+        UPDATE {schema}.limit_total SET counted_after = s.now - b.cost_us, total = b.used
+        WHERE name = b.name AND key = b.key AND total <> b.used;
+        -- An ordered key that is wider than the row can get a holder, which frees the kept room, without opening it.
+        IF v_may_get_holder THEN
+            v_need := x.cost;
+        END IF;
+        IF b.level > 0 AND b.used + v_need > b.cost_count AND x.scope || x.kind <> ALL (p_skipped_flows) THEN
+            -- If they exceed the budget together, x waits for another to be leased and to leave the window.
+            v_until := least(v_until, CASE WHEN v_need > b.cost_count THEN {schema}.add_time_v1(s.now, b.cost_us)
+                ELSE {schema}.fits_at_v1(b, v_need, s.now, v_max_rows) END);
+            IF b.level = 2 THEN
+                UPDATE {schema}.lane SET closed_until = v_until
+                WHERE (scope, job_group, kind) = (x.scope, x.job_group, x.kind) AND (closed_until IS NULL) IS TRUE;
+            ELSE
+                UPDATE {schema}.scope_head SET closed_until = v_until
+                WHERE (scope, kind) = (x.scope, x.kind) AND (closed_until IS NULL) IS TRUE;
+            END IF;
+            v.has_corrected := FOUND;
+        END IF;
+        RETURN v;
+    END LOOP;
+    IF v_oversized.place IS NOT NULL THEN
+        v.budgets := NULL;
+        v.has_corrected := {schema}.park_v1(v_oversized, s.now);
+        v.oversized := CASE WHEN NOT v.has_corrected THEN v_oversized.place END;
+    END IF;
+    RETURN v;
 END $$;

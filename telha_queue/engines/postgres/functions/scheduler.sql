@@ -1,9 +1,16 @@
--- Adds budgets to the scheduler of migration 0001, whose notes apply. The search finds the first job that passes every
--- other rule, and only that job is checked against its budgets.
+-- Leasing under limits and fairness. These functions require the scheduler lock and the settings of claim_v1.
+-- substr(place, 10) is a job's id. "Ready" refers to the column, which ignores pauses and limits.
+--
+-- The search finds the first job that passes every other rule, and only that job is checked against its budgets, in
+-- cost_budgets.sql.
+
+CREATE OR REPLACE FUNCTION {schema}.is_due_v1(p_not_before bigint, p_expires_at bigint, p_moved_at bigint, p_now bigint)
+RETURNS boolean LANGUAGE sql IMMUTABLE
+RETURN (p_not_before > p_now OR p_expires_at <= greatest(p_now, p_moved_at)) IS NOT TRUE;
 
 -- An entry of skipped_keys is the hash of a limit's name and a key. The hash of a kind follows if it skips only that.
-CREATE FUNCTION {schema}.is_skipped_v1(s {schema}.search_v1, p_name bytea, p_key bytea, p_kind bytea) RETURNS boolean
-LANGUAGE sql IMMUTABLE RETURN cardinality(s.skipped_keys) > 0
+CREATE OR REPLACE FUNCTION {schema}.is_skipped_v1(s {schema}.search_v1, p_name bytea, p_key bytea, p_kind bytea)
+RETURNS boolean LANGUAGE sql IMMUTABLE RETURN cardinality(s.skipped_keys) > 0
     AND s.skipped_keys && ARRAY[sha256(p_name) || p_key, sha256(p_name) || p_key || sha256(p_kind)];
 
 -- Whether a ready job may be leased.
@@ -57,136 +64,211 @@ BEGIN
     is_open := true;
 END $$;
 
-CREATE TYPE {schema}.verdict_v1 AS (
-    budgets {schema}.budget_v1[],  -- those that the job counts against; NULL unless they all admit it
-    cost bigint,
-    version bigint,
-    skipped_key bytea,  -- the key that refused it
-    oversized bytea,  -- the place of an oversized job that could not be parked
-    has_corrected boolean  -- whether the next call will have less to do
-);
+-- The ready jobs of a lane, in order from a place. The planner inlines this function.
+CREATE OR REPLACE FUNCTION {schema}.lane_jobs_v1(p_scope bytea, p_kind bytea, p_group bytea, p_from bytea, p_now bigint)
+RETURNS TABLE (place bytea, is_due boolean) LANGUAGE sql STABLE AS $$
+    (
+        SELECT place, {schema}.is_due_v1(not_before, expires_at, moved_at, p_now) FROM {schema}.job
+        WHERE p_group = '' AND ready AND scope = p_scope AND kind = p_kind AND NOT grouped AND place >= p_from
+        ORDER BY place
+    ) UNION ALL (
+        SELECT place, {schema}.is_due_v1(not_before, expires_at, moved_at, p_now) FROM {schema}.job
+        WHERE p_group <> '' AND grouped AND state = 0 AND scope || job_group = p_scope || p_group AND kind = p_kind
+            AND ready::integer = 1 AND place >= p_from  -- a plain `ready` would also allow the index job_ready
+        ORDER BY place
+    )
+$$;
 
--- Checks a job against its budgets, narrowest first. If it finds an oversized job, it parks that instead, and the
--- caller must search again. A refusal also closes the job's lane or scope_head until the job may fit.
---
--- p_spends are the call's costs that are not yet stored, and p_spend_keys their keys, as in skipped_keys. A refusal
--- stores them, because it reads the window, so the caller must then empty both.
-CREATE FUNCTION {schema}.check_budgets_v1(
-    s {schema}.search_v1, p_place bytea, p_names_scope boolean, p_is_fair boolean, p_oversized bytea[],
-    p_skipped_flows bytea[], p_spends {schema}.spend_v1[], p_spend_keys bytea[]
-) RETURNS {schema}.verdict_v1 LANGUAGE plpgsql AS $$
+-- Returns the place of the first job under an open scope_head that the limits of levels 1 and 2 allow.
+CREATE OR REPLACE FUNCTION {schema}.search_lanes_v1(s {schema}.search_v1, p_row tid, p_head {schema}.scope_head)
+RETURNS bytea LANGUAGE plpgsql AS $$
 DECLARE
-    v_max_rows CONSTANT integer := 256;
-    v {schema}.verdict_v1;
-    x {schema}.candidate_v1;
-    v_places bytea[];
-    v_first bytea;
-    v_kept_cost bigint;
-    v_may_get_holder boolean;
-    v_kept {schema}.candidate_v1;
-    v_oversized {schema}.candidate_v1;
-    b {schema}.budget_v1;
-    v_budgets {schema}.budget_v1[];
-    v_own_spends integer[];
-    v_latest {schema}.spend_v1;
-    v_is_holder boolean := false;
-    v_takes_turns boolean;
-    v_need bigint;
-    v_until bigint;
+    v_check record := {schema}.check_limits_v1(s, 1, p_head.scope, p_head.kind, '');
+    v_after bytea := substr(p_head.place, 1, 24);  -- a prefix, so the first lane sorts after it
+    v_lane record;
+    v_job record;
+    v_first_open bytea;
+    v_corrected integer := 0;
+    v_best bytea;
 BEGIN
-    SELECT * INTO x FROM {schema}.candidate_at_v1(p_place);
-    v_budgets := ARRAY(
-        SELECT budget FROM {schema}.lane_budgets_v1(x.scope, x.kind, x.job_group) budget ORDER BY level DESC, name
-    );
-    FOREACH b IN ARRAY v_budgets LOOP
-        IF x.cost > b.cost_count THEN
-            v_oversized := x;
-        END IF;
-    END LOOP;
-    IF x.requeued THEN  -- it has passed its ordered limits, so it holds their keys
-        v_is_holder := EXISTS (
-            SELECT FROM unnest(s.limits) l
-            WHERE l.ordered AND {schema}.limit_matches_v1(l, x.scope, x.kind, x.job_group <> '')
-        );
+    IF v_check.closed_until IS NOT NULL THEN
+        UPDATE {schema}.scope_head SET closed_until = v_check.closed_until WHERE ctid = p_row;
+        RETURN CASE WHEN clock_timestamp() > s.yields_at THEN ''::bytea END;
     END IF;
-    v := (ARRAY[]::{schema}.budget_v1[], x.cost, x.version, NULL::bytea, NULL::bytea, false);
-    v_until := x.expires_at;
-    FOREACH b IN ARRAY v_budgets LOOP
-        EXIT WHEN v_oversized.place IS NOT NULL;
-        v_own_spends := array_positions(p_spend_keys, sha256(b.name) || b.key);
-        IF cardinality(v_own_spends) = 0 THEN
-            b.used := {schema}.spent_v1(b.name, b.key, s.now - b.cost_us);
-        ELSE  -- the total's window stays, because an override can change it without the scheduler lock
-            v_latest := p_spends[v_own_spends[cardinality(v_own_spends)]];
-            b.used := v_latest.total;
-            b.cost_us := s.now - v_latest.counted_after;
+    IF NOT v_check.is_open OR (s.has_pauses AND {schema}.is_paused_v1(p_head.scope, p_head.kind)) THEN
+        RETURN v_check.only_place;
+    END IF;
+    LOOP
+        SELECT ctid, job_group, place INTO v_lane FROM {schema}.lane
+        WHERE closed_until IS NULL AND scope = p_head.scope AND kind = p_head.kind AND place > v_after
+        ORDER BY place LIMIT 1;
+        EXIT WHEN NOT FOUND OR v_lane.place >= v_best;
+        IF v_corrected > 0 AND clock_timestamp() > s.yields_at THEN
+            RETURN '';
         END IF;
-        v_need := x.cost;
-        v_takes_turns := p_is_fair AND b.level = 0;
-        v_places := '{}';
-        v_first := NULL;
-        v_may_get_holder := false;
-        IF NOT v_is_holder THEN
-            v_places := {schema}.kept_places_v1(b, x, p_names_scope, s.now, p_oversized);
-            IF v_takes_turns THEN  -- a scope can lose its turn, so room is also kept for the key's first job
-                v_first := {schema}.first_waiting_v1(
-                    NULL, x.kind, NULL, NULL, coalesce(v_places[1], x.place), s.now, p_oversized
-                );
-                v_places := array_remove(v_places || v_first, NULL);
-            END IF;
+        v_after := v_lane.place;
+        SELECT * INTO v_job FROM {schema}.lane_jobs_v1(p_head.scope, p_head.kind, v_lane.job_group, v_after, s.now)
+        LIMIT 1;
+        IF NOT FOUND THEN
+            DELETE FROM {schema}.lane WHERE ctid = v_lane.ctid;
+            v_corrected := v_corrected + 1;
+            CONTINUE;
+        ELSIF v_job.place > v_after THEN
+            UPDATE {schema}.lane SET place = v_job.place WHERE ctid = v_lane.ctid;
+            v_corrected := v_corrected + 1;
+            CONTINUE;
         END IF;
-        FOR i IN 1..cardinality(v_places) LOOP
-            SELECT * INTO v_kept FROM {schema}.candidate_at_v1(v_places[i]);
-            IF v_kept.cost > {schema}.max_cost_v1(v_kept.scope, v_kept.kind, v_kept.job_group) THEN
-                v_oversized := v_kept;
-                EXIT;
-            END IF;
-            v_kept_cost := {schema}.kept_cost_v1(v_kept, s.limits, s.now);
-            IF v_places[i] = v_first THEN
-                v_need := greatest(v_need, CASE WHEN v_kept.cost > x.cost THEN x.cost + v_kept_cost END);
-            ELSIF v_need - x.cost + v_kept_cost <= b.cost_count THEN
-                v_need := v_need + v_kept_cost;
-            END IF;
-            v_until := least(v_until, v_kept.expires_at);
-            v_may_get_holder := v_may_get_holder OR EXISTS (
-                SELECT FROM unnest(s.limits) l WHERE l.ordered AND {schema}.level_of_v1(l.per, l.scope) < b.level
-                    AND {schema}.limit_matches_v1(l, v_kept.scope, v_kept.kind, v_kept.job_group <> '')
-            );
-        END LOOP;
-        EXIT WHEN v_oversized.place IS NOT NULL;
-        v.budgets := v.budgets || b;
-        CONTINUE WHEN b.used + least(v_need, CASE WHEN v_takes_turns THEN b.cost_count END) <= b.cost_count;
+        v_check := {schema}.check_limits_v1(s, 2, p_head.scope, p_head.kind, v_lane.job_group);
+        IF v_check.closed_until IS NOT NULL THEN
+            UPDATE {schema}.lane SET closed_until = v_check.closed_until WHERE ctid = v_lane.ctid;
+            v_corrected := v_corrected + 1;
+            CONTINUE;
+        END IF;
+        v_first_open := coalesce(v_first_open, v_after);
+        IF v_check.is_open AND (NOT v_job.is_due OR v_job.place = ANY (s.skipped_places)) THEN
+            SELECT * INTO v_job FROM {schema}.lane_jobs_v1(p_head.scope, p_head.kind, v_lane.job_group, v_after, s.now)
+            WHERE is_due AND place <> ALL (s.skipped_places) LIMIT 1;
+        END IF;
+        v_best := least(v_best, CASE WHEN v_check.is_open THEN v_job.place ELSE v_check.only_place END);
+        EXIT WHEN v_best <= v_after;
+    END LOOP;
+    IF v_first_open IS NULL THEN
+        DELETE FROM {schema}.scope_head WHERE ctid = p_row;
+    ELSIF v_first_open > p_head.place THEN
+        UPDATE {schema}.scope_head SET place = v_first_open WHERE ctid = p_row;
+    END IF;
+    RETURN CASE WHEN v_corrected > 0 AND clock_timestamp() > s.yields_at THEN '' ELSE v_best END;
+END $$;
 
-        v.budgets := NULL;
-        v.skipped_key := sha256(b.name) || b.key || CASE WHEN v_takes_turns THEN '' ELSE sha256(x.kind) END;
-        PERFORM {schema}.record_spends_v1(p_spends);
-        UPDATE {schema}.limit_total SET counted_after = s.now - b.cost_us, total = b.used
-        WHERE name = b.name AND key = b.key AND total <> b.used;
-        -- An ordered key that is wider than the row can get a holder, which frees the kept room, without opening it.
-        IF v_may_get_holder THEN
-            v_need := x.cost;
-        END IF;
-        IF b.level > 0 AND b.used + v_need > b.cost_count AND x.scope || x.kind <> ALL (p_skipped_flows) THEN
-            -- If they exceed the budget together, x waits for another to be leased and to leave the window.
-            v_until := least(v_until, CASE WHEN v_need > b.cost_count THEN {schema}.add_time_v1(s.now, b.cost_us)
-                ELSE {schema}.fits_at_v1(b, v_need, s.now, v_max_rows) END);
-            IF b.level = 2 THEN
-                UPDATE {schema}.lane SET closed_until = v_until
-                WHERE (scope, job_group, kind) = (x.scope, x.job_group, x.kind) AND (closed_until IS NULL) IS TRUE;
-            ELSE
-                UPDATE {schema}.scope_head SET closed_until = v_until
-                WHERE (scope, kind) = (x.scope, x.kind) AND (closed_until IS NULL) IS TRUE;
-            END IF;
-            v.has_corrected := FOUND;
-        END IF;
-        RETURN v;
-    END LOOP;
-    IF v_oversized.place IS NOT NULL THEN
-        v.budgets := NULL;
-        v.has_corrected := {schema}.park_v1(v_oversized, s.now);
-        v.oversized := CASE WHEN NOT v.has_corrected THEN v_oversized.place END;
+-- Returns the place of the first job that may be leased, among kinds with and without limits.
+CREATE OR REPLACE FUNCTION {schema}.first_eligible_v1(
+    s {schema}.search_v1, p_scope bytea, p_limited bytea[], p_free bytea[]
+) RETURNS bytea LANGUAGE plpgsql AS $$
+DECLARE
+    v_best bytea;
+    v_kind bytea;
+    v_after bytea := '';
+    v_check record;
+    v_head record;
+BEGIN
+    IF s.has_pauses THEN
+        p_free := {schema}.unpaused_v1(p_scope, p_free);
     END IF;
-    RETURN v;
+    WHILE cardinality(p_free) > 0 LOOP
+        v_best := (CASE WHEN s.has_pauses AND p_scope IS NULL
+            THEN {schema}.unpaused_candidates_v1(p_free, v_after, 1, s.now)
+            ELSE {schema}.candidates_v1(p_scope, p_free, v_after, 1, s.now) END)[1];
+        EXIT WHEN v_best IS NULL OR v_best <> ALL (s.skipped_places);
+        v_after := v_best;
+    END LOOP;
+    FOREACH v_kind IN ARRAY p_limited LOOP
+        v_check := {schema}.check_limits_v1(s, 0, p_scope, v_kind, '');
+        v_best := least(v_best, v_check.only_place);
+        CONTINUE WHEN NOT v_check.is_open;
+        v_after := '';
+        LOOP
+            IF p_scope IS NULL THEN
+                SELECT ctid, h, place, closed_until INTO v_head FROM {schema}.scope_head h
+                WHERE closed_until IS NULL AND kind = v_kind AND place > v_after ORDER BY place LIMIT 1;
+            ELSE
+                SELECT ctid, h, place, closed_until INTO v_head FROM {schema}.scope_head h
+                WHERE scope = p_scope AND kind = v_kind;
+            END IF;
+            EXIT WHEN NOT FOUND OR v_head.closed_until IS NOT NULL OR v_head.place >= v_best;
+            v_after := v_head.place;
+            v_best := least(v_best, {schema}.search_lanes_v1(s, v_head.ctid, v_head.h));
+            EXIT WHEN p_scope IS NOT NULL OR v_best <= v_after;
+        END LOOP;
+    END LOOP;
+    RETURN v_best;
+END $$;
+
+-- Returns the first scope from p_from on that has a ready job of these kinds, at one index probe per scope and kind.
+CREATE OR REPLACE FUNCTION {schema}.next_ready_scope_v1(p_from bytea, p_before bytea, p_kinds bytea[]) RETURNS bytea
+LANGUAGE plpgsql STABLE AS $$
+DECLARE
+    v_sample CONSTANT integer := 1000;
+    v_sample_after CONSTANT integer := 32;
+    v_kind bytea := '';
+    v_misses integer := 0;
+    v_few record;
+BEGIN
+    LOOP
+        SELECT scope, kind INTO p_from, v_kind FROM {schema}.job
+        WHERE ready AND (scope, kind) > (p_from, v_kind) ORDER BY scope, kind LIMIT 1;
+        IF NOT FOUND OR p_from >= p_before OR v_kind = ANY (p_kinds) THEN
+            RETURN p_from;
+        END IF;
+        v_misses := v_misses + 1;
+        IF v_misses = v_sample_after THEN  -- the kinds are rare, so reading all their jobs may be quicker
+            SELECT count(*) AS jobs, min(ARRAY[scope]) FILTER (WHERE scope >= p_from) AS first INTO v_few FROM (
+                SELECT j.scope FROM unnest(p_kinds) k (kind), LATERAL (
+                    SELECT scope FROM {schema}.job WHERE ready AND state = 0 AND kind = k.kind ORDER BY place
+                ) j LIMIT v_sample
+            ) sample;
+            IF v_few.jobs < v_sample THEN
+                RETURN v_few.first[1];
+            END IF;
+        END IF;
+    END LOOP;
+END $$;
+
+-- Like first_eligible_v1, in the first scope from p_from on that has such a job.
+CREATE OR REPLACE FUNCTION {schema}.first_in_turn_v1(
+    s {schema}.search_v1, p_from bytea, p_limited bytea[], p_free bytea[]
+) RETURNS bytea LANGUAGE plpgsql AS $$
+DECLARE
+    v_scope bytea;
+    v_place bytea;
+    v_kind bytea;
+    v_check record;
+BEGIN
+    LOOP
+        v_scope := NULL;
+        FOREACH v_kind IN ARRAY p_limited LOOP
+            v_check := {schema}.check_limits_v1(s, 0, NULL, v_kind, '');
+            IF v_check.is_open THEN
+                v_scope := least(v_scope, (
+                    SELECT scope FROM {schema}.scope_head
+                    WHERE closed_until IS NULL AND kind = v_kind AND scope >= p_from ORDER BY scope, place LIMIT 1
+                ));
+            ELSIF v_check.only_place IS NOT NULL THEN
+                v_scope := least(v_scope, (
+                    SELECT CASE WHEN scope >= p_from THEN scope END FROM {schema}.job
+                    WHERE id = substr(v_check.only_place, 10)
+                ));
+            END IF;
+        END LOOP;
+        IF cardinality(p_free) > 0 THEN
+            v_scope := least(v_scope, {schema}.next_ready_scope_v1(p_from, v_scope, p_free));
+        END IF;
+        EXIT WHEN v_scope IS NULL;
+        v_place := {schema}.first_eligible_v1(s, v_scope, p_limited, p_free);
+        EXIT WHEN v_place IS NOT NULL;
+        p_from := v_scope || decode('00', 'hex');
+    END LOOP;
+    RETURN v_place;
+END $$;
+
+-- Whether an earlier job with the same ordered key has arrived since the lanes were updated.
+CREATE OR REPLACE FUNCTION {schema}.would_overtake_v1(
+    s {schema}.search_v1, p_scope bytea, p_kind bytea, p_group bytea, p_place bytea
+) RETURNS boolean LANGUAGE plpgsql STABLE AS $$
+DECLARE
+    l {schema}.job_limit;
+BEGIN
+    FOREACH l IN ARRAY s.limits LOOP
+        CONTINUE WHEN NOT l.ordered OR NOT {schema}.limit_matches_v1(l, p_scope, p_kind, p_group <> '');
+        PERFORM FROM {schema}.lane_update
+        WHERE place < p_place AND {schema}.limit_matches_v1(l, scope, kind, job_group <> '')
+            AND {schema}.limit_key_v1(l.per, scope, kind, job_group)
+                = {schema}.limit_key_v1(l.per, p_scope, p_kind, p_group)
+        ORDER BY scope LIMIT 1;
+        IF FOUND THEN
+            RETURN true;
+        END IF;
+    END LOOP;
+    RETURN false;
 END $$;
 
 -- Leases jobs one at a time, so that each counts against the next, and returns them in that order. See claim_v1.

@@ -1,7 +1,108 @@
--- Writes record the arrival of ready and delayed jobs, and delete the application data that a purged job owns.
+-- Stores rows that the client computed, and records the arrival of ready and delayed jobs (see scan_bounds.sql).
+--
+-- Locks are taken in one order: the call, backlogs, keys, jobs, then other rows.
+-- The client sorts all arrays but those of jobs.
+
+CREATE OR REPLACE FUNCTION {schema}.clock_v1() RETURNS bigint LANGUAGE sql
+RETURN (date_part('epoch', clock_timestamp()) * 1000000)::bigint;
+
+-- Locks the jobs that still have the given versions, and returns whether all do.
+CREATE OR REPLACE FUNCTION {schema}.lock_jobs_v1(p_versions {schema}.version_v1[])
+RETURNS boolean LANGUAGE plpgsql AS $$
+BEGIN
+    RETURN cardinality(p_versions) = (
+        SELECT count(*) FROM unnest(p_versions) v,
+        LATERAL (SELECT FROM {schema}.job j WHERE j.id = v.id AND j.version = v.version FOR NO KEY UPDATE) locked
+    );
+END $$;
+
+-- Compares and sets keys, then locks jobs. Returns false, and changes nothing, if any of them is not as expected.
+CREATE OR REPLACE FUNCTION {schema}.swap_keys_v1(p_keys {schema}.key_v1[], p_versions {schema}.version_v1[])
+RETURNS boolean LANGUAGE plpgsql AS $$
+DECLARE
+    k {schema}.key_v1;
+BEGIN
+    FOREACH k IN ARRAY p_keys LOOP
+        IF k.expected IS NULL THEN
+            INSERT INTO {schema}.job_key VALUES (k.scope, k.is_unique, k.key, coalesce(k.id, ''))
+            ON CONFLICT DO NOTHING;
+        ELSE
+            UPDATE {schema}.job_key SET id = coalesce(k.id, '')
+            WHERE (scope, is_unique, key, id) = (k.scope, k.is_unique, k.key, k.expected);
+        END IF;
+        IF NOT FOUND THEN
+            RAISE SQLSTATE 'TQ100';
+        END IF;
+        IF k.id IS NULL THEN
+            DELETE FROM {schema}.job_key WHERE (scope, is_unique, key) = (k.scope, k.is_unique, k.key);
+        END IF;
+    END LOOP;
+    IF p_versions IS NOT NULL AND NOT {schema}.lock_jobs_v1(p_versions) THEN
+        RAISE SQLSTATE 'TQ100';
+    END IF;
+    RETURN true;
+EXCEPTION WHEN SQLSTATE 'TQ100' THEN
+    RETURN false;
+END $$;
+
+-- Updates all the jobs and returns true, or none if one does not have its expected version.
+CREATE OR REPLACE FUNCTION {schema}.update_jobs_v1(p_jobs {schema}.job_v1[], p_version bigint)
+RETURNS boolean LANGUAGE plpgsql AS $$
+DECLARE
+    v_count bigint;
+BEGIN
+    UPDATE {schema}.job j SET
+        version = p_version, place = w.place, state = w.state, archived = w.archived, ready = w.ready,
+        moved_at = w.moved_at, payload_bytes = w.payload_bytes, not_before = w.not_before, expires_at = w.expires_at,
+        deadline = w.deadline, record = w.record, requeued = w.requeued,
+        stamp_worker = NULL, stamp_ttl = NULL, stamp_floor = NULL
+    FROM (SELECT * FROM unnest(p_jobs) ORDER BY id) w
+    -- Without a plain equality, the only possible join is one primary key lookup per job.
+    WHERE j.id = ANY (ARRAY[w.id]) AND (j.version = w.expected_version) IS TRUE;
+    GET DIAGNOSTICS v_count = ROW_COUNT;
+    IF v_count < cardinality(p_jobs) THEN
+        RAISE SQLSTATE 'TQ100';
+    END IF;
+    RETURN true;
+EXCEPTION WHEN SQLSTATE 'TQ100' THEN
+    RETURN false;
+END $$;
+
+CREATE OR REPLACE FUNCTION {schema}.write_related_v1(
+    p_blobs {schema}.blob_v1[], p_links {schema}.link_v1[], p_releases {schema}.release_v1[], p_data {schema}.data_v1[]
+) RETURNS void LANGUAGE plpgsql AS $$
+DECLARE
+    l {schema}.link_v1;
+    r {schema}.release_v1;
+    d {schema}.data_v1;
+BEGIN
+    INSERT INTO {schema}.blob SELECT * FROM unnest(p_blobs)
+    ON CONFLICT (id, is_result) DO UPDATE SET value = excluded.value;
+    FOREACH l IN ARRAY coalesce(p_links, '{}') LOOP
+        IF l.is_added THEN
+            INSERT INTO {schema}.link VALUES (l.dependency, l.dependent) ON CONFLICT DO NOTHING;
+        ELSE
+            DELETE FROM {schema}.link WHERE (dependency, dependent) = (l.dependency, l.dependent);
+        END IF;
+    END LOOP;
+    FOREACH r IN ARRAY coalesce(p_releases, '{}') LOOP
+        IF r.at IS NULL THEN
+            DELETE FROM {schema}.pending_release WHERE id = r.id;
+        ELSE
+            INSERT INTO {schema}.pending_release VALUES (r.id, r.at) ON CONFLICT (id) DO UPDATE SET at = excluded.at;
+        END IF;
+    END LOOP;
+    FOREACH d IN ARRAY coalesce(p_data, '{}') LOOP
+        IF d.value IS NULL THEN
+            DELETE FROM {schema}.data WHERE key = d.key;
+        ELSE
+            INSERT INTO {schema}.data VALUES (d.key, d.value) ON CONFLICT (key) DO UPDATE SET value = excluded.value;
+        END IF;
+    END LOOP;
+END $$;
 
 -- Deletes jobs with their blobs, their costs and the application data that they own. Requires the settings of write_v1.
-CREATE FUNCTION {schema}.purge_v1(p_ids bytea[]) RETURNS void LANGUAGE plpgsql AS $$
+CREATE OR REPLACE FUNCTION {schema}.purge_v1(p_ids bytea[]) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
     v_steps CONSTANT bytea := decode('0b', 'hex') || 'telha.steps';  -- see rules/owned_rows.py
     v_last CONSTANT bytea := decode(repeat('ff', 1024), 'hex');
@@ -150,4 +251,43 @@ BEGIN
         WHERE p_derives_changes AND transition <> 'extended';
     END IF;
     RETURN 1 + num_nonnulls(v_meta.limited_kinds);
+END $$;
+
+-- This function and the next take and return the result of write_v1, and act on the jobs that it wrote. The version
+-- keeps a call that is sent again from undoing a later one.
+CREATE OR REPLACE FUNCTION {schema}.store_costs_v1(p_result integer, p_version bigint, p_ids bytea[], p_costs bigint[])
+RETURNS integer LANGUAGE plpgsql SET plan_cache_mode = force_generic_plan SET enable_seqscan = off
+SET enable_bitmapscan = off SET jit = off AS $$
+BEGIN
+    WITH written AS MATERIALIZED (
+        SELECT * FROM unnest(p_ids, p_costs) c (id, cost)
+        WHERE (SELECT version FROM {schema}.job WHERE id = c.id) = p_version
+    ), defaulted AS (
+        DELETE FROM {schema}.job_cost WHERE id = ANY (ARRAY(SELECT id FROM written WHERE cost = 1))
+    )
+    INSERT INTO {schema}.job_cost SELECT * FROM written WHERE cost <> 1
+    ON CONFLICT (id) DO UPDATE SET cost = excluded.cost;
+    RETURN p_result;
+END $$;
+
+CREATE OR REPLACE FUNCTION {schema}.report_cost_v1(p_result integer, p_version bigint, p_id bytea, p_cost bigint)
+RETURNS integer LANGUAGE plpgsql SET plan_cache_mode = force_generic_plan SET enable_seqscan = off
+SET enable_bitmapscan = off SET jit = off AS $$
+DECLARE
+    v_spend record;
+BEGIN
+    INSERT INTO {schema}.lane_update SELECT scope, kind, job_group FROM {schema}.job
+    WHERE id = p_id AND (version = p_version) IS TRUE AND EXISTS (SELECT FROM {schema}.limit_spend WHERE id = p_id);
+    IF FOUND THEN
+        PERFORM {schema}.lock_scheduler_v1();
+        FOR v_spend IN
+            SELECT DISTINCT ON (name) * FROM (SELECT ctid, * FROM {schema}.limit_spend WHERE id = p_id OFFSET 0) spends
+            ORDER BY name, at DESC, number DESC
+        LOOP
+            UPDATE {schema}.limit_spend SET cost = p_cost WHERE ctid = v_spend.ctid;
+            UPDATE {schema}.limit_total SET total = total + p_cost - v_spend.cost
+            WHERE name = v_spend.name AND key = v_spend.key AND counted_after < v_spend.at;
+        END LOOP;
+    END IF;
+    RETURN p_result;
 END $$;

@@ -1,6 +1,8 @@
+-- Reads the rows that the rules need for one call.
+
 -- Reads jobs by id, and the owners of keys, in one snapshot. key_number is the position of a key in the arrays,
 -- starting at 1, or null for a job read by id. found_job is null if the job does not exist.
-CREATE FUNCTION {schema}.load_v1(ids bytea[], scopes bytea[], are_unique boolean[], keys bytea[])
+CREATE OR REPLACE FUNCTION {schema}.load_v1(ids bytea[], scopes bytea[], are_unique boolean[], keys bytea[])
 RETURNS TABLE (key_number bigint, job_id bytea, release_at bigint, generation_floor bigint, found_job {schema}.job)
 LANGUAGE plpgsql STABLE
 SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET jit = off
@@ -23,7 +25,7 @@ $$;
 
 -- Returns a page of a job's pending dependents. Without the settings, a plan made from outdated statistics reads and
 -- sorts all remaining dependents for each page.
-CREATE FUNCTION {schema}.pending_dependents_v1(job_id bytea, after_id bytea, page_size bigint)
+CREATE OR REPLACE FUNCTION {schema}.pending_dependents_v1(job_id bytea, after_id bytea, page_size bigint)
 RETURNS SETOF bytea LANGUAGE plpgsql STABLE
 SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_sort = off SET jit = off
 AS $$

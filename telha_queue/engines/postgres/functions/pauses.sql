@@ -1,8 +1,24 @@
 -- A timed pause is a row of `pause` with one of pause_end. Every lease and report first deletes those that have ended,
 -- so the functions that read `pause` need no time, and the processes of earlier releases resume too.
 
+CREATE OR REPLACE FUNCTION {schema}.is_paused_v1(p_scope bytea, p_kind bytea)
+RETURNS boolean LANGUAGE plpgsql STABLE AS $$
+BEGIN
+    RETURN EXISTS (SELECT FROM {schema}.pause WHERE scope IN ('', p_scope) AND kind IN ('', p_kind));
+END $$;
+
+-- Returns the kinds that are not paused in a scope, or for a NULL scope those that are not paused everywhere.
+CREATE OR REPLACE FUNCTION {schema}.unpaused_v1(p_scope bytea, p_kinds bytea[])
+RETURNS bytea[] LANGUAGE plpgsql STABLE AS $$
+BEGIN
+    RETURN ARRAY(
+        SELECT k.kind FROM unnest(p_kinds) k (kind)
+        WHERE NOT EXISTS (SELECT FROM {schema}.pause p WHERE p.scope IN ('', p_scope) AND p.kind IN ('', k.kind))
+    );
+END $$;
+
 -- Returns whether any pause has ended. Call it before taking the scheduler lock.
-CREATE FUNCTION {schema}.end_pauses_v1(p_now bigint) RETURNS boolean LANGUAGE plpgsql AS $$
+CREATE OR REPLACE FUNCTION {schema}.end_pauses_v1(p_now bigint) RETURNS boolean LANGUAGE plpgsql AS $$
 BEGIN
     PERFORM FROM {schema}.pause_end e WHERE until <= p_now
         AND at = (SELECT at FROM {schema}.pause WHERE scope = e.scope AND kind = e.kind) LIMIT 1;
@@ -20,17 +36,16 @@ BEGIN
 END $$;
 
 -- Pausing again removes the end, because an earlier release pauses indefinitely. This one then stores the end again.
-CREATE FUNCTION {schema}.pause_again_v1() RETURNS trigger LANGUAGE plpgsql AS $$
+CREATE OR REPLACE FUNCTION {schema}.pause_again_v1() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
     DELETE FROM {schema}.pause_end e USING {schema}.pause p
     WHERE (e.scope, e.kind) = (NEW.scope, NEW.kind) AND (p.scope, p.kind) = (NEW.scope, NEW.kind);
     RETURN NEW;
 END $$;
-CREATE TRIGGER pause_again BEFORE INSERT ON {schema}.pause FOR EACH ROW EXECUTE FUNCTION {schema}.pause_again_v1();
 
 -- A pause of a kind changes which job a budget keeps room for, and so when the other kinds in the same groups and
 -- scopes open. A pause of a whole scope does not, since no key that spans scopes closes a row.
-CREATE FUNCTION {schema}.pause_changed_v1() RETURNS trigger LANGUAGE plpgsql SET lock_timeout = '3s'
+CREATE OR REPLACE FUNCTION {schema}.pause_changed_v1() RETURNS trigger LANGUAGE plpgsql SET lock_timeout = '3s'
 SET enable_seqscan = off SET jit = off AS $$
 DECLARE
     p {schema}.pause := coalesce(NEW, OLD);
@@ -47,5 +62,3 @@ BEGIN
     END IF;
     RETURN NULL;
 END $$;
-CREATE TRIGGER pause_changed AFTER INSERT OR DELETE ON {schema}.pause
-FOR EACH ROW EXECUTE FUNCTION {schema}.pause_changed_v1();

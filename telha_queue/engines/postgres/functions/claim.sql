@@ -1,4 +1,93 @@
--- Claims start at a scan bound, and record the arrival of the jobs that they find due.
+-- Leases jobs by stamping their rows. Of the LEASE transition, SQL repeats only eligibility and the deadline.
+-- Claims start at a scan bound, and record the arrival of the jobs that they find due. Under limits or fairness,
+-- scheduler.sql chooses the jobs.
+
+-- Returns the kinds of ready jobs that start with a prefix, with one index probe per kind.
+CREATE OR REPLACE FUNCTION {schema}.ready_kinds_v1(p_scope bytea, p_prefix bytea)
+RETURNS bytea[] LANGUAGE plpgsql STABLE AS $$
+DECLARE
+    v_kinds bytea[] := '{}';
+    v_kind bytea := p_prefix || E'\\xff'::bytea;  -- never occurs in UTF-8
+BEGIN
+    -- In descending order, because dead index entries collect at the start of each kind.
+    LOOP
+        IF p_scope IS NULL THEN
+            SELECT kind INTO v_kind FROM {schema}.job
+            WHERE ready AND state = 0 AND kind >= p_prefix AND kind < v_kind ORDER BY kind DESC LIMIT 1;
+        ELSE
+            SELECT kind INTO v_kind FROM {schema}.job
+            WHERE ready AND scope = p_scope AND kind >= p_prefix AND kind < v_kind ORDER BY kind DESC LIMIT 1;
+        END IF;
+        EXIT WHEN NOT FOUND;
+        v_kinds := v_kinds || v_kind;
+    END LOOP;
+    RETURN v_kinds;
+END $$;
+
+-- Returns the first places after p_after of ready, unexpired jobs, merging the kinds. Takes no locks.
+CREATE OR REPLACE FUNCTION {schema}.candidates_v1(
+    p_scope bytea, p_kinds bytea[], p_after bytea, p_n bigint, p_now bigint
+) RETURNS bytea[] LANGUAGE plpgsql STABLE AS $$
+BEGIN
+    IF p_scope IS NULL THEN
+        RETURN ARRAY(
+            SELECT head.place FROM unnest(p_kinds) k (kind), LATERAL (
+                SELECT j.place FROM {schema}.job j
+                WHERE j.ready AND j.state = 0 AND j.kind = k.kind AND j.place > p_after
+                    AND coalesce(j.expires_at > p_now, true)
+                ORDER BY j.place LIMIT p_n
+            ) head
+            ORDER BY head.place LIMIT p_n
+        );
+    END IF;
+    RETURN ARRAY(
+        SELECT head.place FROM unnest(p_kinds) k (kind), (VALUES (false), (true)) g (grouped), LATERAL (
+            SELECT j.place FROM {schema}.job j
+            WHERE j.ready AND j.scope = p_scope AND j.kind = k.kind AND j.grouped = g.grouped AND j.place > p_after
+                AND coalesce(j.expires_at > p_now, true)
+            ORDER BY j.place LIMIT p_n
+        ) head
+        ORDER BY head.place LIMIT p_n
+    );
+END $$;
+
+-- Like candidates_v1 for all scopes, but without the paused ones. It filters the head of each kind. If paused jobs fill
+-- that head, it merges the other scopes instead, at a cost that depends on their number and not on the paused backlog.
+CREATE OR REPLACE FUNCTION {schema}.unpaused_candidates_v1(p_kinds bytea[], p_after bytea, p_n bigint, p_now bigint)
+RETURNS bytea[] LANGUAGE plpgsql STABLE AS $$
+DECLARE
+    v_head_size bigint := 2 * p_n + 256;
+    v_places bytea[] := '{}';
+    v_found bytea[];
+    v_paused bytea[];
+    v_kind bytea;
+    v_scope bytea;
+    v_seen bigint;
+    v_blocked_kinds bytea[] := '{}';
+BEGIN
+    FOREACH v_kind IN ARRAY p_kinds LOOP
+        v_paused := ARRAY(SELECT scope FROM {schema}.pause WHERE kind IN ('', v_kind));
+        SELECT count(*), coalesce(array_agg(place) FILTER (WHERE scope <> ALL (v_paused)), '{}') INTO v_seen, v_found
+        FROM (
+            SELECT scope, place FROM {schema}.job
+            WHERE ready AND state = 0 AND kind = v_kind AND place > p_after AND coalesce(expires_at > p_now, true)
+            ORDER BY place LIMIT v_head_size
+        ) head;
+        IF v_seen = v_head_size AND cardinality(v_found) < p_n THEN
+            v_blocked_kinds := v_blocked_kinds || v_kind;
+        ELSE
+            v_places := v_places || v_found;
+        END IF;
+    END LOOP;
+    v_scope := decode(repeat('ff', 33), 'hex');
+    WHILE cardinality(v_blocked_kinds) > 0 LOOP
+        SELECT scope INTO v_scope FROM {schema}.job WHERE ready AND scope < v_scope ORDER BY scope DESC LIMIT 1;
+        EXIT WHEN NOT FOUND;
+        v_places := v_places
+            || {schema}.candidates_v1(v_scope, {schema}.unpaused_v1(v_scope, v_blocked_kinds), p_after, p_n, p_now);
+    END LOOP;
+    RETURN ARRAY(SELECT unnest(v_places) ORDER BY 1 LIMIT p_n);
+END $$;
 
 -- Locks up to p_n jobs in lease order and returns their locations. Skips jobs that are already locked.
 CREATE OR REPLACE FUNCTION {schema}.lock_ready_v1(
@@ -53,7 +142,7 @@ BEGIN
 END $$;
 
 -- Whether a kind is among the sorted kinds or starts with one of the sorted, disjoint prefixes.
-CREATE FUNCTION {schema}.is_listed_v1(p_kind bytea, p_kinds bytea[], p_prefixes bytea[]) RETURNS boolean
+CREATE OR REPLACE FUNCTION {schema}.is_listed_v1(p_kind bytea, p_kinds bytea[], p_prefixes bytea[]) RETURNS boolean
 LANGUAGE sql IMMUTABLE
 RETURN (
     p_kinds[width_bucket(p_kind, p_kinds)] = p_kind
@@ -62,7 +151,7 @@ RETURN (
 
 -- Locks p_n jobs of a long filter near the head of a scope, which is cheaper than merging many kinds. Returns NULL if
 -- it finds fewer, or if one exceeds its share of p_max_bytes. Ignores pauses.
-CREATE FUNCTION {schema}.lock_head_v1(
+CREATE OR REPLACE FUNCTION {schema}.lock_head_v1(
     p_scope bytea, p_kinds bytea[], p_prefixes bytea[], p_after bytea, p_n bigint, p_max_bytes bigint, p_now bigint
 ) RETURNS tid[] LANGUAGE plpgsql AS $$
 DECLARE
@@ -83,6 +172,11 @@ DECLARE
 BEGIN
     RETURN CASE WHEN cardinality(array_remove(v_rows, NULL)) = p_n THEN v_rows END;
 END $$;
+
+-- A last row with an empty id asks the client to call again. This bounds how long a call holds the scheduler lock, and
+-- commits its work on the lanes, which a timeout would undo.
+CREATE OR REPLACE FUNCTION {schema}.unfinished_claim_v1() RETURNS {schema}.claimed_v1 LANGUAGE sql STABLE
+RETURN json_populate_record(NULL::{schema}.claimed_v1, '{"id": ""}');
 
 -- Leases up to p_n jobs and returns their rows, in order only if scheduled. A call that was already applied returns
 -- those of its jobs that still have that lease. For the settings, see write_v1.
