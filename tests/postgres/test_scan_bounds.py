@@ -112,7 +112,7 @@ def test_a_write_that_was_running_when_the_bound_was_found_is_not_missed(engine,
 
     slow = other.database.transaction(enqueue_slowly)
     enqueue(other, later_jobs)
-    other._tidy()
+    other.tidy()
     assert ids_of(lease(engine)) == ids_of(slow)
 
 
@@ -129,7 +129,7 @@ def test_a_bound_is_dropped_once_its_arrivals_are_deleted(engine, other):
     first = enqueue(other, priority=1)
     enqueue(other)
     other.database.write("INSERT INTO {schema}.arrival (xid, scope, kind) VALUES (1e15, '', 'restored')")
-    other._tidy()
+    other.tidy()
     assert other.database.read("SELECT kind FROM {schema}.arrival") == [(b"mail",)]
     assert ids_of(lease(engine)) == ids_of(first)
 

@@ -65,11 +65,11 @@ class Attempts(EngineBase):
 
         The backlogs of the new jobs in `bounded` are locked and counted first.
         """
-        result, rows = self._commit_rule(rule, now_us, job_ids, keys, bounded)
+        result, rows = self.commit_rule(rule, now_us, job_ids, keys, bounded)
         self.release_dependents(rows.finished_ids())
         return result
 
-    def _commit_rule(
+    def commit_rule(
         self,
         rule: Callable[[WorkingSet], T],
         now_us: int,
@@ -150,7 +150,7 @@ class Attempts(EngineBase):
             cursor: _ReleaseCursor | None = _ReleaseCursor()
             with suppress(CorruptRecord):  # it stays in pending_release until the row is restored
                 while cursor is not None:
-                    cursor, rows = self._commit_rule(partial(_release_page, job_id, cursor), 0, [job_id])
+                    cursor, rows = self.commit_rule(partial(_release_page, job_id, cursor), 0, [job_id])
                     for finished in rows.finished_ids():
                         heapq.heappush(heap, finished)
 

@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from functools import cache
 from secrets import randbits
-from typing import Any
+from typing import Any, TypeVar
 from uuid import UUID
 
 from telha_queue._internal.clock import MAX_TIME_US
@@ -25,6 +25,8 @@ from telha_queue.engines.postgres.write import APPLIED_UNDER_LIMITS, LOST_RACE, 
 from telha_queue.errors import JobError
 from telha_queue.scope import Scope
 
+T = TypeVar("T")
+
 TIDY_WRITES = 1000
 """An engine folds the counts after this many writes, so that they stay cheap to read without a reaper."""
 RECEIPT_MARGIN_SECS = 600
@@ -32,6 +34,9 @@ RECEIPT_MARGIN_SECS = 600
 
 _MAX_LEAD_US = 4_000_000
 """Just under the limit of `write_v1` on how far a time may be ahead of the database's."""
+_INDEXED_PLANS = """
+    SELECT set_config(name, 'off', true)
+    FROM unnest('{enable_seqscan,enable_bitmapscan,enable_sort,enable_incremental_sort,jit}'::text[]) name"""
 _log = logging.getLogger("telha_queue.postgres")
 
 
@@ -85,6 +90,16 @@ class EngineBase(ABC):
         """Delete the timed pauses that have ended, before a statement that reads `pause`."""
         if self._is_migrated():
             self.database.write("SELECT {schema}.end_pauses_v1($1)", (now_us,))
+
+    def _read_usage(self, read: Callable[[], T], now_us: int) -> T:
+        """Run `read` in a snapshot with the planner settings of a lease, which shares the plans of `key_usage_v1`."""
+
+        def work() -> T:
+            self.database.read(_INDEXED_PLANS)
+            return read()
+
+        self._end_pauses(now_us)
+        return self.database.transaction(work, snapshot=True)
 
     def _next_created_at(self, now_us: int, count: int = 1) -> int:
         """Reserve consecutive creation times and return the first."""
@@ -147,7 +162,7 @@ class EngineBase(ABC):
         self._writes_since_tidy += len(write.inserted) + len(write.updated) if result == APPLIED_UNDER_LIMITS else 1
         if self._writes_since_tidy >= TIDY_WRITES and not self.database.in_transaction:
             try:
-                self._tidy(write.now_us)
+                self.tidy(write.now_us)
             except JobError as error:  # the caller's write has succeeded
                 _log.warning("could not fold the job counts; will try again later: %s", error)
 
@@ -160,14 +175,14 @@ class EngineBase(ABC):
             with suppress(JobError):  # the caller's write has succeeded
                 self._settings.renew_if_due(holds_leases)
 
-    def _tidy(self, now_us: int = 0) -> None:
+    def tidy(self, now_us: int = 0) -> None:
         """Fold the count differences and lane updates, and delete expired receipts, old starts and old changes."""
         self._writes_since_tidy = 0
         self.database.write("SELECT true FROM {schema}.tidy_v1()")
         self.database.write("SELECT true FROM {schema}.tidy_scheduler_v1($1)", (now_us,))
         self.trim_changes()
 
-    def _set_aside(self, job_id: bytes, version: int) -> None:
+    def set_aside(self, job_id: bytes, version: int) -> None:
         """Exclude a corrupt row from leasing, reaping and expiry, unless it has changed. Its record is kept."""
         name = UUID(bytes=job_id) if len(job_id) == 16 else job_id.hex()
         _log.error("the record of job %s is unreadable and will be skipped; run `telha fsck`", name)

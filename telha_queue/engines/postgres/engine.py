@@ -1,4 +1,15 @@
-"""The PostgreSQL engine, composed of one class per subject."""
+"""The PostgreSQL engine, composed of six parts. A part uses no other, except through what `EngineBase` declares.
+
+- `HotPaths` changes jobs. It tries one round trip, with `Leasing` for claims, and falls back to `Operations`, which
+  runs the shared rules through `Attempts`.
+- `Reads` finds and lists jobs.
+- `LimitsAndPauses` stores what holds jobs back.
+- `Monitoring` counts jobs and lists workers.
+- `ChangeFeed` numbers and reads changes.
+- `Waits` blocks until a notification arrives.
+
+The SQL functions that they call are in `functions/`, and the tables in `migrations/`.
+"""
 
 from __future__ import annotations
 
@@ -10,21 +21,21 @@ from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import Capabilities
 from telha_queue.engines.postgres.change_feed import ChangeFeed
 from telha_queue.engines.postgres.database import Database
-from telha_queue.engines.postgres.fsck import Fsck
+from telha_queue.engines.postgres.fsck import check_jobs
 from telha_queue.engines.postgres.hot_paths import HotPaths
-from telha_queue.engines.postgres.pauses import Pauses
+from telha_queue.engines.postgres.limits_and_pauses import LimitsAndPauses
+from telha_queue.engines.postgres.monitoring import Monitoring
 from telha_queue.engines.postgres.reads import Reads
-from telha_queue.engines.postgres.scope_names import Scopes
-from telha_queue.engines.postgres.statistics import Statistics
+from telha_queue.engines.postgres.reaping import ReaperPass
 from telha_queue.engines.postgres.waits import Waits
-from telha_queue.engines.postgres.workers import Workers
 from telha_queue.engines.rules import owned_rows
 from telha_queue.engines.rules import settings as setting_rules
 from telha_queue.errors import UnsupportedByEngine
+from telha_queue.job import ReapReport
 from telha_queue.reports import FsckReport, Setting
 
 
-class PostgresEngine(HotPaths, Reads, Statistics, Scopes, Pauses, Workers, ChangeFeed, Fsck, Waits):
+class PostgresEngine(HotPaths, Reads, LimitsAndPauses, Monitoring, ChangeFeed, Waits):
     """Stores jobs in one PostgreSQL schema, which any number of engines may share. See `Engine` for the contract."""
 
     capabilities = Capabilities(durable=True, single_owner=False, networked=True)
@@ -44,9 +55,14 @@ class PostgresEngine(HotPaths, Reads, Statistics, Scopes, Pauses, Workers, Chang
         """See `SettingsCache.observe`."""
         return self._settings.observe()
 
+    def reap_expired(self, now_us: int) -> ReapReport:
+        return ReaperPass(self, self._settings, now_us).run()
+
     def fsck(self, repair: bool) -> FsckReport:
         self._settings.reload_if_stale()
-        return owned_rows.check(self, repair, setting_rules.check(self._settings.stored_rows(), super().fsck(repair)))
+        settings = self._settings.stored_rows()
+        report = check_jobs(self.database, self._config, self._is_migrated(), repair)
+        return owned_rows.check(self, repair, setting_rules.check(settings, report))
 
     def flush(self) -> None:
         self.database.require_open()  # a write is acknowledged only after it has committed

@@ -10,7 +10,6 @@ from uuid import UUID
 
 from telha_queue._internal._codec import decode_record, make_job_id
 from telha_queue.config import QueueConfig
-from telha_queue.engines.postgres.base import EngineBase
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.rows import ROW_COLUMNS, Row, columns_of, read_row
 from telha_queue.errors import CorruptRecord, InvalidScope, UnsupportedVersion
@@ -114,24 +113,21 @@ class _Repair(NamedTuple):
     """The id and version of the job that the repair was derived from. It is skipped if that job has changed."""
 
 
-class Fsck(EngineBase):
-    """The consistency check of `Engine`."""
+def check_jobs(database: Database, config: QueueConfig, has_budgets: bool, repair: bool) -> FsckReport:
+    """Audit the tables in one snapshot. With `repair`, then apply each repair in a transaction of its own."""
+    audit = database.transaction(lambda: _Audit(database, config).run(has_budgets), snapshot=True)
+    repairs = audit.repairs if repair else []
+    repaired = Counter(each.kind for each in repairs if database.transaction(partial(_apply, database, each)))
+    return FsckReport(audit.jobs, dict(audit.found), dict(repaired), tuple(audit.findings))
 
-    def fsck(self, repair: bool) -> FsckReport:
-        has_budgets = self._is_migrated()
-        audit = self.database.transaction(lambda: _Audit(self.database, self._config).run(has_budgets), snapshot=True)
-        repairs = audit.repairs if repair else []
-        repaired = Counter(each.kind for each in repairs if self.database.transaction(partial(self._repair, each)))
-        return FsckReport(audit.jobs, dict(audit.found), dict(repaired), tuple(audit.findings))
 
-    def _repair(self, repair: _Repair) -> bool:
-        database = self.database
-        database.write("SELECT true FROM {schema}.meta FOR UPDATE")  # concurrent repairs would correct a count twice
-        unchanged = "SELECT true FROM {schema}.job WHERE id = $1 AND version = $2 FOR SHARE"
-        if repair.job is not None and not database.write(unchanged, repair.job):
-            return False
-        database.write(repair.sql, repair.params)
-        return True
+def _apply(database: Database, repair: _Repair) -> bool:
+    database.write("SELECT true FROM {schema}.meta FOR UPDATE")  # concurrent repairs would correct a count twice
+    unchanged = "SELECT true FROM {schema}.job WHERE id = $1 AND version = $2 FOR SHARE"
+    if repair.job is not None and not database.write(unchanged, repair.job):
+        return False
+    database.write(repair.sql, repair.params)
+    return True
 
 
 class _Audit:

@@ -32,7 +32,6 @@ from telha_queue.engines.interface import (
 )
 from telha_queue.engines.postgres.backlogs import BacklogNearlyFull
 from telha_queue.engines.postgres.leasing import Claim, Leasing
-from telha_queue.engines.postgres.operations import Operations
 from telha_queue.engines.postgres.working_set import WorkingSet
 from telha_queue.engines.postgres.write import Write
 from telha_queue.engines.rules.updates import endings, fenced, fenced_many, update, with_result
@@ -44,7 +43,7 @@ _COMPLETE = Command(Operation.COMPLETE)
 _COMPLETE_LATE = Command(Operation.COMPLETE, accept_late=True)
 
 
-class HotPaths(Leasing, Operations):
+class HotPaths(Leasing):
     """The operations that run for every job. See `Engine` for the contract of each public method."""
 
     def enqueue(self, scope: bytes, job: NewJob, now_us: int) -> JobRecord:

@@ -180,7 +180,7 @@ class Leasing(Operations):
                 leased.append(read_row(values, self))
             except (CorruptRecord, UnsupportedVersion):
                 with suppress(JobError):  # the other jobs are leased, and the reaper will find this one
-                    self._set_aside(*values[:2])
+                    self.set_aside(*values[:2])
         self._leases.update(leased)
         self._renew_requests(leased, claim.now_us, bool(leased))
         self._claim_bounds.count_leased((claim.scope, claim.kinds), len(rows))

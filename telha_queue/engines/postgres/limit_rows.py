@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from telha_queue.engines.interface import LimitKey, LimitSpec, OverrideSpec
+from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.filters import kind_bounds
 from telha_queue.scope import SCOPE_BYTES
 
@@ -33,6 +34,15 @@ def read_limit(values: Sequence[Any]) -> LimitSpec:
     if kinds is not None:
         kinds = tuple((kind[1:].decode(errors="replace"), kind.startswith(b"=")) for kind in kinds)
     return LimitSpec(name.decode(errors="replace"), scope, kinds, *rules)
+
+
+def stored_limits(database: Database, is_migrated: bool) -> list[LimitSpec]:
+    """Return every limit, in name order. Schema 2 has no budgets."""
+    if is_migrated:
+        query = f"SELECT {LIMIT_COLUMNS}, cost_count, cost_us FROM {{schema}}.job_limit {BUDGET_JOIN} ORDER BY name"
+    else:
+        query = f"SELECT {LIMIT_COLUMNS} FROM {{schema}}.job_limit ORDER BY name"
+    return [read_limit(values) for values in database.read(query)]
 
 
 def read_key(by: str, key: bytes) -> LimitKey:

@@ -2,15 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from typing import TypeVar
-
 from telha_queue.engines.interface import KeyUsages, LimitBlocks
 from telha_queue.engines.postgres import schema_2
+from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.limit_rows import read_key, read_override
-from telha_queue.engines.postgres.limits import Limits
-
-T = TypeVar("T")
 
 _USAGE = """
     WITH spec AS (
@@ -72,47 +67,19 @@ _BLOCKS = """
     SELECT limit_name, reason, until, substr(other, 10)
     FROM {schema}.job j, {schema}.job_blocks_v1(place, false, $3, NULL) WITH ORDINALITY b
     WHERE id = $2 AND (j.scope = $1 AND state = 0) IS TRUE ORDER BY ordinality"""
-_INDEXED_PLANS = """
-    SELECT set_config(name, 'off', true)
-    FROM unnest('{enable_seqscan,enable_bitmapscan,enable_sort,enable_incremental_sort,jit}'::text[]) name"""
 
 
-class LimitUsage(Limits):
-    """Implements `Engine.limit_usage` and `Engine.blocking_limits`."""
+def key_usages(database: Database, is_migrated: bool, name: str, max_keys: int, now_us: int) -> KeyUsages:
+    """See `Engine.limit_usage`. Requires a transaction."""
+    database.read("SELECT set_config('jit', 'off', true)")
+    rows = database.read(_USAGE if is_migrated else schema_2.USAGE, (name.encode(), max_keys, now_us))
+    return [
+        (*read_key(by, key), running, starts, cost, waiting, oversized, until, read_override(name, by, key, own))
+        for by, key, running, starts, cost, waiting, oversized, until, *own in rows
+    ]
 
-    def limit_usage(self, name: str, max_keys: int, now_us: int) -> KeyUsages:
-        def read() -> KeyUsages:
-            self.database.read("SELECT set_config('jit', 'off', true)")
-            rows = self.database.read(
-                _USAGE if self._is_migrated() else schema_2.USAGE, (name.encode(), max_keys, now_us)
-            )
-            return [
-                (
-                    *read_key(by, key),
-                    running,
-                    starts,
-                    cost,
-                    waiting,
-                    oversized,
-                    until,
-                    read_override(name, by, key, own),
-                )
-                for by, key, running, starts, cost, waiting, oversized, until, *own in rows
-            ]
 
-        return self.database.transaction(read, snapshot=True)
-
-    def blocking_limits(self, scope: bytes, job_id: bytes, now_us: int) -> LimitBlocks:
-        query = _BLOCKS if self._is_migrated() else schema_2.BLOCKS
-        rows = self._read_usage(lambda: self.database.read(query, (scope, job_id, now_us)), now_us)
-        return [(name.decode(errors="replace"), reason, until_us, other) for name, reason, until_us, other in rows]
-
-    def _read_usage(self, read: Callable[[], T], now_us: int) -> T:
-        """Run `read` in a snapshot with the planner settings of a lease, which shares the plans of `key_usage_v1`."""
-
-        def work() -> T:
-            self.database.read(_INDEXED_PLANS)
-            return read()
-
-        self._end_pauses(now_us)
-        return self.database.transaction(work, snapshot=True)
+def job_blocks(database: Database, is_migrated: bool, scope: bytes, job_id: bytes, now_us: int) -> LimitBlocks:
+    """See `Engine.blocking_limits`. Requires the planner settings of a lease."""
+    rows = database.read(_BLOCKS if is_migrated else schema_2.BLOCKS, (scope, job_id, now_us))
+    return [(name.decode(errors="replace"), reason, until_us, other) for name, reason, until_us, other in rows]

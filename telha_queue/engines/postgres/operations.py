@@ -14,8 +14,8 @@ from telha_queue.engines.interface import (
     Outcomes,
     TransactionResult,
 )
+from telha_queue.engines.postgres.attempts import Attempts
 from telha_queue.engines.postgres.backlogs import BacklogNearlyFull
-from telha_queue.engines.postgres.reaping import Reaping
 from telha_queue.engines.postgres.reserved_slots import free_slots
 from telha_queue.engines.postgres.working_set import WorkingSet
 from telha_queue.engines.rules import enqueue, retention, updates
@@ -26,7 +26,7 @@ from telha_queue.job import BATCH_REFERENCE_PREFIX, JobRecord, unpack_ids
 from telha_queue.model.transitions import Command, Operation
 
 
-class Operations(Reaping):
+class Operations(Attempts):
     """See `Engine` for the contract of each method."""
 
     def enqueue_with_rules(

@@ -2,13 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from struct import Struct
 from typing import Any
 
+BOOLEAN, BYTEA, BIGINT = 16, 17, 20  # type OIDs
+
+_ANY_USER_TYPE = 16384
+"""User-defined types have no stable OIDs, so since version 14 the server does not compare those of array elements."""
+
 _TEXT, _BINARY = 0, 1
-_BYTEA_OID = 17
 _array_header = Struct("!5i").pack  # dimensions, flags, element type, length, lower bound
+_pair = Struct("!ii").pack  # an element's size and field count, or a field's type and size
+_bigint = Struct("!iiq").pack
+_boolean = Struct("!ii?").pack
 _length = Struct("!i").pack
 _NULL = _length(-1)
 
@@ -46,7 +53,29 @@ def _array(items: Sequence[Any]) -> tuple[bytes, int]:
 def bytea_array(items: Sequence[bytes | None]) -> bytes:
     """Return a `bytea[]` in the binary format, which can be passed as a parameter without being encoded again."""
     elements = [_NULL if item is None else _length(len(item)) + item for item in items]
-    return _array_header(1, 0, _BYTEA_OID, len(items), 1) + b"".join(elements)
+    return _array_header(1, 0, BYTEA, len(items), 1) + b"".join(elements)
+
+
+def array_of(elements: Sequence[bytes]) -> bytes | None:
+    """Join packed composite values into a binary array. Returns None if there are none."""
+    return _array_header(1, 0, _ANY_USER_TYPE, len(elements), 1) + b"".join(elements) if elements else None
+
+
+def pack_rows(rows: Collection[Sequence[Any]], *types: int) -> bytes | None:
+    """Pack rows whose fields have the given types. Returns None if there are none."""
+    elements = []
+    for row in rows:
+        fields = b"".join(map(_field, types, row))
+        elements.append(_pair(len(fields) + 4, len(types)) + fields)
+    return array_of(elements)
+
+
+def _field(oid: int, value: Any) -> bytes:
+    if value is None:
+        return _pair(oid, -1)
+    if oid == BYTEA:
+        return _pair(oid, len(value)) + bytes(value)
+    return _bigint(oid, 8, value) if oid == BIGINT else _boolean(oid, 1, value)
 
 
 def _quoted(text: str) -> bytes:

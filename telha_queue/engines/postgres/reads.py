@@ -1,22 +1,25 @@
-"""Reading jobs, payloads, results and application data."""
+"""Reading jobs, payloads, results and application data, and the names from which scope keys were derived."""
 
 from __future__ import annotations
 
 import builtins
+import math
+import time
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
+from functools import cached_property, partial
 from typing import Any
 from uuid import UUID
 
 from telha_queue._internal._codec import prefix_successor
-from telha_queue.engines.interface import JobRecords, Kinds
-from telha_queue.engines.postgres.base import placeholders
+from telha_queue.engines.interface import JobRecords, Kinds, ScopeNames
+from telha_queue.engines.postgres.base import EngineBase, placeholders
 from telha_queue.engines.postgres.filters import kind_bounds
 from telha_queue.engines.postgres.ready_jobs import ReadyJobs
 from telha_queue.engines.postgres.rows import ROW_COLUMNS, read_row
-from telha_queue.errors import CorruptRecord, JobNotFound
+from telha_queue.errors import CorruptRecord, JobError, JobNotFound
 from telha_queue.job import FINISHED_STATES, ID_BYTES, JobRecord, JobState, id_range, position_at
-from telha_queue.scope import SCOPE_BYTES
+from telha_queue.scope import SCOPE_BYTES, Scope, scope_as_stored, warn_if_lookalike
 
 _AFTER_ALL_PLACES = b"\xff" * 26
 _BY_ID = f"SELECT {ROW_COLUMNS} FROM {{schema}}.job WHERE id = $1 AND scope = coalesce($2, scope)"
@@ -44,9 +47,18 @@ _DATA_PAGE = """
         WINDOW so_far AS (ORDER BY key ROWS UNBOUNDED PRECEDING) ORDER BY key LIMIT $3
     ) page WHERE n = 1 OR bytes <= $4 ORDER BY key"""
 
+_MAX_CACHED_SCOPES = 16_384
+_UNNAMED_SECS = 1.0
+"""How long the absence of a name is cached. Another process may store one at any time."""
 
-class Reads(ReadyJobs):
-    """The lookups and listings of `Engine`."""
+_STORE_NAME = "INSERT INTO {schema}.scope VALUES ($1, $2) ON CONFLICT (scope) DO UPDATE SET name = excluded.name"
+_SCOPES = """
+    SELECT DISTINCT scope, name FROM {schema}.list_scopes_v1() used(scope) LEFT JOIN {schema}.scope USING (scope)
+    ORDER BY scope"""
+
+
+class Reads(EngineBase):
+    """The lookups and listings of `Engine`, and the names of scopes."""
 
     def get(self, scope: bytes | None, job_id: bytes) -> JobRecord:
         for values in self.database.read(_BY_ID, (job_id, scope)):
@@ -77,12 +89,18 @@ class Reads(ReadyJobs):
                 rows = self.database.read(sql, (*filters, *position, wanted))
             else:
                 place = position[2] if position[1] == JobState.PENDING else _AFTER_ALL_PLACES
-                rows = self._ready_page(scope, kinds, group, ready_at_us, (position[0], place), wanted)
+                ready = ReadyJobs(self.database, self._is_migrated(), ready_at_us)
+                page = partial(ready.page, scope, kinds, group, (position[0], place), wanted)
+                rows = self._read_usage(page, ready_at_us)
             jobs += self._intact_jobs(row[3:] for row in rows)
             if len(rows) < wanted:
                 break
             position = rows[-1][:3]
         return jobs
+
+    def ready_counts(self, scope: bytes | None, kinds: Kinds, now_us: int) -> dict[str, int]:
+        ready = ReadyJobs(self.database, self._is_migrated(), now_us)
+        return self._read_usage(partial(ready.counts, scope, kinds), now_us)
 
     def list_newest(
         self, scope: bytes | None, state: JobState, archived: bool, since_us: int, before: bytes, limit: int
@@ -117,6 +135,24 @@ class Reads(ReadyJobs):
     def data_scan(self, prefix: bytes, after: bytes, limit: int, max_bytes: int) -> builtins.list[tuple[bytes, bytes]]:
         return self.database.read(_DATA_PAGE, (max(prefix, after + b"\0"), prefix_successor(prefix), limit, max_bytes))
 
+    def set_scope_name(self, scope: bytes, name: str) -> None:
+        if self._read_scope(scope).name != name:
+            warn_if_lookalike(name, self._read_scope)
+            self.database.write(_STORE_NAME, (scope, name.encode()))
+        self._cache_scope(scope_as_stored(scope, name))
+
+    def scope_of(self, scope: bytes) -> Scope:
+        cached = self._scope_cache.get(scope)
+        if cached is not None and time.monotonic() < cached[1]:
+            return cached[0]
+        try:
+            return self._cache_scope(self._read_scope(scope) if _may_have_name(scope) else Scope(scope))
+        except JobError:  # for example, the queue is closed; the key alone still identifies the scope
+            return Scope(scope)
+
+    def scopes(self) -> ScopeNames:
+        return [(scope, name and name.decode(errors="replace")) for scope, name in self.database.read(_SCOPES)]
+
     def _load_blob(self, job_id: bytes, *, is_result: bool) -> bytes:
         rows = self.database.read(_BLOB, (job_id, is_result))
         if not rows:
@@ -141,3 +177,24 @@ class Reads(ReadyJobs):
         for values in rows:
             with suppress(CorruptRecord):
                 yield read_row(values, self).job
+
+    @cached_property
+    def _scope_cache(self) -> dict[bytes, tuple[Scope, float]]:
+        """Scopes by key, each with the monotonic time at which the entry expires."""
+        return {}
+
+    def _cache_scope(self, scope: Scope) -> Scope:
+        if len(self._scope_cache) >= _MAX_CACHED_SCOPES:
+            self._scope_cache.clear()
+        may_change = scope.name is None and _may_have_name(scope.key)
+        self._scope_cache[scope.key] = scope, time.monotonic() + _UNNAMED_SECS if may_change else math.inf
+        return scope
+
+    def _read_scope(self, scope: bytes) -> Scope:
+        rows = self.database.read("SELECT name FROM {schema}.scope WHERE scope = $1", (scope,))
+        return scope_as_stored(scope, rows[0][0].decode(errors="replace") if rows else None)
+
+
+def _may_have_name(scope: bytes) -> bool:
+    """Whether the key has the form of a named scope's: a UUIDv5, then zeros."""
+    return not any(scope[16:]) and UUID(bytes=scope[:16]).version == 5

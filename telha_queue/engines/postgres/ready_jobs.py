@@ -7,18 +7,23 @@ lane, so it does not read the backlog of a saturated key.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from math import inf
 from typing import Any
 
 from telha_queue.engines.interface import Kinds, LimitKey, LimitSpec
 from telha_queue.engines.postgres import schema_2
+from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.filters import kind_bounds
-from telha_queue.engines.postgres.lease_replay import Candidates, Lane, LimitState, replay_lease, room_of
-from telha_queue.engines.postgres.limit_rows import OVERRIDE_NUMBERS, key_bytes, read_key, read_override
-from telha_queue.engines.postgres.limit_usage import LimitUsage
+from telha_queue.engines.postgres.limit_rows import OVERRIDE_NUMBERS, key_bytes, read_key, read_override, stored_limits
 from telha_queue.engines.postgres.rows import ID_AT, PLACE_AT, ROW_COLUMNS
-from telha_queue.engines.rules.budgets import Level, level_of
-from telha_queue.engines.rules.limits import with_override
+from telha_queue.engines.rules.budgets import Budget, Call, Contender, Flow, Level, level_of
+from telha_queue.engines.rules.limits import limit_key, matches_kind, with_override
+
+Lane = tuple[bytes, str, str | None]
+"""A scope, kind and group. Plain tuples are cheap to build, and the garbage collector stops tracking them."""
+Candidates = dict[bytes, Lane]
+"""The places and lanes of due, unpaused jobs, in lease order."""
 
 _PLACE_BYTES = ID_AT - PLACE_AT + 16
 
@@ -96,101 +101,185 @@ _COSTS = "SELECT id, cost FROM {schema}.job_cost WHERE id = ANY ($1::bytea[])"
 _ROWS = f"SELECT scope, state, place, {ROW_COLUMNS} FROM {{schema}}.job WHERE id = ANY ($1::bytea[]) ORDER BY 1, 3"
 
 
-class ReadyJobs(LimitUsage):
-    """Implements `Engine.ready_counts` and the ready filter of `Engine.list`."""
+class _LimitState:
+    """The settings and the usage of the keys of one limit. The caller fills them in."""
 
-    def ready_counts(self, scope: bytes | None, kinds: Kinds, now_us: int) -> dict[str, int]:
-        def read() -> dict[str, int]:
-            counts = Counter(kind for _, (_, kind, _) in self._allowed_jobs(scope, kinds, now_us))
-            for kind, count in self.database.read(_UNLIMITED_COUNTS, (scope, kind_bounds(kinds), now_us)):
-                counts[kind.decode(errors="replace")] += count
-            return {kind: count for kind, count in sorted(counts.items()) if count}
+    def __init__(self, spec: LimitSpec, lanes: Iterable[Lane], requeued: dict[LimitKey, list[bytes]]) -> None:
+        self.spec = spec
+        self.keys = {lane: key for lane in lanes if (key := limit_key(spec, *lane))}
+        self.requeued = requeued
+        """The places of an ordered key's holder and of the job that would succeed it."""
+        self.room = dict.fromkeys(self.keys.values(), _room_of(spec, 0, 0))
+        """How many more jobs each key may start."""
+        self.overridden: dict[LimitKey, LimitSpec] = {}
+        self.spent: dict[LimitKey, int] = {}
 
-        return self._read_usage(read, now_us)
+    def spec_of(self, key: LimitKey) -> LimitSpec:
+        return self.overridden.get(key, self.spec)
 
-    def _ready_page(
-        self, scope: bytes | None, kinds: Kinds, group: str | None, now_us: int, after: tuple[bytes, bytes], size: int
+    def holder(self, lane: Lane) -> bytes | None:
+        return places[0] if (key := self.keys.get(lane)) and (places := self.requeued.get(key)) else None
+
+    def allows(self, place: bytes, lane: Lane) -> bool:
+        """Whether a job passes every rule but the budget."""
+        key = self.keys.get(lane)
+        return not key or (self.room[key] > 0 and (key not in self.requeued or self.holder(lane) in (None, place)))
+
+    def take(self, lane: Lane) -> None:
+        if key := self.keys.get(lane):
+            self.room[key] -= 1
+            if self.requeued.get(key):
+                del self.requeued[key][0]
+
+
+class ReadyJobs:
+    """The jobs that are ready at one time. Requires a snapshot with the planner settings of a lease."""
+
+    def __init__(self, database: Database, is_migrated: bool, now_us: int) -> None:
+        self._database = database
+        self._is_migrated = is_migrated
+        self._now_us = now_us
+
+    def counts(self, scope: bytes | None, kinds: Kinds) -> dict[str, int]:
+        """See `Engine.ready_counts`."""
+        counts = Counter(kind for _, (_, kind, _) in self._allowed_jobs(scope, kinds))
+        for kind, count in self._database.read(_UNLIMITED_COUNTS, (scope, kind_bounds(kinds), self._now_us)):
+            counts[kind.decode(errors="replace")] += count
+        return {kind: count for kind, count in sorted(counts.items()) if count}
+
+    def page(
+        self, scope: bytes | None, kinds: Kinds, group: str | None, after: tuple[bytes, bytes], size: int
     ) -> list[tuple[Any, ...]]:
         """Return the scope, state, place and `ROW_COLUMNS` of the ready jobs after a scope and place."""
-        parameters = scope, kind_bounds(kinds), now_us, group and group.encode(), *after, size
+        parameters = scope, kind_bounds(kinds), self._now_us, group and group.encode(), *after, size
+        positions = self._database.read(_UNLIMITED_PAGE, parameters)
+        for place, (job_scope, _, job_group) in self._allowed_jobs(scope, kinds):
+            if group in (None, job_group) and (job_scope, place) > after:
+                positions.append((job_scope, place))
+        return self._database.read(_ROWS, ([_id_at(place) for _, place in sorted(positions)[:size]],))
 
-        def read() -> list[tuple[Any, ...]]:
-            positions = self.database.read(_UNLIMITED_PAGE, parameters)
-            for place, (job_scope, _, job_group) in self._allowed_jobs(scope, kinds, now_us):
-                if group in (None, job_group) and (job_scope, place) > after:
-                    positions.append((job_scope, place))
-            return self.database.read(_ROWS, ([_id_at(place) for _, place in sorted(positions)[:size]],))
-
-        return self._read_usage(read, now_us)
-
-    def _allowed_jobs(self, scope: bytes | None, kinds: Kinds, now_us: int) -> Iterable[tuple[bytes, Lane]]:
+    def _allowed_jobs(self, scope: bytes | None, kinds: Kinds) -> Iterable[tuple[bytes, Lane]]:
         """Return the places and lanes of the ready jobs that a limit applies to."""
-        specs = [spec for spec in self.limits() if spec.restricts_leases]
+        specs = [spec for spec in stored_limits(self._database, self._is_migrated) if spec.restricts_leases]
         if not specs:
             return ()
         requeued = {spec.name: self._by_key(spec, _HOLDERS) if spec.ordered else {} for spec in specs}
         holders = [_id_at(places[0]) for by_key in requeued.values() for places in by_key.values()]
         if levels := {level_of(spec) for spec in specs if spec.cost_count}:
             # A budget also keeps room for jobs that the filter does not match.
-            jobs = self._candidates(None if Level.QUEUE in levels else scope, None, holders, now_us)
-            by_id: dict[bytes, int] = dict(self.database.read(_COSTS, ([*map(_id_at, jobs)],)))
+            jobs = self._candidates(None if Level.QUEUE in levels else scope, None, holders)
+            by_id: dict[bytes, int] = dict(self._database.read(_COSTS, ([*map(_id_at, jobs)],)))
             costs = {place: by_id.get(_id_at(place), 1) for place in jobs}
         else:
-            jobs, costs = self._candidates(scope, kinds, holders, now_us), {}
+            jobs, costs = self._candidates(scope, kinds, holders), {}
         lanes = dict.fromkeys(jobs.values())
-        limits = [LimitState(spec, lanes, requeued[spec.name]) for spec in specs]
+        limits = [_LimitState(spec, lanes, requeued[spec.name]) for spec in specs]
         for limit in limits:
-            self._load_usage(limit, now_us)
-        return replay_lease(limits, jobs, costs, scope, kinds)
+            self._load_usage(limit)
+        return _replay_lease(limits, jobs, costs, scope, kinds)
 
-    def _candidates(self, scope: bytes | None, kinds: Kinds, holders: list[bytes], now_us: int) -> Candidates:
+    def _candidates(self, scope: bytes | None, kinds: Kinds, holders: list[bytes]) -> Candidates:
         """Return the due jobs that a lease could reach."""
-        parameters = scope, kind_bounds(kinds), now_us
-        rows = self.database.read(_LANE_HEADS if self._is_migrated() else schema_2.LANE_HEADS, parameters)
+        parameters = scope, kind_bounds(kinds), self._now_us
+        rows = self._database.read(_LANE_HEADS if self._is_migrated else schema_2.LANE_HEADS, parameters)
         jobs: Candidates = {}
-        for job_scope, stored_kind, heads in rows + self.database.read(_OTHER_CANDIDATES, (*parameters, holders)):
+        for job_scope, stored_kind, heads in rows + self._database.read(_OTHER_CANDIDATES, (*parameters, holders)):
             kind = stored_kind.decode(errors="replace")
             for head in heads:
                 jobs[head[:_PLACE_BYTES]] = job_scope, kind, head[_PLACE_BYTES:].decode(errors="replace") or None
         return {place: jobs[place] for place in sorted(jobs)}
 
-    def _load_usage(self, limit: LimitState, now_us: int) -> None:
+    def _load_usage(self, limit: _LimitState) -> None:
         """Read the settings and the usage of a limit's keys."""
-        spec, keys, is_migrated = limit.spec, [*limit.room], self._is_migrated()
+        spec, keys = limit.spec, [*limit.room]
         cooling = set()
-        for stored, is_cooling, *numbers in self._key_settings(spec, keys, now_us) if is_migrated else ():
+        for stored, is_cooling, *numbers in self._key_settings(spec, keys) if self._is_migrated else ():
             key = read_key(spec.by, stored)
             limit.overridden[key] = with_override(spec, read_override(spec.name, spec.by, stored, numbers))
             if is_cooling:
                 cooling.add(key)
-        running = self._by_key(spec, _SLOTS if is_migrated else schema_2.SLOTS, now_us) if spec.running else {}
-        starts = self._by_key(spec, _STARTS, now_us - spec.rate_us) if spec.rate_us else {}
+        slots = _SLOTS if self._is_migrated else schema_2.SLOTS
+        running = self._by_key(spec, slots, self._now_us) if spec.running else {}
+        starts = self._by_key(spec, _STARTS, self._now_us - spec.rate_us) if spec.rate_us else {}
         windows = {key: own.rate_us for key, own in limit.overridden.items() if own.rate_us != spec.rate_us}
-        starts |= self._in_windows(spec, _OWN_STARTS, windows, now_us)
+        starts |= self._in_windows(spec, _OWN_STARTS, windows)
         for key in limit.room.keys() & {*limit.overridden, *running, *starts}:
-            room = room_of(limit.spec_of(key), running.get(key, 0), starts.get(key, 0))
+            room = _room_of(limit.spec_of(key), running.get(key, 0), starts.get(key, 0))
             limit.room[key] = 0 if key in cooling else room
         if spec.cost_count:
-            limit.spent = self._in_windows(spec, _SPENT, {key: limit.spec_of(key).cost_us for key in keys}, now_us)
+            limit.spent = self._in_windows(spec, _SPENT, {key: limit.spec_of(key).cost_us for key in keys})
 
-    def _key_settings(self, limit: LimitSpec, keys: list[LimitKey], now_us: int) -> list[tuple[Any, ...]]:
+    def _key_settings(self, limit: LimitSpec, keys: list[LimitKey]) -> list[tuple[Any, ...]]:
         """Return the settings of at least these keys. Reads all those of the limit unless they outnumber the keys."""
-        parameters = limit.name.encode(), now_us
-        rows = self.database.read(_FIRST_SETTINGS, (*parameters, len(keys) + 1))
+        parameters = limit.name.encode(), self._now_us
+        rows = self._database.read(_FIRST_SETTINGS, (*parameters, len(keys) + 1))
         if len(rows) <= len(keys):
             return rows
-        return self.database.read(_SETTINGS_OF_KEYS, (*parameters, [*map(key_bytes, keys)]))
+        return self._database.read(_SETTINGS_OF_KEYS, (*parameters, [*map(key_bytes, keys)]))
 
-    def _in_windows(
-        self, limit: LimitSpec, query: str, windows_us: dict[LimitKey, int | None], now_us: int
-    ) -> dict[LimitKey, Any]:
-        after_us = [now_us - (window_us or 0) for window_us in windows_us.values()]
+    def _in_windows(self, limit: LimitSpec, query: str, windows_us: dict[LimitKey, int | None]) -> dict[LimitKey, Any]:
+        after_us = [self._now_us - (window_us or 0) for window_us in windows_us.values()]
         return self._by_key(limit, query, [*map(key_bytes, windows_us)], after_us) if windows_us else {}
 
     def _by_key(self, limit: LimitSpec, query: str, *parameters: object) -> dict[LimitKey, Any]:
-        rows = self.database.read(query, (limit.name.encode(), *parameters))
+        rows = self._database.read(query, (limit.name.encode(), *parameters))
         return {read_key(limit.by, key): value for key, value in rows}
 
 
 def _id_at(place: bytes) -> bytes:
     return place[ID_AT - PLACE_AT :]
+
+
+def _room_of(spec: LimitSpec, running: int, starts: int) -> float:
+    """Return how many more jobs `running` and `rate` allow a key with this usage."""
+    return min((spec.running or inf) - running, (spec.rate_count or inf) - starts)
+
+
+def _replay_lease(
+    limits: list[_LimitState], jobs: Candidates, costs: dict[bytes, int], scope: bytes | None, kinds: Kinds
+) -> Iterator[tuple[bytes, Lane]]:
+    """Yield the jobs that an unbounded lease in priority order would return, as `schedule_v1` would run it.
+
+    `limits` must be sorted by name. `costs` maps each place to its job's cost, and may be empty without budgets.
+    """
+    call = Call.PRIORITY if scope is None else Call.SCOPED
+    budgets: dict[Lane, list[Budget]] = {}
+
+    def contender(place: bytes, lane: Lane) -> Contender:
+        return Contender(place, lane[0], lane[1], costs[place])
+
+    def awaits_holder(job: Contender) -> bool:
+        return any(limit.holder(jobs[job.place]) not in (None, job.place) for limit in limits)
+
+    def spend(place: bytes, lane: Lane) -> bool:
+        job, is_holder = contender(place, lane), any(limit.holder(lane) for limit in limits)
+        if is_admitted := all(budget.admits(job, call, is_holder) for budget in budgets[lane]):
+            for budget in budgets[lane]:
+                budget.take(job)
+        return is_admitted
+
+    budgeted = sorted((limit for limit in limits if limit.spec.cost_count), key=lambda limit: level_of(limit.spec))
+    for limit in budgeted:
+        sizes = {lane: limit.spec_of(key).cost_count or 0 for lane, key in limit.keys.items()}
+        jobs = {place: lane for place, lane in jobs.items() if costs[place] <= sizes.get(lane, inf)}
+    for limit in budgeted:
+        waiting: dict[LimitKey, dict[Flow, list[Contender]]] = {key: {} for key in limit.room}
+        for place, lane in jobs.items():
+            if key := limit.keys.get(lane):
+                waiting[key].setdefault(lane[:2], []).append(contender(place, lane))
+        own = {key: Budget(limit.spec_of(key), limit.spent[key], waiting[key], awaits_holder) for key in waiting}
+        for lane, key in limit.keys.items():
+            budgets.setdefault(lane, []).append(own[key])
+    for place, lane in jobs.items():
+        for limit in limits:  # not all(), because a generator for each job is slow
+            if not limit.allows(place, lane):
+                break
+        else:
+            if (
+                scope in (None, lane[0])
+                and matches_kind(lane[1], kinds)
+                and (lane not in budgets or spend(place, lane))
+            ):
+                for limit in limits:
+                    limit.take(lane)
+                yield place, lane

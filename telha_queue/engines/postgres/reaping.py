@@ -8,6 +8,7 @@ from itertools import product
 from typing import TypeVar
 
 from telha_queue.engines.postgres.attempts import Attempts
+from telha_queue.engines.postgres.settings import SettingsCache
 from telha_queue.engines.postgres.working_set import PAGE_JOBS, WorkingSet
 from telha_queue.engines.rules import retention, updates
 from telha_queue.job import FINISHED_STATES, DeadJob, JobState, ReapReport
@@ -35,19 +36,24 @@ _AWAITED = _CANDIDATES.format(f"{_FINISHED} AND {_MAY_BE_AWAITED}", "random()")
 _PENDING_RELEASES = "SELECT id FROM {schema}.pending_release WHERE id > $1 ORDER BY id LIMIT $2"
 
 
-class Reaping(Attempts):
-    """Implements `Engine.reap_expired`."""
+class ReaperPass:
+    """One call of `Engine.reap_expired`."""
 
-    def reap_expired(self, now_us: int) -> ReapReport:
+    def __init__(self, engine: Attempts, settings: SettingsCache, now_us: int) -> None:
+        self._engine = engine
+        self._settings = settings
+        self._now_us = now_us
+
+    def run(self) -> ReapReport:
         self._settings.reload_if_stale()
-        reclaimed, dead, corrupt = self._reclaim_leases(now_us)
-        expired = sum(self._sweep(updates.expire, self._scan(_EXPIRED, now_us), now_us))
+        reclaimed, dead, corrupt = self._reclaim_leases()
+        expired = sum(self._sweep(updates.expire, self._scan(_EXPIRED, self._now_us)))
         self._finish_releases()
-        archived, purged = self._apply_retention(now_us)
-        self._tidy(now_us)
+        archived, purged = self._apply_retention()
+        self._engine.tidy(self._now_us)
         return ReapReport(reclaimed, len(dead), tuple(dead), corrupt, expired, archived, purged)
 
-    def _reclaim_leases(self, now_us: int) -> tuple[int, list[DeadJob], int]:
+    def _reclaim_leases(self) -> tuple[int, list[DeadJob], int]:
         """Return how many jobs are pending again, the jobs that died, and how many corrupt rows were found."""
         corrupt: set[bytes] = set()
 
@@ -55,27 +61,27 @@ class Reaping(Attempts):
             corrupt.update(rows.corrupt)
             return updates.reap(rows, job_ids, now_us)
 
-        overdue = self._scan(_OVERDUE, now_us - round(self._config.lease_grace_secs * 1_000_000))
-        pages = list(self._sweep(reap, overdue, now_us))
+        overdue = self._scan(_OVERDUE, self._now_us - round(self._settings.config.lease_grace_secs * 1_000_000))
+        pages = list(self._sweep(reap, overdue))
         return sum(reclaimed for reclaimed, _ in pages), [job for _, dead in pages for job in dead], len(corrupt)
 
     def _finish_releases(self) -> None:
         """Release the dependents left by this pass, by applications' transactions and by interrupted calls."""
         after = b""
         while job_ids := self._select_ids(_PENDING_RELEASES, after, SCAN_JOBS):
-            self.release_dependents(job_ids)
+            self._engine.release_dependents(job_ids)
             after = job_ids[-1]
 
-    def _apply_retention(self, now_us: int) -> tuple[int, int]:
+    def _apply_retention(self) -> tuple[int, int]:
         def retire(rows: WorkingSet, job_ids: Sequence[bytes], now_us: int) -> tuple[int, int]:
             self._settings.reload_if_stale()  # a pass over a backlog is long
-            return retention.apply(rows, self._config, job_ids, now_us)
+            return retention.apply(rows, self._settings.config, job_ids, now_us)
 
-        pages = list(self._sweep(retire, self._retention_candidates(now_us), now_us))
+        pages = list(self._sweep(retire, self._retention_candidates()))
         return sum(archived for archived, _ in pages), sum(purged for _, purged in pages)
 
-    def _retention_candidates(self, now_us: int) -> Iterator[list[bytes]]:
-        archive_cutoff_us, purge_cutoff_us = retention.cutoffs_us(self._config, now_us)
+    def _retention_candidates(self) -> Iterator[list[bytes]]:
+        archive_cutoff_us, purge_cutoff_us = retention.cutoffs_us(self._settings.config, self._now_us)
         if purge_cutoff_us >= 0:
             for is_archived, state in product((True, False), FINISHED_STATES):
                 job_ids = self._select_ids(_PURGEABLE, purge_cutoff_us, SCAN_JOBS, is_archived, int(state))
@@ -98,20 +104,20 @@ class Reaping(Attempts):
             previous = job_ids
 
     def _sweep(
-        self, rule: Callable[[WorkingSet, Sequence[bytes], int], T], batches: Iterator[list[bytes]], now_us: int
+        self, rule: Callable[[WorkingSet, Sequence[bytes], int], T], batches: Iterator[list[bytes]]
     ) -> Iterator[T]:
         """Apply a rule to jobs, one page per write, and yield its results. Corrupt rows are set aside."""
 
         def apply(job_ids: list[bytes], rows: WorkingSet) -> T:
-            return rule(rows, [job_id for job_id in job_ids if job_id not in rows.corrupt], now_us)
+            return rule(rows, [job_id for job_id in job_ids if job_id not in rows.corrupt], self._now_us)
 
         for batch in batches:
             for start in range(0, len(batch), PAGE_JOBS):
                 page = batch[start : start + PAGE_JOBS]
-                result, rows = self._commit_rule(partial(apply, page), now_us, page)
+                result, rows = self._engine.commit_rule(partial(apply, page), self._now_us, page)
                 for job_id, (version, _) in rows.corrupt.items():
-                    self._set_aside(job_id, version)
+                    self._engine.set_aside(job_id, version)
                 yield result
 
     def _select_ids(self, query: str, *params: object) -> list[bytes]:
-        return [row[0] for row in self.database.read(query, params, is_large=True)]
+        return [row[0] for row in self._engine.database.read(query, params, is_large=True)]

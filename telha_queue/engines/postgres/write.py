@@ -9,7 +9,7 @@ from typing import Any
 from telha_queue._internal._postgres import COMPLETIONS as COMPLETIONS
 from telha_queue._internal._postgres import FAILURES as FAILURES
 from telha_queue._internal._postgres import JobWrites
-from telha_queue.engines.postgres.arrays import BIGINT, BOOLEAN, BYTEA, array_of, pack_rows
+from telha_queue.engines.postgres.parameters import BIGINT, BOOLEAN, BYTEA, array_of, pack_rows
 from telha_queue.engines.rules.store import ReservedSlot
 from telha_queue.job import JobRecord
 

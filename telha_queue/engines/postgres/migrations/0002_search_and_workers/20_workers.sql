@@ -4,7 +4,7 @@ CREATE TABLE {schema}.worker (
     started_at bigint,
     scope bytea NOT NULL,  -- empty if the worker leases from every scope
     seen_at bigint NOT NULL,
-    details bytea NOT NULL,  -- JSON; see workers.py
+    details bytea NOT NULL,  -- JSON; see monitoring.py
     PRIMARY KEY (id, started_at)
 ) WITH (fillfactor = 50, vacuum_truncate = false);
 

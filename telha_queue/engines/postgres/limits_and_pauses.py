@@ -1,25 +1,28 @@
-"""Storing limits, overrides, cooldowns and weights. The SQL function `schedule_v1` enforces them."""
+"""Storing what holds jobs back: limits, overrides, cooldowns, weights and pauses. `claim_v1` enforces them."""
 
 from __future__ import annotations
 
-from telha_queue.engines.interface import LimitKey, LimitSpec, OverrideSpec, Weights
+from functools import partial
+
+from telha_queue.engines.interface import KeyUsages, LimitBlocks, LimitKey, LimitSpec, OverrideSpec, Weights
 from telha_queue.engines.postgres.base import EngineBase, placeholders
 from telha_queue.engines.postgres.limit_rows import (
     BUDGET_COLUMNS,
-    BUDGET_JOIN,
     LIMIT_COLUMNS,
     OVERRIDE_NUMBERS,
     budget_values,
     key_bytes,
     limit_values,
     read_key,
-    read_limit,
+    stored_limits,
 )
+from telha_queue.engines.postgres.limit_usage import job_blocks, key_usages
 from telha_queue.engines.rules.limits import keeps_costs, keeps_starts
 from telha_queue.limits import MAX_LIMITS
+from telha_queue.reports import MAX_PAUSES, Pause
 
-_INSERT = f"INSERT INTO {{schema}}.job_limit ({LIMIT_COLUMNS}) VALUES ({placeholders(1, 10)})"
-_DELETE = "DELETE FROM {schema}.job_limit WHERE name = $1 RETURNING true"
+_INSERT_LIMIT = f"INSERT INTO {{schema}}.job_limit ({LIMIT_COLUMNS}) VALUES ({placeholders(1, 10)})"
+_DELETE_LIMIT = "DELETE FROM {schema}.job_limit WHERE name = $1 RETURNING true"
 _INSERT_BUDGET = f"INSERT INTO {{schema}}.limit_budget ({BUDGET_COLUMNS}) VALUES ({placeholders(1, 6)})"
 _SET_KEY = f"SELECT {{schema}}.set_key_v1(({placeholders(1, 10)})::{{schema}}.key_setting, $11, $12)"
 _BY_SHAPE = {(True, True): "group", (True, False): "scope", (False, True): "kind", (False, False): "all"}
@@ -29,9 +32,21 @@ _OVERRIDES = f"""
     WHERE name = $1 AND key >= $2 AND num_nonnulls({OVERRIDE_NUMBERS}) > 0 ORDER BY key LIMIT $3"""
 _SET_WEIGHT = "INSERT INTO {schema}.weight VALUES ($1, $2) ON CONFLICT (scope) DO UPDATE SET weight = $2"
 
+# In the `pause` table, an empty scope or kind matches any.
+_HAS_ROOM = "SELECT count(*) < $3 FROM {schema}.pause WHERE (scope, kind) <> ($1, $2)"
+_PAUSE = "INSERT INTO {schema}.pause VALUES ($1, $2, $3, $4) ON CONFLICT DO NOTHING"
+_WITH_ENDS = "{schema}.pause LEFT JOIN {schema}.pause_end USING (scope, kind, at)"
+_WITHOUT_ENDS = "{schema}.pause, (SELECT NULL::bigint AS until) never"
+_SET_ACTOR = "UPDATE {schema}.pause SET actor = $3 WHERE scope = $1 AND kind = $2"
+_DELETE_END = "DELETE FROM {schema}.pause_end WHERE scope = $1 AND kind = $2"
+_SET_END = """
+    INSERT INTO {schema}.pause_end SELECT scope, kind, at, $3 FROM {schema}.pause WHERE scope = $1 AND kind = $2"""
+_RESUME = "DELETE FROM {schema}.pause WHERE scope = $1 AND kind = $2 AND at = $3"
+_RESUME_TIMED = f"WITH ended AS ({_DELETE_END} AND at = $3) {_RESUME}"
 
-class Limits(EngineBase):
-    """The limit and weight operations of `Engine`."""
+
+class LimitsAndPauses(EngineBase):
+    """The limit, weight and pause operations of `Engine`."""
 
     def set_limit(self, spec: LimitSpec, now_us: int) -> bool:
         def store() -> bool:
@@ -41,8 +56,8 @@ class Limits(EngineBase):
             if len(others) >= MAX_LIMITS:
                 return False
             if old != spec:
-                self.database.write(_DELETE, (spec.name.encode(),))
-                self.database.write(_INSERT, limit_values(spec))
+                self.database.write(_DELETE_LIMIT, (spec.name.encode(),))
+                self.database.write(_INSERT_LIMIT, limit_values(spec))
                 if old is not None and old.cost_count is not None:
                     self.database.write("DELETE FROM {schema}.limit_budget WHERE name = $1", (spec.name.encode(),))
                 if spec.cost_count is not None:
@@ -61,7 +76,7 @@ class Limits(EngineBase):
         def remove() -> None:
             nonlocal existed
             self._lock_limits()
-            if self.database.write(_DELETE, (name.encode(),)):
+            if self.database.write(_DELETE_LIMIT, (name.encode(),)):
                 existed = True
                 self._apply_change(name, drops_starts=True)
 
@@ -70,11 +85,15 @@ class Limits(EngineBase):
         return existed
 
     def limits(self) -> list[LimitSpec]:
-        if self._is_migrated():
-            query = f"SELECT {LIMIT_COLUMNS}, cost_count, cost_us FROM {{schema}}.job_limit {BUDGET_JOIN} ORDER BY name"
-        else:
-            query = f"SELECT {LIMIT_COLUMNS} FROM {{schema}}.job_limit ORDER BY name"
-        return [read_limit(values) for values in self.database.read(query)]
+        return stored_limits(self.database, self._is_migrated())
+
+    def limit_usage(self, name: str, max_keys: int, now_us: int) -> KeyUsages:
+        return self.database.transaction(
+            lambda: key_usages(self.database, self._is_migrated(), name, max_keys, now_us), snapshot=True
+        )
+
+    def blocking_limits(self, scope: bytes, job_id: bytes, now_us: int) -> LimitBlocks:
+        return self._read_usage(partial(job_blocks, self.database, self._is_migrated(), scope, job_id, now_us), now_us)
 
     def set_override(self, spec: OverrideSpec, now_us: int) -> bool:
         results = self._set_key(spec, None, is_cooldown=False)
@@ -105,6 +124,52 @@ class Limits(EngineBase):
     def weights(self) -> Weights:
         return self.database.read("SELECT scope, weight FROM {schema}.weight ORDER BY scope")
 
+    def pause(
+        self, scope: bytes | None, kind: str | None, actor: str, now_us: int, until_us: int | None = None
+    ) -> bool:
+        key, pauses = _pause_key(scope, kind), self._pause_rows()
+
+        def store() -> bool:
+            self.database.write("LOCK TABLE {schema}.pause IN SHARE ROW EXCLUSIVE MODE")  # leases only read, and go on
+            self._end_pauses(now_us)
+            if not self.database.read(_HAS_ROOM, (*key, MAX_PAUSES))[0][0]:
+                return False
+            ends = self.database.read(f"SELECT until FROM {pauses} WHERE scope = $1 AND kind = $2", key)
+            if not ends:
+                self.database.write(_PAUSE, (*key, now_us, actor.encode()))
+            elif ends[0][0] is not None and (until_us is None or until_us > ends[0][0]):
+                self.database.write(_SET_ACTOR, (*key, actor.encode()))
+            else:
+                self.database.await_standby()  # the row may have been written just now
+                return True
+            if pauses is _WITH_ENDS:
+                self.database.write(_DELETE_END, key)
+            if until_us is not None:
+                self.database.write(_SET_END, (*key, until_us))
+            self.database.notify(ready=True)  # waiters must learn of its end, and a budget keeps no room for its jobs
+            return True
+
+        return self.database.transaction(store)
+
+    def resume(self, scope: bytes | None, kind: str | None, now_us: int) -> bool:
+        # Reading first makes the delete safe to resend: it neither changes the result nor removes a later pause.
+        key = _pause_key(scope, kind)
+        self._end_pauses(now_us)
+        rows = self.database.read("SELECT at FROM {schema}.pause WHERE scope = $1 AND kind = $2", key)
+        if rows:
+            self.database.write(_RESUME_TIMED if self._is_migrated() else _RESUME, (*key, *rows[0]))
+            self.database.notify(ready=True, finished=False)
+        else:
+            self.database.await_standby()  # the pause may have been removed just now
+        return bool(rows)
+
+    def paused(self, now_us: int) -> list[Pause]:
+        query = f"SELECT scope, kind, at, actor, until FROM {self._pause_rows()} WHERE (until <= $1) IS NOT TRUE"
+        return [
+            Pause(self.scope_of(scope) if scope else None, _text(kind) or None, at, _text(actor), until)
+            for scope, kind, at, actor, until in self.database.read(f"{query} ORDER BY scope, kind", (now_us,))
+        ]
+
     def _set_key(
         self, spec: OverrideSpec, until_us: int | None, *, is_cooldown: bool, only_extends: bool = False
     ) -> list[bool | None]:
@@ -127,3 +192,14 @@ class Limits(EngineBase):
         self.database.write("SELECT true FROM {schema}.apply_limits_v1()")
         if drops_starts:  # no lease can add one now, because this transaction has the scheduler lock
             self.database.write("DELETE FROM {schema}.limit_start WHERE name = $1", (name.encode(),))
+
+    def _pause_rows(self) -> str:
+        return _WITH_ENDS if self._is_migrated() else _WITHOUT_ENDS
+
+
+def _pause_key(scope: bytes | None, kind: str | None) -> tuple[bytes, bytes]:
+    return scope or b"", (kind or "").encode()
+
+
+def _text(stored: bytes) -> str:
+    return stored.decode(errors="replace")
