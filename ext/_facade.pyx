@@ -15,7 +15,8 @@ from python.values cimport append_value, checked_bytes, checked_utf8, int_or_non
 from record.keys cimport JOB_ID_BYTES, LEASED, SCOPE_BYTES, key_state
 from record.record cimport Bytes, kMaxBatchJobs, kMaxCost, nil, read_lease_owner
 from record.simple_values cimport (
-    MAX_BATCH_BYTES, is_simple_group, is_simple_idempotency_key, is_simple_kind, is_simple_worker_id, max_lease_bytes,
+    is_simple_batch_bytes, is_simple_cost, is_simple_count, is_simple_group, is_simple_idempotency_key, is_simple_kind,
+    is_simple_worker_id, max_lease_bytes,
 )
 from telha_queue._internal._codec cimport JobRecord
 
@@ -74,7 +75,7 @@ cdef class GuardedClock:
             read_system_clocks(&wall_us, &monotonic_ns)
             return self.at(wall_us, monotonic_ns)
         read_us = self._clock()
-        wall_us = read_us if _is_simple_int(read_us, 0, INT64_MAX) else _checks().clock_us(read_us)
+        wall_us = read_us if _natural(read_us) >= 0 else _checks().clock_us(read_us)
         with cython.critical_section(self):
             return self._c.advance_time(wall_us)
 
@@ -113,7 +114,7 @@ cdef class NewJob:
         cdef string value
         if self.kind is not None:
             raise TypeError("NewJob is already initialized")
-        if not 0 <= cost <= kMaxCost or max_wait_us < 0:  # a record with such a cost would not decode
+        if not is_simple_cost(cost) or max_wait_us < 0:  # a record with such a cost would not decode
             raise ValueError(f"cost must be from 0 to {kMaxCost}, and max_wait_us must not be negative")
         self.kind = kind
         self.payload = payload
@@ -266,9 +267,9 @@ cpdef object new_job(
 
 def new_jobs(specs, int64_t max_payload_bytes, now_us, bint atomic, first=0, exact_now_us=None):
     cdef list jobs = []
-    cdef int64_t remaining_bytes = MAX_BATCH_BYTES
+    cdef int64_t total_bytes = 0
     cdef tuple spec
-    if (type(specs) is list or type(specs) is tuple) and <size_t>len(specs) <= kMaxBatchJobs:
+    if (type(specs) is list or type(specs) is tuple) and is_simple_count(len(specs)):
         specs = list(specs)  # copy, so that other threads cannot modify it; generators take the slow path
         for item in specs:
             if type(item) is not _spec_type() or len(<tuple>item) != SPEC_FIELDS:
@@ -283,10 +284,10 @@ def new_jobs(specs, int64_t max_payload_bytes, now_us, bint atomic, first=0, exa
             )
             if job is None:
                 break
-            remaining_bytes -= PyBytes_GET_SIZE((<NewJob>job).payload)
+            total_bytes += PyBytes_GET_SIZE((<NewJob>job).payload)
             jobs.append(job)
         else:
-            if remaining_bytes >= 0 and <size_t>len(jobs) <= kMaxBatchJobs:  # the list may have grown meanwhile
+            if is_simple_batch_bytes(total_bytes) and is_simple_count(len(jobs)):  # the list may have grown meanwhile
                 return jobs
     return _checks().new_jobs(specs, max_payload_bytes, now_us, atomic, first, exact_now_us)
 
@@ -297,7 +298,7 @@ cpdef object token(lease):
 
 cpdef list tokens(leases):
     cdef list lease_tokens = []
-    if (type(leases) is list or type(leases) is tuple) and <size_t>len(leases) <= kMaxBatchJobs:
+    if (type(leases) is list or type(leases) is tuple) and is_simple_count(len(leases)):
         leases = list(leases)
         for lease in leases:
             if type(lease) is LeaseToken and (<LeaseToken>lease).scope_key != NULL:
@@ -307,22 +308,22 @@ cpdef list tokens(leases):
             else:
                 break
         else:
-            if <size_t>len(lease_tokens) <= kMaxBatchJobs:
+            if is_simple_count(len(lease_tokens)):
                 return lease_tokens
     return _checks().tokens(leases)
 
 
 cpdef object results_of(results, Py_ssize_t count, int64_t max_payload_bytes):
-    cdef int64_t remaining_bytes = MAX_BATCH_BYTES
+    cdef int64_t total_bytes = 0
     if type(results) is list or type(results) is tuple:
         results = list(results)
         for result in <list>results:
             if result is not None:
                 if not _is_simple_bytes(result, max_payload_bytes):
                     break
-                remaining_bytes -= PyBytes_GET_SIZE(result)
+                total_bytes += PyBytes_GET_SIZE(result)
         else:
-            if len(results) == count and remaining_bytes >= 0:
+            if len(results) == count and is_simple_batch_bytes(total_bytes):
                 return results
     return _checks().results_of(results, count, max_payload_bytes)
 
@@ -544,7 +545,7 @@ cdef class QueueBase:
             lease_tokens += failed_tokens
             _checks().outcome_count(len(lease_tokens))
         accept_late = late != REFUSE and _checks().late(late)
-        if not _is_simple_int(n, 0, kMaxBatchJobs):
+        if not is_simple_count(_natural(n)):
             n = _checks().integer("n", n, 0, kMaxBatchJobs)
         terms = None
         if n:
@@ -558,7 +559,7 @@ cdef class QueueBase:
         return [], self._engine.lease_many(terms[0], n, MAX_LEASE_BYTES, *terms[1:], self._time_us())
 
     cdef object _lease_one(self, scope, kinds, worker_id, ttl_secs, wait_secs):
-        if not _is_simple_int(wait_secs, 0, 0):
+        if _natural(wait_secs) != 0:
             # A byte limit of 0 is enough: the first job is always leased, whatever its size.
             records = self._lease(scope, 1, 0, kinds, worker_id, ttl_secs, wait_secs)
             return records[0] if records else None
@@ -596,11 +597,11 @@ cdef NewJob _fast_new_job(
         or headers is not None
         or not is_simple_kind(_ascii(kind))
         or not _is_simple_bytes(payload, max_payload_bytes)
-        or not _is_simple_int(priority, 0, 255)
+        or not 0 <= _natural(priority) <= 255
         or (idempotency_key is not None and not is_simple_idempotency_key(_ascii(idempotency_key)))
-        or (max_attempts is not None and not _is_simple_int(max_attempts, 1, UINT32_MAX))
+        or (max_attempts is not None and not 1 <= _natural(max_attempts) <= UINT32_MAX)
         or (group is not None and not is_simple_group(_ascii(group)))
-        or (cost is not DEFAULT_COST and not _is_simple_int(cost, 0, kMaxCost))
+        or (cost is not DEFAULT_COST and not is_simple_cost(_natural(cost)))
     ):
         return None
     job = NewJob.__new__(NewJob)
@@ -649,13 +650,14 @@ cdef inline bint _is_simple_bytes(value, int64_t limit) noexcept:
     return type(value) is bytes and PyBytes_GET_SIZE(value) <= limit
 
 
-cdef inline bint _is_simple_int(value, int64_t low, int64_t high) except -1:
+cdef inline int64_t _natural(value) except -2:
+    """Return the value of an int from 0 to 2^63 - 1, or else -1."""
     cdef int overflow = 0
     cdef int64_t number
     if type(value) is not int:
-        return False
-    number = PyLong_AsLongLongAndOverflow(value, &overflow)
-    return overflow == 0 and low <= number <= high
+        return -1
+    number = PyLong_AsLongLongAndOverflow(value, &overflow)  # -1 on overflow
+    return max(number, -1)
 
 
 # Imported lazily, because their modules import this one.

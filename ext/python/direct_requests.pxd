@@ -5,7 +5,7 @@ all others and raises the errors. Once a request is declined, every further read
 docs/internals/shared-protocol.md lists the tags.
 """
 
-from libc.stdint cimport INT64_MAX, int64_t, uint64_t, uint8_t
+from libc.stdint cimport int64_t, uint64_t, uint8_t
 from libc.string cimport memcpy
 
 from cache.cache cimport KindFilter, List, kMaxKinds
@@ -16,9 +16,10 @@ from python.direct cimport DirectCall
 from python.packed cimport Input
 from record.command cimport COMPLETE, LEASE, Command, make_command
 from record.keys cimport JOB_ID_BYTES, SCOPE_BYTES, get_be64
-from record.record cimport Bytes, equal, kMaxBatchJobs, kMaxCost, nil, stored_cost, text
+from record.record cimport Bytes, equal, nil, stored_cost, text
 from record.simple_values cimport (
-    MAX_BATCH_BYTES, is_simple_group, is_simple_idempotency_key, is_simple_kind, is_simple_worker_id, max_lease_bytes,
+    is_simple_batch_bytes, is_simple_cost, is_simple_count, is_simple_group, is_simple_idempotency_key, is_simple_kind,
+    is_simple_max_bytes, is_simple_worker_id,
 )
 from store.receipts cimport SLOT_BYTES
 
@@ -69,15 +70,16 @@ cdef inline bint read_direct(DirectCall* call, Request* out) noexcept:
         _read_token(rest, out.completions.add())
         _read_kinds(rest, &out.kinds)
         out.lease.worker_id = out.completions.at(0).command.worker_id
-        out.lease.ttl_us = _integer(rest, 1, call.max_ttl_us)
+        out.lease.ttl_us = _ttl(call, rest)
     elif _starts_call(call, b"enqueue_many", 4):
         out.is_batch = True
         _read_enqueue(call, out)
         out.atomic = _flag(rest)
     elif _starts_call(call, b"lease_many", 7):
         out.action, out.is_batch, out.scope = LEASE_JOBS, True, _scope(rest)
-        out.n = <size_t>_integer(rest, 1, kMaxBatchJobs)
-        out.max_bytes = _integer(rest, 0, max_lease_bytes())
+        out.n = <size_t>_natural(rest)
+        out.max_bytes = _natural(rest)
+        _require(rest, out.n > 0 and is_simple_count(<int64_t>out.n) and is_simple_max_bytes(out.max_bytes))
         _read_lease(call, rest, out)
     elif _starts_call(call, b"complete_many", 4):
         out.action, out.is_batch = COMPLETE_JOBS, True
@@ -86,12 +88,12 @@ cdef inline bint read_direct(DirectCall* call, Request* out) noexcept:
         out.atomic = _flag(rest)
     else:
         return False
-    out.now_us = _integer(rest, 0, INT64_MAX)
+    out.now_us = _natural(rest)
     if not _eat(rest, c"N"):
         _require(rest, _count(rest) == 3 and _eat(rest, c"b") and _number(rest, 4) == SLOT_BYTES)
         out.slot = _take(rest, SLOT_BYTES).data
-        out.sequence = _integer(rest, 1, INT64_MAX)
-        _require(rest, _eat(rest, c"F"))  # not a retry
+        out.sequence = _natural(rest)
+        _require(rest, out.sequence > 0 and _eat(rest, c"F"))  # not a retry
     return _is_finished(rest)
 
 
@@ -115,14 +117,14 @@ cdef inline void _read_enqueue(DirectCall* call, Request* out) noexcept:
         _read_job(rest, out.jobs.at(i))
         _require(rest, out.jobs.at(i).payload.size <= call.max_payload_bytes)
         total_bytes += out.jobs.at(i).payload.size
-    _require(rest, out.scope != NULL and total_bytes <= <size_t>MAX_BATCH_BYTES)
+    _require(rest, out.scope != NULL and is_simple_batch_bytes(<int64_t>total_bytes))
 
 
 cdef inline void _read_job(Input* rest, NewJobView* job) noexcept:
     """Fill a zero-initialized job."""
     cdef bint has_cost = _eat(rest, c"C")
     cdef bint has_group = has_cost or _eat(rest, c"G")
-    cdef uint64_t cost
+    cdef int64_t cost
     _require(rest, has_group or _eat(rest, c"J"))
     job.not_before = job.max_attempts = job.expires_at = -1
     job.priority = <uint8_t>_number(rest, 1)
@@ -134,21 +136,24 @@ cdef inline void _read_job(Input* rest, NewJobView* job) noexcept:
     if has_group and not _eat(rest, c"N"):
         job.group = _tagged_span(rest, c"s")
         _require(rest, is_simple_group(job.group))
-    cost = _number(rest, 8) if has_cost else 1
-    job.cost = stored_cost(<int64_t>cost)
-    _require(rest, is_simple_kind(job.kind) and cost <= <uint64_t>kMaxCost)
+    cost = <int64_t>_number(rest, 8) if has_cost else 1
+    job.cost = stored_cost(cost)
+    _require(rest, is_simple_kind(job.kind) and is_simple_cost(cost))
 
 
 cdef inline void _read_lease(const DirectCall* call, Input* rest, Request* out) noexcept:
     _read_kinds(rest, &out.kinds)
     out.lease.worker_id = _tagged_span(rest, c"s")
     _require(rest, is_simple_worker_id(out.lease.worker_id))
-    out.lease.ttl_us = _integer(rest, 1, call.max_ttl_us)
+    out.lease.ttl_us = _ttl(call, rest)
 
 
 cdef inline void _read_kinds(Input* rest, KindFilter* kinds) noexcept:
     cdef size_t i
-    kinds.count = 0 if _eat(rest, c"N") else _bounded(rest, _count(rest), kMaxKinds)
+    kinds.count = 0
+    if not _eat(rest, c"N"):
+        kinds.count = _count(rest)
+        kinds.count = _items(rest, kinds.count, kinds.count <= kMaxKinds)
     for i in range(kinds.count):
         _require(rest, _count(rest) == 2)
         kinds.patterns[i].text = _tagged_span(rest, c"s")
@@ -168,9 +173,10 @@ cdef inline void _read_finish(DirectCall* call, Request* out) noexcept:
         _require(rest, _batch_count(rest) == out.completions.size())
         for i in range(out.completions.size()):
             total_bytes += _read_result(call, out.completions.at(i))
-    _require(rest, total_bytes <= <size_t>MAX_BATCH_BYTES and _eat_list(rest) and _number(rest, 4) == 0)  # no failures
+    _require(rest, _eat_list(rest) and _number(rest, 4) == 0)  # no failures
     _read_accept_late(rest, &out.completions)
-    out.n = <size_t>_integer(rest, 0, kMaxBatchJobs)
+    out.n = <size_t>_natural(rest)
+    _require(rest, is_simple_count(<int64_t>out.n) and is_simple_batch_bytes(<int64_t>total_bytes))
     if out.n == 0:
         _require(rest, _eat(rest, c"N"))
         return
@@ -238,14 +244,16 @@ cdef inline bint _is_nil_uuid(const char* uuid) noexcept:
 
 
 cdef inline size_t _batch_count(Input* rest) noexcept:
+    cdef size_t count
     _require(rest, _eat_list(rest))
-    return _bounded(rest, _number(rest, 4), kMaxBatchJobs)
+    count = _number(rest, 4)
+    return _items(rest, count, is_simple_count(<int64_t>count))
 
 
-cdef inline size_t _bounded(Input* rest, size_t count, size_t limit) noexcept:
-    """Require 1 to `limit` items. The result never exceeds `limit`, even if the request is declined."""
-    _require(rest, 0 < count <= limit)
-    return count if count <= limit else 0
+cdef inline size_t _items(Input* rest, size_t count, bint fits) noexcept:
+    """Require at least one item, and that all fit. If they do not, return 0."""
+    _require(rest, count > 0 and fits)
+    return count if fits else 0
 
 
 cdef inline bint _eat_list(Input* rest) noexcept:
@@ -258,11 +266,18 @@ cdef inline size_t _count(Input* rest) noexcept:
     return _number(rest, 4)
 
 
-cdef inline int64_t _integer(Input* rest, int64_t low, int64_t high) noexcept:
+cdef inline int64_t _ttl(const DirectCall* call, Input* rest) noexcept:
+    cdef int64_t ttl_us = _natural(rest)
+    _require(rest, 0 < ttl_us <= call.max_ttl_us)
+    return ttl_us
+
+
+cdef inline int64_t _natural(Input* rest) noexcept:
+    """Read an integer that is not negative."""
     cdef int64_t number
     _require(rest, _eat(rest, c"i"))
     number = <int64_t>_number(rest, 8)
-    _require(rest, low <= number <= high)
+    _require(rest, number >= 0)
     return number
 
 

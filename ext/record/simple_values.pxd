@@ -6,7 +6,7 @@ and raises the errors.
 
 from libc.stdint cimport int64_t
 
-from record.record cimport Bytes, is_printable_ascii, kMaxGroupBytes, kMaxKindBytes
+from record.record cimport Bytes, is_printable_ascii, kMaxBatchJobs, kMaxCost, kMaxGroupBytes, kMaxKindBytes
 
 cdef enum:
     MAX_WORKER_ID_BYTES = 128
@@ -17,6 +17,22 @@ cdef enum:
 cdef inline int64_t max_lease_bytes() noexcept nogil:
     """Return the largest `max_bytes` of a lease, which exceeds any batch."""
     return <int64_t>1 << 40
+
+
+cdef inline bint is_simple_max_bytes(int64_t size_bytes) noexcept nogil:
+    return 0 <= size_bytes <= max_lease_bytes()
+
+
+cdef inline bint is_simple_batch_bytes(int64_t size_bytes) noexcept nogil:
+    return size_bytes <= MAX_BATCH_BYTES
+
+
+cdef inline bint is_simple_count(int64_t jobs) noexcept nogil:
+    return 0 <= jobs <= <int64_t>kMaxBatchJobs
+
+
+cdef inline bint is_simple_cost(int64_t cost) noexcept nogil:
+    return 0 <= cost <= kMaxCost
 
 
 cdef inline bint is_simple_kind(Bytes text) noexcept nogil:
