@@ -37,8 +37,8 @@ from ops.stats cimport count_jobs, count_kinds, oldest_ready
 from ops.transact cimport DataWrite, JobGroup, Transaction, get_data, transact, update_if_unchanged
 from ops.update cimport JobUpdate, report_cost
 from python.convert cimport (
-    borrow_bytes, borrow_utf8, bytes_or_null, read_config, read_data_write, read_endings, read_failure, read_job_group,
-    read_job_ref, read_job_settings, read_kinds, read_lease_request, read_new_job, read_result, read_token, read_update,
+    borrow_bytes, borrow_utf8, bytes_or_null, read_config, read_data_write, read_endings, read_job_group, read_job_ref,
+    read_job_settings, read_kinds, read_lease_request, read_new_job, read_result, read_token, read_update, read_updates,
 )
 from python.direct cimport DirectCall, wrap_direct
 from python.direct_calls cimport serve_direct
@@ -52,10 +52,8 @@ from python.results cimport (
     raise_for_transaction, reap_report_of, record_of, record_of_outcome, records_of, rejection_of_update, scopes_of,
     usage_of,
 )
-from record.command cimport (
-    CANCEL, CHECKPOINT, COMPLETE, EXTEND, FAIL, LEASE, PROGRESS, RELEASE, RESCHEDULE, RETRY, STATS, Command, Operation,
-    make_command,
-)
+from python.values cimport read_command
+from record.command cimport COMPLETE, LEASE, RETRY, STATS, Command, Operation, make_command
 from record.keys cimport JOB_ID_BYTES, KEY_BYTES, PENDING, SCOPE_BYTES
 from record.record cimport Bytes, Row, nil
 from storage.rocksdb cimport PinnableSlice
@@ -394,34 +392,21 @@ cdef class Store:
         raise_for(&status)
         return None if row.is_null() else record_of(row, self)
 
-    # Operations under a lease.
+    # Updates of existing jobs.
 
-    def extend(self, LeaseToken token not None, int64_t ttl_us, int64_t now_us):
-        cdef Command command = make_command(EXTEND)
-        command.ttl_us = ttl_us
-        return self._update_leased(token, &command, now_us)
+    def update(self, LeaseToken token not None, command not None, int64_t now_us):
+        cdef Command c_command
+        read_command(command, &c_command)
+        return self._update(token, &c_command, now_us)
 
-    def checkpoint(
-        self, LeaseToken token not None, bytes continuation not None, bint durable, int64_t ttl_us, int64_t now_us
-    ):
-        cdef Command command = make_command(CHECKPOINT)
-        command.continuation = borrow_bytes(continuation)
-        command.durable = durable
-        command.ttl_us = ttl_us
-        return self._update_leased(token, &command, now_us)
-
-    def progress(self, LeaseToken token not None, int64_t millionths, str text, int64_t ttl_us, int64_t now_us):
-        cdef Command command = make_command(PROGRESS)
-        command.progress = millionths
-        if text is not None:
-            command.detail = borrow_utf8(text)
-        command.ttl_us = ttl_us
-        return self._update_leased(token, &command, now_us)
-
-    def stats(self, LeaseToken token not None, str detail not None, int64_t now_us):
-        cdef Command command = make_command(STATS)
-        command.detail = borrow_utf8(detail)
-        return self._update_leased(token, &command, now_us)
+    def update_many(self, tokens not None, commands not None, bint atomic, int64_t now_us):
+        cdef list token_list = list(tokens)
+        cdef list command_list = list(commands)
+        cdef List[JobUpdate] updates
+        cdef List[Outcome] out
+        read_updates(token_list, command_list, &updates)
+        run_updates(self._c, &updates, atomic, now_us, &out)
+        return outcomes_of(&out, updates.data(), self)
 
     def report_cost(self, LeaseToken token not None, int64_t cost, int64_t now_us):
         cdef str detail = f"cost {cost}"
@@ -444,31 +429,15 @@ cdef class Store:
         cdef Command command = make_command(COMPLETE)
         command.accept_late = accept_late
         read_result(result, &command)
-        return self._update_leased(token, &command, now_us)
-
-    def fail(self, LeaseToken token not None, failure not None, int64_t now_us):
-        cdef Command command = make_command(FAIL)
-        read_failure(failure, &command)
-        return self._update_leased(token, &command, now_us)
-
-    def release(self, LeaseToken token not None, int64_t delay_us, int64_t now_us):
-        cdef Command command = make_command(RELEASE)
-        command.delay_us = delay_us
-        return self._update_leased(token, &command, now_us)
-
-    def extend_many(self, tokens not None, int64_t ttl_us, bint atomic, int64_t now_us):
-        cdef Command command = make_command(EXTEND)
-        command.ttl_us = ttl_us
-        return self._update_leased_many(tokens, None, &command, atomic, now_us)
+        return self._update(token, &command, now_us)
 
     def complete_many(self, tokens not None, bint accept_late, bint atomic, int64_t now_us):
-        cdef Command command = make_command(COMPLETE)
-        command.accept_late = accept_late
-        return self._update_leased_many(tokens, None, &command, atomic, now_us)
-
-    def fail_many(self, tokens not None, list failures not None, bint atomic, int64_t now_us):
-        cdef Command command = make_command(FAIL)
-        return self._update_leased_many(tokens, failures, &command, atomic, now_us)
+        cdef list token_list = list(tokens)
+        cdef List[JobUpdate] updates
+        cdef List[Outcome] out
+        read_endings(token_list, None, (), accept_late, &updates)
+        run_updates(self._c, &updates, atomic, now_us, &out)
+        return outcomes_of(&out, updates.data(), self)
 
     def renewer(self):
         """Return the callbacks through which a lease keeper renews leases in this store."""
@@ -477,66 +446,15 @@ cdef class Store:
         renewer.core.renew, renewer.core.seen_us = renew_leases, last_seen_of
         return renewer
 
-    cdef list _update_leased_many(self, tokens, list failures, const Command* command, bint atomic, int64_t now_us):
-        """Apply `command` to each lease and return one outcome each. `failures` has one per token, or is None."""
-        cdef list token_list = list(tokens)
-        cdef JobUpdate prototype
-        cdef List[JobUpdate] updates
-        cdef List[Outcome] out
-        cdef size_t i
-        if failures is not None and len(failures) != len(token_list):
-            raise ValueError("failures and tokens must have the same length")
-        prototype.command = command[0]
-        updates.fill(len(token_list), prototype)
-        for i in range(updates.size()):
-            read_token(token_list[i], updates.at(i))
-            if failures is not None:
-                read_failure(failures[i], &updates.at(i).command)
-        run_updates(self._c, &updates, atomic, now_us, &out)
-        return outcomes_of(&out, updates.data(), self)
-
-    cdef object _update_leased(self, LeaseToken token, const Command* command, int64_t now_us):
+    cdef object _update(self, LeaseToken token, const Command* command, int64_t now_us):
         cdef JobUpdate update
+        cdef List[Outcome] out
         update.command = command[0]
         read_token(token, &update)
-        return self._update_one(&update, now_us)
+        run_update(self._c, &update, now_us, &out)
+        return record_of(out.at(0).row, self)
 
     # Administrative operations.
-
-    def retry(self, bytes scope not None, bytes job_id not None, str detail, int64_t now_us):
-        cdef Command command = make_command(RETRY)
-        if detail is not None:
-            command.detail = borrow_utf8(detail)
-        return self._update_by_id(scope, job_id, &command, now_us)
-
-    def cancel(self, bytes scope not None, bytes job_id not None, str reason, int64_t now_us):
-        cdef Command command = make_command(CANCEL)
-        if reason is not None:
-            command.detail = borrow_utf8(reason)
-        return self._update_by_id(scope, job_id, &command, now_us)
-
-    def reschedule(
-        self, bytes scope not None, bytes job_id not None, priority, not_before, str detail not None, int64_t now_us
-    ):
-        cdef Command command = make_command(RESCHEDULE)
-        command.priority = -1 if priority is None else priority
-        command.not_before = -1 if not_before is None else not_before
-        command.detail = borrow_utf8(detail)
-        return self._update_by_id(scope, job_id, &command, now_us)
-
-    cdef object _update_by_id(self, bytes scope, bytes job_id, const Command* command, int64_t now_us):
-        cdef JobUpdate update
-        update.scope = bytes_or_null(scope, SCOPE_BYTES)
-        update.job_id = bytes_or_null(job_id, JOB_ID_BYTES)
-        update.known_key = NULL
-        update.expected_row = NULL
-        update.command = command[0]
-        return self._update_one(&update, now_us)
-
-    cdef object _update_one(self, const JobUpdate* update, int64_t now_us):
-        cdef List[Outcome] out
-        run_update(self._c, update, now_us, &out)
-        return record_of(out.at(0).row, self)
 
     def operate_many(self, list jobs not None, int operation, str detail, int64_t now_us):
         cdef Command command = make_command(<Operation>operation)

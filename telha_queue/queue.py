@@ -37,6 +37,7 @@ from telha_queue.engines.interface import (
     OverrideSpec,
     TransactionResult,
     kind_patterns,
+    unfenced,
 )
 from telha_queue.engines.optional import follows_clock, owns_directory, stores_clock
 from telha_queue.engines.rules import settings as setting_rules
@@ -82,6 +83,7 @@ from telha_queue.job import (
 )
 from telha_queue.keeper import LeaseKeeper, create_backend
 from telha_queue.limits import MAX_LIMITS, MAX_WEIGHT, Limit, LimitOverride, LimitUsage, Rate, WaitReason
+from telha_queue.model.transitions import Command, Operation
 from telha_queue.reaper import Reaper
 from telha_queue.reports import (
     MAX_ACTOR_BYTES,
@@ -333,20 +335,21 @@ class Queue(QueueBase):
 
         The TTL defaults to the one the job was leased with. Raises LeaseConflict if the lease is lost.
         """
-        return self._engine.extend(token(lease), check.heartbeat_us(lease_ttl_secs), self._now_us())
+        return self._engine.update(token(lease), _extension(check.heartbeat_us(lease_ttl_secs)), self._now_us())
 
     def extend_any(
         self, job_id: UUID, worker_id: str, lease_generation: int, *, lease_ttl_secs: float | None = None
     ) -> JobRecord:
         """Like `extend`, for a caller that has the job's id but not its scope."""
         lease_token = LeaseToken(None, *check.holder(job_id, worker_id, lease_generation))
-        return self._engine.extend(lease_token, check.heartbeat_us(lease_ttl_secs), self._now_us())
+        return self._engine.update(lease_token, _extension(check.heartbeat_us(lease_ttl_secs)), self._now_us())
 
     def extend_many(self, leases: Leases, *, lease_ttl_secs: float | None = None, atomic: bool = False) -> Outcomes:
         """Extend up to 1,000 leases in one write. Returns a JobRecord, LeaseConflict or JobNotFound for each."""
         check.flag("atomic", atomic)
         lease_tokens, ttl_us = tokens(leases), check.heartbeat_us(lease_ttl_secs)
-        return self._engine.extend_many(lease_tokens, ttl_us, atomic, self._now_us()) if lease_tokens else []
+        commands = [_extension(ttl_us)] * len(lease_tokens)
+        return self._engine.update_many(lease_tokens, commands, atomic, self._now_us()) if lease_tokens else []
 
     def keeper(self) -> LeaseKeeper:
         """Create a `LeaseKeeper`, which renews leases in the background. It is closed with the queue.
@@ -381,7 +384,8 @@ class Queue(QueueBase):
         """
         data = check.continuation(continuation, self._max_payload_bytes)
         is_durable, ttl_us = check.flag("durable", durable), check.heartbeat_us(lease_ttl_secs)
-        return self._engine.checkpoint(token(lease), data, is_durable, ttl_us, self._now_us())
+        command = Command(Operation.CHECKPOINT, continuation=data, durable=is_durable, ttl_us=ttl_us)
+        return self._engine.update(token(lease), command, self._now_us())
 
     def progress(
         self,
@@ -397,11 +401,12 @@ class Queue(QueueBase):
         """
         millionths, message = check.progress(fraction, text)
         ttl_us = check.heartbeat_us(lease_ttl_secs)
-        return self._engine.progress(token(lease), millionths, message, ttl_us, self._now_us())
+        command = Command(Operation.PROGRESS, progress=millionths, detail=message, ttl_us=ttl_us)
+        return self._engine.update(token(lease), command, self._now_us())
 
     def stats(self, lease: JobRecord | Lease, detail: str) -> JobRecord:
         """Append a "stats" event with up to 4 KiB of text to the job's event trail."""
-        return self._engine.stats(token(lease), check.detail(detail), self._now_us())
+        return self._engine.update(token(lease), Command(Operation.STATS, detail=check.detail(detail)), self._now_us())
 
     def report_cost(self, lease: JobRecord | Lease, cost: int) -> JobRecord:
         """Replace the estimate that a lease took from each `cost_rate` with its actual cost, from 0 to 10^12.
@@ -470,7 +475,7 @@ class Queue(QueueBase):
         `default_max_attempts` first becomes the job's `max_attempts`, unless it has one.
         """
         failure = check.failure_info(error, retryable, delay_secs, cause, default_max_attempts)
-        return self._engine.fail(token(lease), failure, self._now_us())
+        return self._engine.update(token(lease), failure.command(), self._now_us())
 
     def fail_many(self, failures: Failures, *, retryable: bool = True, atomic: bool = False) -> Outcomes:
         """Fail up to 1,000 jobs in one write. Returns a JobRecord, LeaseConflict or JobNotFound for each.
@@ -480,11 +485,13 @@ class Queue(QueueBase):
         check.flag("retryable", retryable)
         check.flag("atomic", atomic)
         lease_tokens, infos = check.failures(failures, retryable)
-        return self._engine.fail_many(lease_tokens, infos, atomic, self._now_us()) if lease_tokens else []
+        commands = [info.command() for info in infos]
+        return self._engine.update_many(lease_tokens, commands, atomic, self._now_us()) if lease_tokens else []
 
     def release(self, lease: JobRecord | Lease, *, delay_secs: float = 0) -> JobRecord:
         """Return a leased job to the queue without counting an attempt. It is due again after `delay_secs`."""
-        return self._engine.release(token(lease), check.duration_us("delay_secs", delay_secs), self._now_us())
+        lease_token, delay_us = token(lease), check.duration_us("delay_secs", delay_secs)
+        return self._engine.update(lease_token, Command(Operation.RELEASE, delay_us=delay_us), self._now_us())
 
     def throttle(self, lease: JobRecord | Lease, delay_secs: float, *, limit: str | None = None) -> JobRecord:
         """Release a job for `delay_secs`, at most a day, and hold back the jobs that share its limits for as long.
@@ -745,8 +752,8 @@ class Queue(QueueBase):
         An `expires_at` that has already passed is cleared. Raises UniqueConflict if another job now holds the job's
         unique key. `actor` is recorded in the event trail.
         """
-        detail = check.optional_audit_detail(actor)
-        return self._engine.retry(scope_key(scope), check.uuid_bytes(job_id), detail, self._now_us())
+        command = Command(Operation.RETRY, detail=check.optional_audit_detail(actor))
+        return self._engine.update(unfenced(scope_key(scope), check.uuid_bytes(job_id)), command, self._now_us())
 
     def cancel(self, scope: Scope, job_id: UUID, reason: str = "", *, actor: str = "") -> JobRecord:
         """Immediately mark a pending or leased job dead with the reason "cancelled". `retry` undoes this.
@@ -758,8 +765,8 @@ class Queue(QueueBase):
         Under a `running` limit, a revoked lease keeps its slot until its holder completes, fails or releases it, or
         for one lease TTL.
         """
-        detail = check.optional_audit_detail(actor, reason)
-        return self._engine.cancel(scope_key(scope), check.uuid_bytes(job_id), detail, self._now_us())
+        command = Command(Operation.CANCEL, detail=check.optional_audit_detail(actor, reason))
+        return self._engine.update(unfenced(scope_key(scope), check.uuid_bytes(job_id)), command, self._now_us())
 
     def reschedule(
         self,
@@ -786,9 +793,8 @@ class Queue(QueueBase):
         if due_us is not None:
             details.append(f"due in {_format_seconds(due_us - now_us)}" if due_us > now_us else "due now")
             due_us = due_us if due_us > now_us else 0
-        return self._engine.reschedule(
-            scope_key(scope), check.uuid_bytes(job_id), priority, due_us, ", ".join(details), now_us
-        )
+        command = Command(Operation.RESCHEDULE, priority=priority, not_before=due_us, detail=", ".join(details))
+        return self._engine.update(unfenced(scope_key(scope), check.uuid_bytes(job_id)), command, now_us)
 
     def bulk(
         self,
@@ -1406,6 +1412,10 @@ def _enqueue_valid(
     valid = [job for job in jobs if isinstance(job, NewJob)]
     remaining = iter(engine.enqueue_many(scope, valid, atomic, now_us) if valid else ())
     return [next(remaining) if isinstance(job, NewJob) else job for job in jobs]
+
+
+def _extension(ttl_us: int) -> Command:
+    return Command(Operation.EXTEND, ttl_us=ttl_us)
 
 
 def _rates_of(spec: LimitSpec | OverrideSpec) -> tuple[Rate | None, Rate | None]:

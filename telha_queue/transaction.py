@@ -114,7 +114,7 @@ class Transaction:
     ) -> None:
         """Record a failed attempt."""
         failure = check.failure_info(error, retryable, delay_secs, cause, default_max_attempts)
-        self._add_fenced(lease, Command(Operation.FAIL, **failure._asdict()))
+        self._add_fenced(lease, failure.command())
 
     def release(self, lease: JobRecord | Lease, *, delay_secs: float = 0) -> None:
         """Return a leased job to the queue without counting an attempt."""

@@ -127,6 +127,21 @@ cdef inline int read_endings(
     return 0
 
 
+cdef inline int read_updates(list tokens, list commands, List[JobUpdate]* out) except -1:
+    """Read the arguments of `Engine.update_many`."""
+    cdef Py_ssize_t i
+    if len(commands) != len(tokens):
+        raise ValueError("there must be one token for each command")
+    out.resize(len(tokens))
+    for i in range(len(tokens)):
+        if i > 0 and commands[i] is commands[i - 1]:
+            out.at(i).command = out.at(i - 1).command
+        else:
+            read_command(commands[i], &out.at(i).command)
+        read_token(tokens[i], out.at(i))
+    return 0
+
+
 cdef inline int read_new_job(NewJob job, NewJobView* out) except -1:
     if job is None or job.kind is None:
         raise TypeError("job must be an initialized NewJob")
@@ -226,7 +241,6 @@ cdef inline int read_update(bytes scope, bytes job_id, command, bytes result, Jo
     out.job_id = bytes_or_null(job_id, JOB_ID_BYTES)
     out.known_key = NULL
     out.expected_row = NULL
-    out.command.external_result = nil()
     read_command(command, &out.command)
     return read_result(result, &out.command)
 

@@ -76,6 +76,7 @@ cdef inline int read_command(command, Command* out) except -1:
     out.progress = <int64_t>checked_uint("progress", command.progress, kProgressScale)
     out.result = nil() if command.result is None else checked_bytes("result", command.result)
     out.result_bytes = -1 if command.result_bytes is None else checked_time("result_bytes", command.result_bytes)
+    out.external_result = nil()
     out.coalesced = NULL
     out.waits_for = nil() if command.waits_for is None else checked_bytes("waits_for", command.waits_for)
     out.is_dead = bool(command.is_dead)

@@ -15,6 +15,7 @@ from telha_queue.client.transport import Transport
 from telha_queue.engines.interface import FinishResult, JobRecords, Outcomes
 from telha_queue.errors import JobError
 from telha_queue.job import JobRecord
+from telha_queue.model.transitions import Command, Operation
 from telha_queue.scope import Scope
 
 T = TypeVar("T")
@@ -87,7 +88,7 @@ class AsyncEngine(ServerEngine):
         """Release the leased jobs, so that other workers need not wait for the leases to expire."""
         with suppress(JobError):
             for job in leases_of(await lease_task):
-                await run(self.release, token(job), 0, 0)
+                await run(self.update, token(job), Command(Operation.RELEASE, delay_us=0), 0)
 
 
 def _resolve_scopes(outcomes: list[T]) -> list[T]:

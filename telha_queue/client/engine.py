@@ -16,6 +16,7 @@ from telha_queue._internal._wire import pack_jobs, pack_new_jobs, pack_tokens
 from telha_queue.client.transport import Transport
 from telha_queue.data import split_key
 from telha_queue.engines.interface import (
+    UNFENCED,
     Capabilities,
     DataWrite,
     FailureInfo,
@@ -162,24 +163,18 @@ class ServerEngine:
         leased = self._leases("CompleteAndLease", request)
         return leased[0] if leased else None
 
-    def extend(self, token: LeaseToken, ttl_us: int, now_us: int) -> JobRecord:
-        return self._job("Extend", messages.ExtendRequest(lease=lease_message(token), lease_ttl_us=ttl_us or None))
+    def update(self, token: LeaseToken, command: Command, now_us: int) -> JobRecord:
+        return self._job(command.operation.name.title(), _update_request(token, command))
 
-    def extend_many(self, tokens: Sequence[LeaseToken], ttl_us: int, atomic: bool, now_us: int) -> Outcomes:
-        request = messages.ExtendManyRequest(packed=pack_tokens(tokens), lease_ttl_us=ttl_us or None, atomic=atomic)
+    def update_many(
+        self, tokens: Sequence[LeaseToken], commands: Sequence[Command], atomic: bool, now_us: int
+    ) -> Outcomes:
+        if commands[0].operation is Operation.FAIL:
+            failures = map(_update_request, tokens, commands)
+            return self._outcomes("FailMany", messages.FailManyRequest(failures=failures, atomic=atomic))
+        ttl_us = commands[0].ttl_us or None
+        request = messages.ExtendManyRequest(packed=pack_tokens(tokens), lease_ttl_us=ttl_us, atomic=atomic)
         return self._outcomes("ExtendMany", request)
-
-    def checkpoint(self, token: LeaseToken, continuation: bytes, durable: bool, ttl_us: int, now_us: int) -> JobRecord:
-        return self._job("Checkpoint", _checkpoint(lease_message(token), continuation, durable, ttl_us))
-
-    def progress(self, token: LeaseToken, millionths: int, text: str | None, ttl_us: int, now_us: int) -> JobRecord:
-        request = messages.ProgressRequest(
-            lease=lease_message(token), fraction=millionths / _PROGRESS_SCALE, text=text, lease_ttl_us=ttl_us or None
-        )
-        return self._job("Progress", request)
-
-    def stats(self, token: LeaseToken, detail: str, now_us: int) -> JobRecord:
-        return self._job("Stats", messages.StatsRequest(lease=lease_message(token), detail=detail))
 
     def report_cost(self, token: LeaseToken, cost: int, now_us: int) -> JobRecord:
         with self._requiring_metering("report_cost"):
@@ -198,13 +193,6 @@ class ServerEngine:
         late = _ACCEPT_LATE if accept_late else None
         request = messages.CompleteManyRequest(packed=pack_tokens(tokens), late=late, atomic=atomic)
         return self._outcomes("CompleteMany", request)
-
-    def fail(self, token: LeaseToken, loss: FailureInfo, now_us: int) -> JobRecord:
-        return self._job("Fail", _failure(lease_message(token), loss))
-
-    def fail_many(self, tokens: Sequence[LeaseToken], losses: list[FailureInfo], atomic: bool, now_us: int) -> Outcomes:
-        failures = [_failure(lease_message(token), loss) for token, loss in zip(tokens, losses, strict=True)]
-        return self._outcomes("FailMany", messages.FailManyRequest(failures=failures, atomic=atomic))
 
     def finish_many(
         self,
@@ -249,27 +237,8 @@ class ServerEngine:
         )
         return self._finished(request)
 
-    def release(self, token: LeaseToken, delay_us: int, now_us: int) -> JobRecord:
-        return self._job("Release", messages.ReleaseRequest(lease=lease_message(token), delay_us=delay_us))
-
-    def retry(self, scope: bytes, job_id: bytes, detail: str | None, now_us: int) -> JobRecord:
-        return self._job("Retry", _retry(scope, job_id, detail))
-
-    def cancel(self, scope: bytes, job_id: bytes, reason: str | None, now_us: int) -> JobRecord:
-        return self._job("Cancel", _cancel(scope, job_id, reason))
-
-    def reschedule(
-        self, scope: bytes, job_id: bytes, priority: int | None, not_before: int | None, detail: str, now_us: int
-    ) -> JobRecord:
-        request = messages.RescheduleRequest(scope=_scope_message(scope), job_id=job_id, priority=priority)
-        if not_before == 0:
-            request.delay_us = 0
-        elif not_before is not None:
-            request.not_before = not_before
-        return self._job("Reschedule", request)
-
-    def operate_many(self, seen: JobRecords, operation: int, detail: str | None, now_us: int) -> JobRecords:
-        return self._operate(Operation(operation).name.lower(), seen, detail)
+    def operate_many(self, jobs: JobRecords, operation: int, detail: str | None, now_us: int) -> JobRecords:
+        return self._operate(Operation(operation).name.lower(), jobs, detail)
 
     def archive_many(
         self, scope: bytes | None, jobs: Sequence[bytes | JobRecord], detail: str | None, now_us: int
@@ -870,64 +839,47 @@ def _failure(lease: Any, loss: FailureInfo) -> Any:
     )
 
 
-def _checkpoint(lease: Any, continuation: bytes, durable: bool, ttl_us: int) -> Any:
-    return messages.CheckpointRequest(
-        lease=lease, continuation=continuation, durable=durable, lease_ttl_us=ttl_us or None
-    )
+def _update_request(token: LeaseToken, command: Command) -> Any:
+    """Encode a command for the RPC that is named after its operation."""
+    if command.operation in UNFENCED:
+        return _operator_request(command, scope=_scope_message(token.scope), job_id=token.job_id)
+    lease, ttl_us = lease_message(token), command.ttl_us or None
+    match command.operation:
+        case Operation.EXTEND:
+            return messages.ExtendRequest(lease=lease, lease_ttl_us=ttl_us)
+        case Operation.CHECKPOINT:
+            return messages.CheckpointRequest(
+                lease=lease, continuation=command.continuation, durable=command.durable, lease_ttl_us=ttl_us
+            )
+        case Operation.PROGRESS:
+            fraction = command.progress / _PROGRESS_SCALE
+            return messages.ProgressRequest(lease=lease, fraction=fraction, text=command.detail, lease_ttl_us=ttl_us)
+        case Operation.STATS:
+            return messages.StatsRequest(lease=lease, detail=command.detail)
+        case Operation.FAIL:
+            return _failure(lease, FailureInfo.of(command))
+        case Operation.RELEASE:
+            return messages.ReleaseRequest(lease=lease, delay_us=command.delay_us)
+    raise ValueError(f"{command.operation.name} has no RPC")
 
 
-def _retry(scope: bytes | None, job_id: bytes, detail: str | None) -> Any:
-    actor, _ = actor_and_reason(detail)
-    return messages.RetryRequest(scope=_scope_message(scope), job_id=job_id, actor=actor)
-
-
-def _cancel(scope: bytes | None, job_id: bytes, detail: str | None) -> Any:
-    actor, reason = actor_and_reason(detail)
-    return messages.CancelRequest(scope=_scope_message(scope), job_id=job_id, reason=reason, actor=actor)
+def _operator_request(command: Command, **job: Any) -> Any:
+    if command.operation is Operation.RESCHEDULE:
+        due = {"delay_us": 0} if command.not_before == 0 else {"not_before": command.not_before}
+        return messages.RescheduleRequest(**job, priority=command.priority, **due)
+    actor, reason = actor_and_reason(command.detail)
+    if command.operation is Operation.RETRY:
+        return messages.RetryRequest(**job, actor=actor)
+    return messages.CancelRequest(**job, reason=reason, actor=actor)
 
 
 def _change(change: JobUpdate) -> Any:
     """Encode one operation of a transaction."""
-    operation = change.command.operation
-    name = "extend" if operation is Operation.RESET else operation.name.lower()
-    return messages.Change(**{name: _CHANGES[operation](change, change.command)})
-
-
-def _extension(change: JobUpdate, command: Command) -> Any:
-    return messages.ExtendChange(
-        lease=_lease_of(change, command),
-        lease_ttl_us=command.ttl_us or None,
-        resets_attempts=command.operation is Operation.RESET,
-    )
-
-
-def _lease_of(change: JobUpdate, command: Command) -> Any:
-    return messages.Lease(
-        scope_key=change.scope,
-        job_id=change.job_id,
-        worker_id=command.worker_id,
-        lease_generation=command.lease_generation,
-    )
-
-
-_CHANGES: dict[Operation, Callable[[JobUpdate, Command], Any]] = {
-    Operation.COMPLETE: lambda change, command: _completion(
-        _lease_of(change, command), command.accept_late, change.result
-    ),
-    Operation.FAIL: lambda change, command: _failure(
-        _lease_of(change, command),
-        FailureInfo(
-            command.detail or "", command.retryable, command.delay_us, command.cause, command.default_max_attempts
-        ),
-    ),
-    Operation.RELEASE: lambda change, command: messages.ReleaseRequest(
-        lease=_lease_of(change, command), delay_us=command.delay_us
-    ),
-    Operation.CHECKPOINT: lambda change, command: _checkpoint(
-        _lease_of(change, command), command.continuation, command.durable, command.ttl_us
-    ),
-    Operation.EXTEND: _extension,
-    Operation.RESET: _extension,
-    Operation.RETRY: lambda change, command: _retry(change.scope, change.job_id, command.detail),
-    Operation.CANCEL: lambda change, command: _cancel(change.scope, change.job_id, command.detail),
-}
+    command, operation = change.command, change.command.operation
+    token = LeaseToken(change.scope, change.job_id, command.worker_id, command.lease_generation)
+    if operation is Operation.COMPLETE:
+        return messages.Change(complete=_completion(lease_message(token), command.accept_late, change.result))
+    if operation in (Operation.EXTEND, Operation.RESET):
+        lease, ttl_us, resets = lease_message(token), command.ttl_us or None, operation is Operation.RESET
+        return messages.Change(extend=messages.ExtendChange(lease=lease, lease_ttl_us=ttl_us, resets_attempts=resets))
+    return messages.Change(**{operation.name.lower(): _update_request(token, command)})

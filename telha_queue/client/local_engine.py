@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from functools import partial
-from typing import Any
+from typing import Any, cast
 
 from telha_queue.client.channel_pool import NOT_SENT, ChannelPool
 from telha_queue.client.engine import ServerEngine
@@ -24,7 +24,11 @@ from telha_queue.engines.interface import (
 from telha_queue.errors import JobError
 from telha_queue.facade.tickets import pack_ticket
 from telha_queue.job import JobRecord
+from telha_queue.model.transitions import Command, Operation
 from telha_queue.shared.protocol import encode_terms
+from telha_queue.shared.update_calls import update_call, update_many_call
+
+_FREQUENT = (Operation.EXTEND, Operation.PROGRESS, Operation.FAIL, Operation.RELEASE)
 
 
 def _forwarded(name: str) -> Callable[..., Any]:
@@ -48,20 +52,24 @@ class LocalEngine(ServerEngine):
         self._channels = ChannelPool(transport, self)
         self._call = partial(transport.in_flight.run, self._channels.try_call)
 
-    extend = _forwarded("extend")
-    extend_many = _forwarded("extend_many")
-    progress = _forwarded("progress")
     report_cost = _forwarded("report_cost")
     complete = _forwarded("complete")
     complete_many = _forwarded("complete_many")
-    fail = _forwarded("fail")
-    fail_many = _forwarded("fail_many")
-    release = _forwarded("release")
     _enqueue: Callable[..., JobRecord] = _forwarded("enqueue")
     _enqueue_many: Callable[..., Outcomes] = _forwarded("enqueue_many")
     _lease_many: Callable[..., JobRecords] = _forwarded("lease_many")
     _lease_next: Callable[..., JobRecord | None] = _forwarded("lease_next")
     _complete_and_lease: Callable[..., JobRecord | None] = _forwarded("complete_and_lease")
+
+    def update(self, token: LeaseToken, command: Command, now_us: int) -> JobRecord:
+        job: Any = self._call(*update_call(token, command, 0)) if command.operation in _FREQUENT else NOT_SENT
+        return super().update(token, command, now_us) if job is NOT_SENT else cast(JobRecord, job)
+
+    def update_many(
+        self, tokens: Sequence[LeaseToken], commands: Sequence[Command], atomic: bool, now_us: int
+    ) -> Outcomes:
+        outcomes: Outcomes = self._call(*update_many_call(tokens, commands, atomic, 0))
+        return super().update_many(tokens, commands, atomic, now_us) if outcomes is NOT_SENT else outcomes
 
     # Only the RPCs carry a scope's name.
 

@@ -115,7 +115,8 @@ class DirectoryTarget(_Reader):
         name = validate_path(path)
         with ExitStack() as stack:
             self._staging = stack.enter_context(closing(StagingDirectory(name, restart)))
-            super().__init__(name, stack.enter_context(closing(RocksEngine(os.fsencode(self._staging.path), _CONFIG))))
+            engine = RocksEngine(os.fsencode(self._staging.path), _CONFIG)  # type: ignore[abstract]
+            super().__init__(name, stack.enter_context(closing(engine)))
             self._resources = stack.pop_all()
 
     def write(self, section: Section, rows: list[Row]) -> None:

@@ -23,11 +23,13 @@ from telha_queue.engines.long_filter import LongFilter
 from telha_queue.job import Cause, Exact, JobRecord, JobState, ReapReport, Recovered
 from telha_queue.job import JobRecords as JobRecords
 from telha_queue.job import Outcomes as Outcomes
-from telha_queue.model.transitions import Command
+from telha_queue.model.transitions import Command, Operation
 from telha_queue.reports import Changes, FsckReport, Pause, Setting, SnapshotReport, WorkerInfo
 from telha_queue.scope import Scope
 
 MAX_LEASE_BYTES = 2**40  # larger than any batch, so effectively unlimited
+UNFENCED = frozenset({Operation.RETRY, Operation.CANCEL, Operation.RESCHEDULE})
+"""The operations of `Engine.update` that need no lease."""
 
 Kinds = tuple[tuple[str, bool], ...] | None
 """A kind filter: (text, is_exact) pairs, or None for all kinds. One of more than 64 pairs is a `LongFilter`."""
@@ -61,6 +63,11 @@ def kind_patterns(kinds: Kinds) -> tuple[str, ...] | None:
     return None if kinds is None else tuple(Exact(text) if is_exact else text for text, is_exact in kinds)
 
 
+def unfenced(scope: bytes, job_id: bytes) -> LeaseToken:
+    """Return the token for an operation in `UNFENCED`, which names a job but no lease."""
+    return LeaseToken(scope, job_id, "", 0)
+
+
 class Capabilities(NamedTuple):
     """Optional engine features. The conformance suite skips tests based on these, never on an engine's name."""
 
@@ -90,6 +97,16 @@ class FailureInfo(NamedTuple):
     """Overrides the backoff."""
     cause: Cause
     default_max_attempts: int | None = None
+
+    def command(self) -> Command:
+        """Return the FAIL command with these arguments."""
+        return Command(Operation.FAIL, **self._asdict())
+
+    @classmethod
+    def of(cls, command: Command) -> FailureInfo:
+        """Reverse `command`."""
+        detail = command.detail or ""
+        return cls(detail, command.retryable, command.delay_us, command.cause, command.default_max_attempts)
 
 
 class JobUpdate(NamedTuple):
@@ -202,25 +219,21 @@ class Engine(Protocol):
         Stops before the total payload size exceeds `max_bytes`, but leases the first job regardless of its size.
         """
 
-    # Fenced operations
+    # Updating jobs
 
-    def extend(self, token: LeaseToken, ttl_us: int, now_us: int) -> JobRecord:
-        """Move the deadline to now + TTL unless it is already later. A TTL of 0 selects the lease's original TTL."""
+    def update(self, token: LeaseToken, command: Command, now_us: int) -> JobRecord:
+        """Apply a command to a job, by the rules of model/transitions.py. The token supplies the worker and generation.
 
-    def extend_many(self, tokens: Sequence[LeaseToken], ttl_us: int, atomic: bool, now_us: int) -> Outcomes:
-        """Extend several leases in one write."""
+        EXTEND, CHECKPOINT, PROGRESS, STATS, FAIL and RELEASE are fenced. A TTL of 0 selects the lease's original TTL.
 
-    def checkpoint(self, token: LeaseToken, continuation: bytes, durable: bool, ttl_us: int, now_us: int) -> JobRecord:
-        """Save a continuation for the duration of the lease, and extend the lease in the same write.
-
-        A `durable` continuation is stored in a separate field until the job is completed.
+        RETRY, CANCEL and RESCHEDULE take an `unfenced` token, and raise InvalidTransition if the job's state does not
+        allow them. A retried job reacquires its unique key; raises UniqueConflict if another job holds it.
         """
 
-    def progress(self, token: LeaseToken, millionths: int, text: str | None, ttl_us: int, now_us: int) -> JobRecord:
-        """Record progress, which the next lease clears, and extend the lease in the same write."""
-
-    def stats(self, token: LeaseToken, detail: str, now_us: int) -> JobRecord:
-        """Append a "stats" event to the job's event trail."""
+    def update_many(
+        self, tokens: Sequence[LeaseToken], commands: Sequence[Command], atomic: bool, now_us: int
+    ) -> Outcomes:
+        """Apply one command per token in one write. The commands are all FAIL, or all the same EXTEND; at least one."""
 
     def report_cost(self, token: LeaseToken, cost: int, now_us: int) -> JobRecord:
         """Replace the lease's cost in every window that still has it, and append the "stats" event "cost N"."""
@@ -240,14 +253,6 @@ class Engine(Protocol):
         Raises only if the completion failed or its outcome is unknown, not if only the lease failed.
         """
 
-    def fail(self, token: LeaseToken, failure: FailureInfo, now_us: int, /) -> JobRecord:
-        """Record a failed attempt. The job is delayed, or dies if it is not retryable or has no attempts left."""
-
-    def fail_many(
-        self, tokens: Sequence[LeaseToken], failures: list[FailureInfo], atomic: bool, now_us: int, /
-    ) -> Outcomes:
-        """Fail several jobs in one write, with one failure per token."""
-
     def finish_many(
         self,
         tokens: Sequence[LeaseToken],
@@ -263,9 +268,6 @@ class Engine(Protocol):
         The lease is that of `lease_many` after the outcomes, and normally shares their write. If it alone fails, fewer
         jobs or none are returned. There is at least one token.
         """
-
-    def release(self, token: LeaseToken, delay_us: int, now_us: int) -> JobRecord:
-        """Make the job pending and due after the delay, without counting an attempt."""
 
     # Transactions and application data
 
@@ -410,25 +412,7 @@ class Engine(Protocol):
 
     # Operator actions
 
-    def retry(self, scope: bytes, job_id: bytes, detail: str | None, now_us: int) -> JobRecord:
-        """Make a dead job pending and reset its attempts. Raises InvalidTransition for any other state.
-
-        The job reacquires its unique key; raises UniqueConflict if another job holds it. `detail` is for the event.
-        """
-
-    def cancel(self, scope: bytes, job_id: bytes, reason: str | None, now_us: int) -> JobRecord:
-        """Mark a pending or leased job dead and revoke its lease. Raises InvalidTransition for any other state."""
-
-    def reschedule(
-        self, scope: bytes, job_id: bytes, priority: int | None, not_before: int | None, detail: str, now_us: int
-    ) -> JobRecord:
-        """Change the priority or due time of a pending job. Raises InvalidTransition for any other state.
-
-        None keeps the current value, and a `not_before` of 0 makes the job due now. `detail` is for the event. Within
-        its new priority, the job is ordered by its original `created_at`.
-        """
-
-    def operate_many(self, jobs: JobRecords, operation: int, detail: str | None, now_us: int, /) -> JobRecords:
+    def operate_many(self, jobs: JobRecords, operation: int, detail: str | None, now_us: int) -> JobRecords:
         """Apply an unfenced `Operation` to several jobs in one write, and return the updated jobs in order.
 
         `jobs` are distinct, previously read records. A job is skipped if its state does not allow the operation or has

@@ -41,7 +41,7 @@ def finish_separately(
         for written in _complete(engine, tokens[:count], results, accept_late, now_us):
             outcomes += written
         if failures:
-            outcomes += engine.fail_many(tokens[count:], [*failures], False, now_us)
+            outcomes += engine.update_many(tokens[count:], [each.command() for each in failures], False, now_us)
     if terms is not None:
         with suppress(JobError):
             return outcomes, engine.lease_many(terms[0], n, MAX_LEASE_BYTES, *terms[1:], now_us)

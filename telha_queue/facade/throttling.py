@@ -11,6 +11,7 @@ from telha_queue.errors import InvalidArgument
 from telha_queue.facade.limit_matching import is_metered, record_limit_key
 from telha_queue.job import JobRecord
 from telha_queue.limits import THROTTLE_ACTOR, THROTTLE_DETAIL
+from telha_queue.model.transitions import Command, Operation
 
 MayHold = Callable[[bytes | None], bool]
 """Whether the caller may hold back a key that lies within this scope, or that spans scopes if it is None."""
@@ -32,13 +33,14 @@ def throttle(
     limits = engine.limits()
     if name is not None and not held_keys(limits, engine.get(scope, token.job_id), name):
         raise InvalidArgument(f"no limit {name!r} with running, rate or cost_rate applies to the job; omit the name")
-    job = engine.stats(token, f"{THROTTLE_DETAIL}{delay_us / 1_000_000:g} s", now_us)  # verifies the lease
+    detail = f"{THROTTLE_DETAIL}{delay_us / 1_000_000:g} s"
+    job = engine.update(token, Command(Operation.STATS, detail=detail), now_us)  # verifies the lease
     keys = held_keys(limits, job, name, may_hold)
     if (until_us := min(now_us + delay_us, MAX_TIME_US)) > now_us:
         held = [engine.cool_down(limit.name, *key, until_us, True, now_us) for limit, key in keys]
         if not any(held):
             engine.pause(scope, job.kind, THROTTLE_ACTOR, now_us, until_us)
-    return engine.release(token, delay_us, now_us)
+    return engine.update(token, Command(Operation.RELEASE, delay_us=delay_us), now_us)
 
 
 def held_keys(

@@ -22,6 +22,7 @@ from telha_queue.engines.postgres.pool import exhausted
 from telha_queue.engines.postgres.waits import Sleeper, Waits
 from telha_queue.errors import JobError, ServerUnreachable
 from telha_queue.job import JobRecord, JobState
+from telha_queue.model.transitions import Command, Operation
 from telha_queue.scope import SCOPE_BYTES, Scope
 
 T = TypeVar("T")
@@ -100,7 +101,7 @@ class AsyncEngine(PostgresEngine):
             return work()
         self.database.require_open()
         work = partial(self.resolving, work, name in _LEASE_METHODS)
-        if name == "extend_many":
+        if name == "update_many" and args[1][0].operation is Operation.EXTEND:
             future = self.urgent_executor.submit(self.database.urgently, work)
         else:
             future = self._executor.submit(work)
@@ -130,7 +131,7 @@ class AsyncEngine(PostgresEngine):
         """Release a cancelled caller's jobs, so that other workers need not wait for the leases to expire."""
         with suppress(JobError):
             for job in _leases_in(lease.result()):
-                self.release(token(job), 0, self.now_us())
+                self.update(token(job), Command(Operation.RELEASE, delay_us=0), self.now_us())
 
     def _sleeper(self) -> Sleeper:
         loop = asyncio.get_running_loop()

@@ -17,7 +17,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 from telha_queue._internal._codec import kind_keys
 from telha_queue.errors import JobError
-from telha_queue.model.transitions import Operation
+from telha_queue.model.transitions import Command, Operation
 from telha_queue.scope import SCOPE_BYTES, Scope
 
 if TYPE_CHECKING:
@@ -171,14 +171,16 @@ class _CountingEngine:
         self._throughput.completed(kind_keys(outcomes))
         return outcomes
 
-    def fail(self, token: Any, *args: Any) -> Any:
-        job = self._engine.fail(token, *args)
-        self._throughput.failed(kind_keys((job,)))
+    def update(self, token: Any, command: Command, now_us: int) -> Any:
+        job = self._engine.update(token, command, now_us)
+        if command.operation is Operation.FAIL:
+            self._throughput.failed(kind_keys((job,)))
         return job
 
-    def fail_many(self, *args: Any) -> Any:
-        outcomes = self._engine.fail_many(*args)
-        self._throughput.failed(kind_keys(outcomes))
+    def update_many(self, tokens: Sequence[Any], commands: Sequence[Command], *args: Any) -> Any:
+        outcomes = self._engine.update_many(tokens, commands, *args)
+        if commands and commands[0].operation is Operation.FAIL:
+            self._throughput.failed(kind_keys(outcomes))
         return outcomes
 
     def finish_many(self, tokens: Sequence[Any], results: Any, failures: Sequence[Any], *args: Any) -> Any:

@@ -23,14 +23,15 @@ from telha_queue.engines.interface import (
     Kinds,
     LeaseTerms,
     LeaseToken,
+    Outcomes,
     Results,
     TransactionResult,
     kind_pairs,
 )
 from telha_queue.engines.separate_calls import finish_separately
 from telha_queue.errors import InvalidArgument, JobError, UnsupportedByEngine
-from telha_queue.job import JobState
-from telha_queue.model.transitions import Operation
+from telha_queue.job import JobRecord, JobState
+from telha_queue.model.transitions import Command, Operation
 from telha_queue.reports import Setting, SnapshotReport, WorkerInfo
 from telha_queue.scope import Scope, scope_as_stored, warn_if_lookalike
 from telha_queue.shared.launch import Launcher
@@ -39,6 +40,7 @@ from telha_queue.shared.protocol import METHODS, PROPERTIES, encode_terms
 from telha_queue.shared.renewal import owner_renewer
 from telha_queue.shared.settings import from_resolved
 from telha_queue.shared.snapshots import snapshot_through_owner
+from telha_queue.shared.update_calls import PARAMETERS, update_call, update_many_call
 
 _MAX_CACHED_SCOPES = 1024
 _NAME_UUID_VERSION = 5
@@ -108,6 +110,16 @@ class SharedEngine:
                 return Scope(scope)
             self._cache(known)
         return known
+
+    def update(self, token: LeaseToken, command: Command, now_us: int) -> JobRecord:
+        job: JobRecord = self._pool.call(*update_call(token, command, now_us), True, self)
+        return job
+
+    def update_many(
+        self, tokens: Sequence[LeaseToken], commands: Sequence[Command], atomic: bool, now_us: int
+    ) -> Outcomes:
+        outcomes: Outcomes = self._pool.call(*update_many_call(tokens, commands, atomic, now_us), True, self)
+        return outcomes
 
     def finish_many(
         self,
@@ -212,6 +224,6 @@ def _decodable_update(update: JobUpdate) -> JobUpdate:
     return update._replace(command=update.command._replace(operation=cast(Operation, Operation.RESET.value)))
 
 
-for _name in METHODS.keys() - vars(SharedEngine).keys():
+for _name in METHODS.keys() - vars(SharedEngine).keys() - PARAMETERS.keys():
     _forward = forwarder(METHODS[_name].wire_name, METHODS[_name].writes)
     setattr(SharedEngine, _name, property(_forward) if _name in PROPERTIES else _forward)

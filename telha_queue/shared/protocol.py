@@ -15,6 +15,7 @@ from telha_queue._internal._channel import decode as decode
 from telha_queue._internal._channel import encode as encode
 from telha_queue.engines.interface import Engine, LeaseTerms, NewJob
 from telha_queue.errors import ConfigError
+from telha_queue.shared import update_calls
 
 SOCKET_NAME = "shared.sock"
 PROTOCOL = 3
@@ -49,7 +50,7 @@ class Greeting(NamedTuple):
 
 
 class Method(NamedTuple):
-    """An engine method that clients can call. All arguments are positional and required."""
+    """A method that clients can call. All arguments are positional and required."""
 
     wire_name: str
     """The name in a request. A method whose arguments or result have changed leaves its own name to older clients."""
@@ -84,6 +85,7 @@ _LARGE_REPLIES = {
     *("list", "list_newest", "list_by_id_prefix", "list_by_key", "transact", "operate_many", "overrides"),
     *("enqueue_many", "lease_many", "extend_many", "complete_many", "fail_many", "finish_many"),
 }
+_NOT_SENT = ("renewer", "close", "update", "update_many")
 _REVISED = ("pause", "paused", "limits", "limit_usage", "fsck")
 PROPERTIES = ("failure", "recovered", "corrupt_rows")
 """Attributes of the engine, which are read by a call without arguments."""
@@ -91,8 +93,9 @@ _PARAMETERS: dict[str, tuple[str, ...]] = {
     **{
         name: function.__code__.co_varnames[1 : function.__code__.co_argcount]
         for name, function in vars(Engine).items()
-        if isinstance(function, FunctionType) and not name.startswith("_") and name not in ("renewer", "close")
+        if isinstance(function, FunctionType) and not name.startswith("_") and name not in _NOT_SENT
     },
+    **{name: (*parameters, "now_us") for name, parameters in update_calls.PARAMETERS.items()},
     **dict.fromkeys(("load_payload", "load_result"), ("job_id",)),
     **dict.fromkeys((*PROPERTIES, "now_us"), ()),
 }

@@ -32,6 +32,7 @@ from telha_queue.engines.rocks.snapshots import take_snapshot
 from telha_queue.errors import InvalidPath, JobError, PermissionDenied, StorageError, TooBusy, short_repr
 from telha_queue.facade.arguments import blob
 from telha_queue.queue import Queue
+from telha_queue.shared import update_calls
 from telha_queue.shared.election import require_files
 from telha_queue.shared.inheritance import allowances
 from telha_queue.shared.older_releases import older_functions
@@ -268,7 +269,7 @@ class Service:
     def _routes(self) -> dict[str, Route]:
         functions: dict[str, Callable[..., object]] = {
             **{name: partial(_read_property, self._queue, name) for name in PROPERTIES},
-            **{name: partial(_run, self._queue, name) for name in (*CALL_CHECKS, *NEW_JOBS)},
+            **{name: partial(_run, self._queue, name) for name in (*CALL_CHECKS, *NEW_JOBS, *update_calls.PARAMETERS)},
             "now_us": self._queue.now_us,
             "configure": self._queue._store_settings,
             "settings": lambda _: _resolved(self._queue),
@@ -315,6 +316,8 @@ def _run(queue: Queue, name: str, *args: Any) -> object:
     """Check a call as a whole, count the durations of its new jobs from the owner's time, and run it."""
     if name in CALL_CHECKS:
         CALL_CHECKS[name](*args)
+    if name in update_calls.PARAMETERS:
+        return update_calls.run_update(queue._engine, name, *args)
     if name in NEW_JOBS:
         *_, now_us = args
         for job in NEW_JOBS[name](*args):

@@ -136,16 +136,16 @@ def test_ended_hold_is_neither_renewed_nor_reported(queue, keeper, lease_jobs, w
 
 @pytest.mark.parametrize("time_source", ["manual_clock"], indirect=True)
 def test_renewal_is_retried_after_storage_error(queue, keeper, lease_jobs, wait_until, renewals):
-    extend_many, tries = queue._engine.extend_many, count()
+    update_many, tries = queue._engine.update_many, count()
 
     class FailingEngine:
         def __getattr__(self, name, engine=queue._engine):
             return getattr(engine, name)
 
-        def extend_many(self, *arguments):
+        def update_many(self, *arguments):
             if next(tries) < 40:  # keep failing until well past the lease deadline
                 raise StorageError("the disk is gone")
-            return extend_many(*arguments)
+            return update_many(*arguments)
 
     [lease] = lease_jobs(1)
     queue._engine = FailingEngine()

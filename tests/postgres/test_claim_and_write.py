@@ -12,6 +12,7 @@ from telha_queue.engines.postgres.rows import ROW_COLUMNS, read_row
 from telha_queue.engines.postgres.write import Write
 from telha_queue.engines.rules import settings
 from telha_queue.errors import CorruptRecord, LeaseConflict, StorageError
+from telha_queue.model.transitions import Command, Operation
 from tests.postgres.engines import NOW, SCOPE, TTL, enqueue, ids_of, lease, open_engine, token_of
 
 HOUR = 3_600_000_000
@@ -31,7 +32,7 @@ def counts(engine):
 def run_three_jobs(engine):
     jobs = enqueue(engine, 3)
     [first] = lease(engine)
-    engine.extend(token_of(first), 0, NOW)
+    engine.update(token_of(first), Command(Operation.EXTEND), NOW)
     second = engine.complete_and_lease(token_of(first), None, TTL, NOW)
     engine.complete(token_of(second), False, b"r" * 5000, NOW)
     assert ids_of([first, second]) == ids_of(jobs[:2])
@@ -64,7 +65,7 @@ def test_a_repeated_claim_does_not_return_a_later_lease(engine):
     enqueue(engine, 2)
     with patch.object(leasing, "statement", wraps=leasing.statement) as write:
         moved, kept = lease(engine, 2)
-    engine.release(token_of(moved), 0, NOW + 1)
+    engine.update(token_of(moved), Command(Operation.RELEASE, delay_us=0), NOW + 1)
     lease(engine, now=NOW + 2)
     assert [row[0] for row in engine.database.write(*write.call_args.args)] == ids_of([kept])
 

@@ -8,8 +8,9 @@ import shutil
 import pytest
 
 from telha_queue import JobRecord, JobSpec, JobState, Queue, QueueConfig, Scope
-from telha_queue.engines.interface import LeaseToken
+from telha_queue.engines.interface import LeaseToken, unfenced
 from telha_queue.errors import CorruptionError, CorruptRecord, StorageError, StorageFull, StoreLocked
+from telha_queue.model.transitions import Command, Operation
 
 ACME = Scope.named("acme")
 SMALL_MEMTABLE_CONFIG = QueueConfig(durability="os", memtable_bytes=65536)
@@ -124,7 +125,7 @@ def test_engine_rejects_id_and_scope_of_wrong_length(path, size):
             lambda: engine.get(ACME.key, invalid),
             lambda: engine.find(invalid),
             lambda: engine.load_payload(invalid),
-            lambda: engine.retry(ACME.key, invalid, None, 1),
+            lambda: engine.update(unfenced(ACME.key, invalid), Command(Operation.RETRY), 1),
             lambda: LeaseToken(ACME.key, invalid, "w", 1),
             lambda: LeaseToken(invalid, valid_id, "w", 1),
             lambda: engine.get(invalid, valid_id),

@@ -137,27 +137,19 @@ class MemoryEngine:
                 self._monitor.notify_ready()
             return [store.record(updates.save(store, job, now_us)) for job in leased]
 
-    # Fenced operations
+    # Updating jobs
 
-    def extend(self, token: LeaseToken, ttl_us: int, now_us: int) -> JobRecord:
-        return self._fenced(token, Command(Operation.EXTEND, ttl_us=ttl_us), now_us)
+    def update(self, token: LeaseToken, command: Command, now_us: int) -> JobRecord:
+        return self._update(updates.fenced(token, command), now_us)
 
-    def extend_many(self, tokens: Sequence[LeaseToken], ttl_us: int, atomic: bool, now_us: int) -> Outcomes:
-        return self._fenced_many(tokens, [Command(Operation.EXTEND, ttl_us=ttl_us)] * len(tokens), atomic, now_us)
-
-    def checkpoint(self, token: LeaseToken, continuation: bytes, durable: bool, ttl_us: int, now_us: int) -> JobRecord:
-        command = Command(Operation.CHECKPOINT, continuation=continuation, durable=durable, ttl_us=ttl_us)
-        return self._fenced(token, command, now_us)
-
-    def progress(self, token: LeaseToken, millionths: int, text: str | None, ttl_us: int, now_us: int) -> JobRecord:
-        return self._fenced(token, Command(Operation.PROGRESS, progress=millionths, detail=text, ttl_us=ttl_us), now_us)
-
-    def stats(self, token: LeaseToken, detail: str, now_us: int) -> JobRecord:
-        return self._fenced(token, Command(Operation.STATS, detail=detail), now_us)
+    def update_many(
+        self, tokens: Sequence[LeaseToken], commands: Sequence[Command], atomic: bool, now_us: int
+    ) -> Outcomes:
+        return self._update_many(updates.fenced_many(tokens, commands, None), atomic, now_us)
 
     def report_cost(self, token: LeaseToken, cost: int, now_us: int) -> JobRecord:
         with self._monitor.locked():
-            job = self.stats(token, f"cost {cost}", now_us)
+            job = self.update(token, Command(Operation.STATS, detail=f"cost {cost}"), now_us)
             self._limits.report_cost(token.job_id, token.lease_generation, cost, now_us)
             self._monitor.notify_ready()
             return job
@@ -168,21 +160,12 @@ class MemoryEngine:
 
     def complete_many(self, tokens: Sequence[LeaseToken], accept_late: bool, atomic: bool, now_us: int) -> Outcomes:
         commands = [Command(Operation.COMPLETE, accept_late=accept_late)] * len(tokens)
-        return self._fenced_many(tokens, commands, atomic, now_us)
+        return self._update_many(updates.fenced_many(tokens, commands, None), atomic, now_us)
 
     def complete_and_lease(self, token: LeaseToken, kinds: Kinds, ttl_us: int, now_us: int) -> JobRecord | None:
         with self._monitor.locked():
             completed = self.complete(token, False, None, now_us)
             return self.lease_next(completed.scope.key, kinds, token.worker_id, ttl_us, now_us)
-
-    def fail(self, token: LeaseToken, failure: FailureInfo, now_us: int) -> JobRecord:
-        return self._fenced(token, Command(Operation.FAIL, **failure._asdict()), now_us)
-
-    def fail_many(
-        self, tokens: Sequence[LeaseToken], failures: list[FailureInfo], atomic: bool, now_us: int
-    ) -> Outcomes:
-        commands = [Command(Operation.FAIL, **failure._asdict()) for failure in failures]
-        return self._fenced_many(tokens, commands, atomic, now_us)
 
     def finish_many(
         self,
@@ -196,11 +179,8 @@ class MemoryEngine:
     ) -> FinishResult:
         commands, results = updates.endings(len(tokens), results, failures, accept_late)
         with self._monitor.locked():
-            outcomes = self._fenced_many(tokens, commands, False, now_us, results)
+            outcomes = self._update_many(updates.fenced_many(tokens, commands, results), False, now_us)
             return outcomes, self.lease_many(terms[0], n, MAX_LEASE_BYTES, *terms[1:], now_us) if terms else []
-
-    def release(self, token: LeaseToken, delay_us: int, now_us: int) -> JobRecord:
-        return self._fenced(token, Command(Operation.RELEASE, delay_us=delay_us), now_us)
 
     # Transactions and application data
 
@@ -365,18 +345,6 @@ class MemoryEngine:
 
     # Operator actions
 
-    def retry(self, scope: bytes, job_id: bytes, detail: str | None, now_us: int) -> JobRecord:
-        return self._update(JobUpdate(scope, job_id, Command(Operation.RETRY, detail=detail)), now_us)
-
-    def cancel(self, scope: bytes, job_id: bytes, reason: str | None, now_us: int) -> JobRecord:
-        return self._update(JobUpdate(scope, job_id, Command(Operation.CANCEL, detail=reason)), now_us)
-
-    def reschedule(
-        self, scope: bytes, job_id: bytes, priority: int | None, not_before: int | None, detail: str, now_us: int
-    ) -> JobRecord:
-        command = Command(Operation.RESCHEDULE, detail=detail, priority=priority, not_before=not_before)
-        return self._update(JobUpdate(scope, job_id, command), now_us)
-
     def operate_many(self, jobs: JobRecords, operation: int, detail: str | None, now_us: int) -> JobRecords:
         with self._store.writing() as store:
             return updates.operate_many(store, jobs, Command(Operation(operation), detail=detail), now_us)
@@ -534,18 +502,7 @@ class MemoryEngine:
         with self._store.writing([update]) as store:
             return updates.update(store, update, now_us)
 
-    def _fenced(self, token: LeaseToken, command: Command, now_us: int) -> JobRecord:
-        return self._update(updates.fenced(token, command), now_us)
-
-    def _fenced_many(
-        self,
-        tokens: Sequence[LeaseToken],
-        commands: Sequence[Command],
-        atomic: bool,
-        now_us: int,
-        results: Results = None,
-    ) -> Outcomes:
-        changes = updates.fenced_many(tokens, commands, results)
+    def _update_many(self, changes: Sequence[JobUpdate], atomic: bool, now_us: int) -> Outcomes:
         with self._store.writing(changes) as store:
             return updates.update_many(store, changes, atomic, now_us)
 

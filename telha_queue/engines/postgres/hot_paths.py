@@ -16,6 +16,7 @@ from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.config import MAX_INLINE_BYTES
 from telha_queue.engines.interface import (
     MAX_LEASE_BYTES,
+    UNFENCED,
     DataWrite,
     FailureInfo,
     FinishResult,
@@ -69,21 +70,15 @@ class HotPaths(Leasing):
             return [*stored]
         return self.enqueue_with_rules(scope, jobs, atomic, now_us, is_nearly_full=True)
 
-    def extend(self, token: LeaseToken, ttl_us: int, now_us: int) -> JobRecord:
-        return self._fenced(token, Command(Operation.EXTEND, ttl_us=ttl_us), now_us)
+    def update(self, token: LeaseToken, command: Command, now_us: int) -> JobRecord:
+        if command.operation in UNFENCED:
+            return self._run(lambda rows: update(rows, fenced(token, command), now_us), now_us, [token.job_id])
+        return cast("JobRecord", self._fenced_many((token,), (command,), True, now_us)[0])
 
-    def extend_many(self, tokens: Sequence[LeaseToken], ttl_us: int, atomic: bool, now_us: int) -> Outcomes:
-        return self._fenced_many(tokens, [Command(Operation.EXTEND, ttl_us=ttl_us)] * len(tokens), atomic, now_us)
-
-    def checkpoint(self, token: LeaseToken, continuation: bytes, durable: bool, ttl_us: int, now_us: int) -> JobRecord:
-        command = Command(Operation.CHECKPOINT, continuation=continuation, durable=durable, ttl_us=ttl_us)
-        return self._fenced(token, command, now_us)
-
-    def progress(self, token: LeaseToken, millionths: int, text: str | None, ttl_us: int, now_us: int) -> JobRecord:
-        return self._fenced(token, Command(Operation.PROGRESS, progress=millionths, detail=text, ttl_us=ttl_us), now_us)
-
-    def stats(self, token: LeaseToken, detail: str, now_us: int) -> JobRecord:
-        return self._fenced(token, Command(Operation.STATS, detail=detail), now_us)
+    def update_many(
+        self, tokens: Sequence[LeaseToken], commands: Sequence[Command], atomic: bool, now_us: int
+    ) -> Outcomes:
+        return self._fenced_many(tokens, commands, atomic, now_us)
 
     def report_cost(self, token: LeaseToken, cost: int, now_us: int) -> JobRecord:
         command, write = Command(Operation.STATS, detail=f"cost {cost}"), Write(now_us)
@@ -111,15 +106,6 @@ class HotPaths(Leasing):
         leased = self._finish_and_claim((token,), (_COMPLETE,), None, True, claim)[1]
         return leased[0] if leased else None
 
-    def fail(self, token: LeaseToken, failure: FailureInfo, now_us: int) -> JobRecord:
-        return self._fenced(token, Command(Operation.FAIL, **failure._asdict()), now_us)
-
-    def fail_many(
-        self, tokens: Sequence[LeaseToken], failures: list[FailureInfo], atomic: bool, now_us: int
-    ) -> Outcomes:
-        commands = [Command(Operation.FAIL, **failure._asdict()) for failure in failures]
-        return self._fenced_many(tokens, commands, atomic, now_us)
-
     def finish_many(
         self,
         tokens: Sequence[LeaseToken],
@@ -136,9 +122,6 @@ class HotPaths(Leasing):
         claim = Claim(terms[0], n, MAX_LEASE_BYTES, *terms[1:], now_us)
         return self._finish_and_claim(tokens, commands, results, False, claim)
 
-    def release(self, token: LeaseToken, delay_us: int, now_us: int) -> JobRecord:
-        return self._fenced(token, Command(Operation.RELEASE, delay_us=delay_us), now_us)
-
     def transact(
         self, changes: Sequence[JobUpdate], groups: Sequence[JobGroup], puts: Sequence[DataWrite], now_us: int
     ) -> TransactionResult:
@@ -153,9 +136,6 @@ class HotPaths(Leasing):
             if jobs := self._commit_cached(write, tokens, commands, results):
                 return jobs, []
         return super().transact(changes, groups, puts, now_us)
-
-    def _fenced(self, token: LeaseToken, command: Command, now_us: int) -> JobRecord:
-        return cast("JobRecord", self._fenced_many((token,), (command,), True, now_us)[0])
 
     def _fenced_many(
         self,

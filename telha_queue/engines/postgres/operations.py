@@ -69,18 +69,6 @@ class Operations(Attempts):
                 return self._run(rule, now_us, job_ids, keys)
             return self._run(rule, now_us, job_ids, keys, groups)
 
-    def retry(self, scope: bytes, job_id: bytes, detail: str | None, now_us: int) -> JobRecord:
-        return self._operate(scope, job_id, Command(Operation.RETRY, detail=detail), now_us)
-
-    def cancel(self, scope: bytes, job_id: bytes, reason: str | None, now_us: int) -> JobRecord:
-        return self._operate(scope, job_id, Command(Operation.CANCEL, detail=reason), now_us)
-
-    def reschedule(
-        self, scope: bytes, job_id: bytes, priority: int | None, not_before: int | None, detail: str, now_us: int
-    ) -> JobRecord:
-        command = Command(Operation.RESCHEDULE, detail=detail, priority=priority, not_before=not_before)
-        return self._operate(scope, job_id, command, now_us)
-
     def operate_many(self, jobs: JobRecords, operation: int, detail: str | None, now_us: int) -> JobRecords:
         command = Command(Operation(operation), detail=detail)
         return self._run(lambda rows: updates.operate_many(rows, jobs, command, now_us), now_us, _ids_of(jobs))
@@ -101,9 +89,6 @@ class Operations(Attempts):
         except updates.REJECTIONS:
             free_slots(self.database, changes)
             raise
-
-    def _operate(self, scope: bytes, job_id: bytes, command: Command, now_us: int) -> JobRecord:
-        return self._run(lambda rows: updates.update(rows, JobUpdate(scope, job_id, command), now_us), now_us, [job_id])
 
 
 def _referenced_by(groups: Sequence[JobGroup]) -> tuple[list[bytes], list[JobKey]]:

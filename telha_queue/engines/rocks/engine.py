@@ -69,17 +69,17 @@ class RocksEngine(Store):
         if library := green_library():
             poll(library, lambda: self.ready_ticket(scope) != ticket, timeout_us)
         else:
-            super().wait_ready(scope, kinds, ticket, timeout_us)
+            Store.wait_ready(self, scope, kinds, ticket, timeout_us)
 
     def wait_finished(self, job_id: bytes, ticket: int, timeout_us: int) -> None:
         if library := green_library():
             poll(library, lambda: self.finished_ticket(job_id) != ticket, timeout_us)
         else:
-            super().wait_finished(job_id, ticket, timeout_us)
+            Store.wait_finished(self, job_id, ticket, timeout_us)
 
     def set_scope_name(self, scope: bytes, name: str) -> None:
         warn_if_lookalike(name, self.scope_of)
-        super().set_scope_name(scope, name)
+        Store.set_scope_name(self, scope, name)
         self._scopes.put(scope, name)
 
     def scope_of(self, scope: bytes) -> Scope:

@@ -119,7 +119,7 @@ def restore_snapshot(snapshot: str | os.PathLike[str], directory: str | os.PathL
 def _fence_leases(staged: str, now_us: int, seen_us: int) -> tuple[int, int, int, int]:
     """Invalidate all leases in the copy, durably, and return the result of `Store.fence`."""
     lock = os.path.join(staged, LOCK_NAME)
-    store = Store(os.fsencode(staged), QueueConfig(durability="os"), False)
+    store = Store(os.fsencode(staged), QueueConfig(durability="os"), False)  # type: ignore[abstract]
     try:
         result = store.fence(now_us, seen_us)
         store.reopen()  # flushes the WAL to SST files, so the fence survives even if the WAL is lost

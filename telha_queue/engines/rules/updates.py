@@ -165,7 +165,7 @@ def endings(
 ) -> tuple[list[Command], Results]:
     """Return the command and the result for each of the `count` tokens of `Engine.finish_many`."""
     commands = [Command(Operation.COMPLETE, accept_late=accept_late)] * (count - len(failures))
-    commands += [Command(Operation.FAIL, **failure._asdict()) for failure in failures]
+    commands += [failure.command() for failure in failures]
     return commands, None if results is None else [*results, *[None] * len(failures)]
 
 

@@ -64,9 +64,9 @@ def valid_arguments(method: str, lease: JobRecord, now_us: int) -> tuple[Any, ..
     command = Command(Operation.COMPLETE, "worker", lease.lease_generation)
     samples = {
         **dict.fromkeys(("accept_late", "archived", "atomic", "durable", "only_extends", "repair"), False),
-        **dict.fromkeys(("actor", "detail", "reason", "text", "kind", "group", "cool_down.key"), "text"),
+        **dict.fromkeys(("actor", "detail", "kind", "group", "cool_down.key"), "text"),
         **dict.fromkeys(("continuation", "result", "key", "prefix", "data_scan.after"), b"\1fkey"),
-        **dict.fromkeys(("delay_us", "limit", "millionths", "n", "priority", "ticket", "timeout_us"), 2),
+        **dict.fromkeys(("delay_us", "limit", "n", "priority", "progress", "ticket", "timeout_us"), 2),
         **dict.fromkeys(("kept", "max_bytes", "ttl_us"), 10**6),
         **dict.fromkeys(("not_before", "now_us", "started_at"), now_us),
         "until_us": now_us + 10**6,

@@ -1,0 +1,56 @@
+"""`Engine.update` and `update_many` on the shared-mode socket, which has a method for each operation."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+from telha_queue.engines.interface import UNFENCED, Engine, FailureInfo, LeaseToken, unfenced
+from telha_queue.model.transitions import Command, Operation
+
+PARAMETERS = {
+    "extend": ("token", "ttl_us"),
+    "checkpoint": ("token", "continuation", "durable", "ttl_us"),
+    "progress": ("token", "progress", "detail", "ttl_us"),
+    "stats": ("token", "detail"),
+    "release": ("token", "delay_us"),
+    "retry": ("scope", "job_id", "detail"),
+    "cancel": ("scope", "job_id", "detail"),
+    "reschedule": ("scope", "job_id", "priority", "not_before", "detail"),
+    "fail": ("token", "failure"),
+    "extend_many": ("tokens", "ttl_us", "atomic"),
+    "fail_many": ("tokens", "failures", "atomic"),
+}
+"""The parameters of each method, before `now_us`. Except in the last three, fields of `Command` follow the job."""
+
+Call = tuple[str, tuple[Any, ...]]
+
+
+def update_call(token: LeaseToken, command: Command, now_us: int) -> Call:
+    """Return the method and the arguments for `Engine.update`."""
+    name = command.operation.name.lower()
+    if command.operation is Operation.FAIL:
+        return name, (token, FailureInfo.of(command), now_us)
+    job = (token.scope, token.job_id) if command.operation in UNFENCED else (token,)
+    return name, (*job, *[getattr(command, field) for field in PARAMETERS[name][len(job) :]], now_us)
+
+
+def update_many_call(tokens: Sequence[LeaseToken], commands: Sequence[Command], atomic: bool, now_us: int) -> Call:
+    """Return the method and the arguments for `Engine.update_many`."""
+    if commands[0].operation is Operation.FAIL:
+        return "fail_many", (tokens, [*map(FailureInfo.of, commands)], atomic, now_us)
+    return "extend_many", (tokens, commands[0].ttl_us, atomic, now_us)
+
+
+def run_update(engine: Engine, name: str, *args: Any) -> object:
+    """Run a call that `update_call` or `update_many_call` returned."""
+    fields, now_us = dict(zip(PARAMETERS[name], args, strict=False)), args[-1]
+    if name == "extend_many":
+        commands = [Command(Operation.EXTEND, ttl_us=fields["ttl_us"])] * len(fields["tokens"])
+        return engine.update_many(fields["tokens"], commands, fields["atomic"], now_us)
+    if name == "fail_many":
+        commands = [failure.command() for failure in fields["failures"]]
+        return engine.update_many(fields["tokens"], commands, fields["atomic"], now_us)
+    token = fields.pop("token") if "token" in fields else unfenced(fields.pop("scope"), fields.pop("job_id"))
+    command = fields["failure"].command() if name == "fail" else Command(Operation[name.upper()], **fields)
+    return engine.update(token, command, now_us)
