@@ -10,7 +10,7 @@ import pytest
 import telha_queue
 from telha_queue import JobRecord, JobSpec, JobState, Queue, QueueConfig, Scope, Unique
 from telha_queue.engines.memory import MemoryEngine
-from telha_queue.engines.postgres import attempts, reaping
+from telha_queue.engines.postgres import operations, reaping
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.engine import PostgresEngine
 from telha_queue.errors import JobError, StorageError
@@ -151,14 +151,14 @@ def test_constant_heartbeats_cannot_starve_a_call(queue, engine, rival):
     engine.before_commit = iter([lambda: rival.extend(lease)] * 20)
     queue.enqueue(ACME, "new", unique=Unique("key", on_conflict="replace"))
     heartbeats, cancellation = rival.get(ACME, lease.job_id).events[-2:]
-    assert (heartbeats.count, cancellation.transition) == (attempts.OPTIMISTIC_ATTEMPTS, "cancelled")
+    assert (heartbeats.count, cancellation.transition) == (operations.OPTIMISTIC_ATTEMPTS, "cancelled")
 
 
 def test_locked_attempt_is_applied_once_if_its_commit_reply_is_lost(queue, engine, monkeypatch):
     parent = queue.enqueue(ACME, "parent")
     transaction = engine.database.transaction
     with monkeypatch.context() as patch:
-        patch.setattr(attempts, "OPTIMISTIC_ATTEMPTS", 0)
+        patch.setattr(operations, "OPTIMISTIC_ATTEMPTS", 0)
         patch.setattr(engine.database, "transaction", lambda work: [transaction(work), transaction(work)][1])
         child = queue.enqueue(ACME, "child", depends_on=[parent])
     assert queue.list(ACME, kinds="child") == [child]
@@ -167,7 +167,7 @@ def test_locked_attempt_is_applied_once_if_its_commit_reply_is_lost(queue, engin
 @pytest.mark.parametrize("action", ["reap", "retry", "purge"])
 @pytest.mark.matrix
 def test_interrupted_release_is_finished_by_another_engine(queue, engine, rival, monkeypatch, action):
-    monkeypatch.setattr(attempts, "PAGE_JOBS", 2)
+    monkeypatch.setattr(operations, "PAGE_JOBS", 2)
     parent = queue.enqueue(ACME, "parent")
     queue.enqueue_many(ACME, [JobSpec("child", depends_on=[parent], dependency_policy="proceed")] * 5)
     engine.before_commit = iter([None, None, fail_write])

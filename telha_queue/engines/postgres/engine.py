@@ -1,7 +1,7 @@
 """The PostgreSQL engine, composed of six parts. A part uses no other, except through what `EngineBase` declares.
 
 - `HotPaths` changes jobs. It tries one round trip, with `Leasing` for claims, and falls back to `Operations`, which
-  runs the shared rules through `Attempts`.
+  runs the shared rules.
 - `Reads` finds and lists jobs.
 - `LimitsAndPauses` stores what holds jobs back.
 - `Monitoring` counts jobs and lists workers.

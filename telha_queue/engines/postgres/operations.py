@@ -1,10 +1,18 @@
-"""The engine operations that run the shared rules. They handle any job, so the hot paths fall back to them."""
+"""The engine operations that run the shared rules. They handle any job, so the hot paths fall back to them.
+
+They use optimistic concurrency control, and then release the dependents of the jobs that have finished.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+import heapq
+import logging
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
+from functools import partial
+from typing import NamedTuple, TypeVar
 
+from telha_queue._internal._codec import make_job_id
 from telha_queue.engines.interface import (
     DataWrite,
     JobGroup,
@@ -14,20 +22,40 @@ from telha_queue.engines.interface import (
     Outcomes,
     TransactionResult,
 )
-from telha_queue.engines.postgres.attempts import Attempts
-from telha_queue.engines.postgres.backlogs import BacklogNearlyFull
+from telha_queue.engines.postgres.backlogs import BacklogNearlyFull, LockedBacklogs
+from telha_queue.engines.postgres.base import EngineBase
+from telha_queue.engines.postgres.database import with_unknown_outcome
 from telha_queue.engines.postgres.reserved_slots import free_slots
-from telha_queue.engines.postgres.working_set import WorkingSet
+from telha_queue.engines.postgres.working_set import PAGE_JOBS, Context, StaleRead, UnsettledJobs, WorkingSet
+from telha_queue.engines.postgres.write import Write
 from telha_queue.engines.rules import enqueue, retention, updates
 from telha_queue.engines.rules.keys import keys_of
 from telha_queue.engines.rules.store import JobKey
-from telha_queue.errors import JobError
-from telha_queue.job import BATCH_REFERENCE_PREFIX, JobRecord, unpack_ids
+from telha_queue.errors import CorruptRecord, JobError
+from telha_queue.job import BATCH_REFERENCE_PREFIX, JobEvent, JobRecord, unpack_ids
 from telha_queue.model.transitions import Command, Operation
 
+T = TypeVar("T")
 
-class Operations(Attempts):
-    """See `Engine` for the contract of each method."""
+OPTIMISTIC_ATTEMPTS = 3
+"""After losing this many races, an operation locks its rows before reading them, so that it cannot starve."""
+
+_log = logging.getLogger("telha_queue.postgres")
+
+
+class _ReleaseCursor(NamedTuple):
+    """How far the dependents of a job have been updated."""
+
+    after: bytes = b""
+    events: tuple[JobEvent, ...] = ()
+    """The job's trail at the time. If it has changed, the job may have been retried and have finished again."""
+
+
+class Operations(EngineBase):
+    """Reads rows, applies a rule, and writes the result if the rows are unchanged; otherwise starts again.
+
+    See `Engine` for the contract of its methods.
+    """
 
     def enqueue_with_rules(
         self, scope: bytes, jobs: Sequence[NewJob], atomic: bool, now_us: int, *, is_nearly_full: bool = False
@@ -81,6 +109,75 @@ class Operations(Attempts):
     def purge_many(self, scope: bytes | None, jobs: Sequence[bytes | JobRecord]) -> Outcomes:
         return self._run(lambda rows: retention.purge_many(rows, scope, jobs), 0, _ids_of(jobs))
 
+    def release_dependents(self, job_ids: Iterable[bytes]) -> None:
+        """Update the dependents of jobs whose end has been committed.
+
+        The reaper does it instead after a failure, which must not be reported as a failure of the committed operation,
+        and after the application's transaction, which should not lock an unbounded number of rows.
+        """
+        if self.database.is_borrowed:
+            return
+        try:
+            self._release_all(job_ids)
+        except JobError as error:
+            _log.warning("could not release dependent jobs; the next reaper pass will: %s", error)
+
+    def _run(
+        self,
+        rule: Callable[[WorkingSet], T],
+        now_us: int,
+        job_ids: Sequence[bytes],
+        keys: Sequence[JobKey] = (),
+        bounded: Sequence[JobGroup] = (),
+    ) -> T:
+        """Apply a rule in one write, then release dependents. `job_ids` and `keys` are loaded in advance.
+
+        The backlogs of the new jobs in `bounded` are locked and counted first.
+        """
+        result, rows = self.commit_rule(rule, now_us, job_ids, keys, bounded)
+        self.release_dependents(rows.finished_ids())
+        return result
+
+    def commit_rule(
+        self,
+        rule: Callable[[WorkingSet], T],
+        now_us: int,
+        job_ids: Sequence[bytes],
+        keys: Sequence[JobKey] = (),
+        bounded: Sequence[JobGroup] = (),
+    ) -> tuple[T, WorkingSet]:
+        """Like `_run`, but leave the dependents to the caller, and also return the committed rows."""
+        self.database.require_open()
+        latest_us = self.database.clock() if self.database.checks_clock else max(now_us, self._last_seen_us)
+        context = Context(self.database, self, self._policy, self._new_id, latest_us)
+        rows = WorkingSet(context, now_us)
+
+        def attempt(backlogs: LockedBacklogs | None = None) -> tuple[T, WorkingSet]:
+            nonlocal rows
+            rows = WorkingSet(context, now_us, backlogs)
+            rows.load(job_ids, keys)
+            result = rule(rows)
+            if unsettled := rows.unsettled_ids():
+                raise UnsettledJobs(*unsettled)
+            # The application's transaction locks even a duplicate, so that it cannot run before that commits.
+            # Elsewhere a duplicate writes a receipt, to wait until the synchronous standby has the job that it found.
+            if (rows.has_writes or keys or self.database.is_borrowed) and not self._commit(rows.build_write()):
+                raise StaleRead
+            return result, rows
+
+        losses = OPTIMISTIC_ATTEMPTS if bounded else 0
+        while True:
+            try:
+                return attempt() if losses < OPTIMISTIC_ATTEMPTS else self._under_locks(rows, bounded, attempt)
+            except StaleRead:
+                losses += 1
+            except BacklogNearlyFull:
+                for created_at in reversed(rows.creation_times):
+                    self._return_created_at(created_at)
+                raise
+            except UnsettledJobs as unsettled:
+                self._release_all(unsettled.args)
+
     @contextmanager
     def _freeing_slots(self, changes: Sequence[JobUpdate]) -> Iterator[None]:
         """Free reserved slots if an atomic call is rejected, as any call that reports a cancelled lease is."""
@@ -89,6 +186,72 @@ class Operations(Attempts):
         except updates.REJECTIONS:
             free_slots(self.database, changes)
             raise
+
+    def _under_locks(
+        self, previous: WorkingSet, bounded: Sequence[JobGroup], attempt: Callable[[LockedBacklogs | None], T]
+    ) -> T:
+        """Run an attempt in a transaction that first locks the rows of the previous one."""
+
+        def work() -> T:
+            backlogs = LockedBacklogs(self.database, bounded) if bounded else None
+            previous.lock()
+            return attempt(backlogs)
+
+        return self.database.transaction_once(self._new_call(), work)
+
+    def _commit(self, write: Write) -> bool:
+        """Like the base method, but a write that is not applied cannot be applied later by a delayed request."""
+        try:
+            if super()._commit(write):
+                return True
+            if self._void(write):
+                return False
+        except BacklogNearlyFull:
+            if self._void(write):
+                raise
+        return super()._commit(write)  # finds the receipt
+
+    def _void(self, write: Write) -> bool:
+        """Take the receipt of a write that was resent in vain. Returns False if an earlier request has applied it."""
+        if write.call is None or not self.database.is_in_doubt:
+            return True
+        try:
+            return self.database.transaction_once(self._new_call(), partial(self.database.take_receipt, write.call))
+        except JobError as error:
+            raise with_unknown_outcome(error) from None
+
+    def _release_all(self, job_ids: Iterable[bytes]) -> None:
+        """Update the dependents of jobs, and of those that die as a result, one page per write."""
+        heap = sorted(job_ids)
+        while heap:
+            job_id = heapq.heappop(heap)
+            cursor: _ReleaseCursor | None = _ReleaseCursor()
+            with suppress(CorruptRecord):  # it stays in pending_release until the row is restored
+                while cursor is not None:
+                    cursor, rows = self.commit_rule(partial(_release_page, job_id, cursor), 0, [job_id])
+                    for finished in rows.finished_ids():
+                        heapq.heappush(heap, finished)
+
+    def _new_id(self, now_us: int) -> tuple[bytes, int]:
+        created_at = self._next_created_at(now_us)
+        return make_job_id(created_at, self._id_bits(62)), created_at
+
+
+def _release_page(job_id: bytes, cursor: _ReleaseCursor, rows: WorkingSet) -> _ReleaseCursor | None:
+    """Update the next page of a job's dependents. Returns None when no more remain."""
+    finished_us = rows.pending_releases.get(job_id)
+    if finished_us is None:  # another process has done it
+        return None
+    job = rows.find(job_id)
+    if job is not None:
+        after = cursor.after if cursor.events == job.fields.events else b""
+        dependents = rows.pending_dependent_ids(job_id, after, PAGE_JOBS)
+        rows.load(dependents)
+        updates.settle(rows, job.fields, dependents, finished_us)
+        if len(dependents) == PAGE_JOBS:
+            return _ReleaseCursor(dependents[-1], job.fields.events)
+    rows.end_release(job_id)
+    return None
 
 
 def _referenced_by(groups: Sequence[JobGroup]) -> tuple[list[bytes], list[JobKey]]:

@@ -7,7 +7,7 @@ from functools import partial
 from itertools import product
 from typing import TypeVar
 
-from telha_queue.engines.postgres.attempts import Attempts
+from telha_queue.engines.postgres.operations import Operations
 from telha_queue.engines.postgres.settings import SettingsCache
 from telha_queue.engines.postgres.working_set import PAGE_JOBS, WorkingSet
 from telha_queue.engines.rules import retention, updates
@@ -39,7 +39,7 @@ _PENDING_RELEASES = "SELECT id FROM {schema}.pending_release WHERE id > $1 ORDER
 class ReaperPass:
     """One call of `Engine.reap_expired`."""
 
-    def __init__(self, engine: Attempts, settings: SettingsCache, now_us: int) -> None:
+    def __init__(self, engine: Operations, settings: SettingsCache, now_us: int) -> None:
         self._engine = engine
         self._settings = settings
         self._now_us = now_us
