@@ -6,6 +6,7 @@ from unittest.mock import patch
 import pytest
 
 from telha_queue import JobState
+from telha_queue.engines.interface import unfenced
 from telha_queue.engines.postgres import base, leasing
 from telha_queue.engines.postgres.lease_cache import LeaseCache
 from telha_queue.engines.postgres.rows import ROW_COLUMNS, read_row
@@ -95,8 +96,8 @@ def test_a_stale_cached_row_is_read_again(engine, postgres_url):
     enqueue(engine, 3)
     changed, cancelled = lease(engine, 2)
     with open_engine(postgres_url) as other:
-        other.stats(token_of(changed), "from elsewhere", NOW)
-        other.cancel(SCOPE, cancelled.job_id.bytes, None, NOW)
+        other.update(token_of(changed), Command(Operation.STATS, detail="from elsewhere"), NOW)
+        other.update(unfenced(SCOPE, cancelled.job_id.bytes), Command(Operation.CANCEL), NOW)
     assert engine.complete(token_of(changed), False, None, NOW).events[-2].detail == "from elsewhere"
     with pytest.raises(LeaseConflict):
         engine.complete_and_lease(token_of(cancelled), None, TTL, NOW)
@@ -107,7 +108,7 @@ def test_a_batch_with_one_stale_row_writes_no_other(engine, postgres_url):
     enqueue(engine, 3)
     tokens = [token_of(job) for job in lease(engine, 3)]
     with open_engine(postgres_url) as other:
-        other.release(tokens[1], 0, NOW)
+        other.update(tokens[1], Command(Operation.RELEASE, delay_us=0), NOW)
     with pytest.raises(LeaseConflict):
         engine.complete_many(tokens, False, True, NOW)
     assert [engine.find(token.job_id).state.name for token in tokens] == ["LEASED", "PENDING", "LEASED"]

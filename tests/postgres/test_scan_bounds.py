@@ -4,6 +4,7 @@ import pytest
 
 from telha_queue.engines.postgres import scan_bounds
 from telha_queue.engines.postgres.scan_bounds import ADVANCE_CLAIMS, ADVANCE_US, LIFETIME_US
+from telha_queue.model.transitions import Command, Operation
 from tests.postgres.engines import NOW, OTHER_SCOPE, SCOPE, enqueue, ids_of, lease, open_engine, token_of
 
 MAIL = (("mail", True),)
@@ -86,7 +87,7 @@ def test_jobs_that_arrive_ahead_of_the_bound_are_leased_first(engine, other, sco
     early = enqueue(other, 1, "early", not_before=NOW + 1)
     enqueue(other, has_backlog)
     find_bound(engine, scope=scope)
-    other.release(token_of(running), 0, NOW)
+    other.update(token_of(running), Command(Operation.RELEASE, delay_us=0), NOW)
     require_next([running])
     require_next(early, NOW + 1)
     require_next(enqueue(other, priority=9))
