@@ -10,8 +10,7 @@ from typing import NamedTuple
 from bench.load import Options
 from bench.peers.adapters.postgresql import SERVER_SETTINGS
 from bench.peers.rounds import scratch_directory
-from telha_queue.shared.election import FILE_NAME, Lock
-from telha_queue.shared.holders import find_holders
+from telha_queue.shared.election import FILE_NAME, Lock, find_holders
 
 DIRECTORY, POSTGRES = "directory", "PostgreSQL"
 

@@ -12,14 +12,13 @@ from functools import wraps
 from typing import Any, Concatenate, Generic, NoReturn, ParamSpec, Self, TypeVar
 
 from telha_queue._internal.process import unwatch
-from telha_queue.client.async_keeper import TaskKeeper
-from telha_queue.client.greenlets import run
+from telha_queue.client.greenlets import Condition, run, wait
 from telha_queue.config import QueueConfig
 from telha_queue.data import Data
 from telha_queue.errors import InvalidArgument, InvalidType
 from telha_queue.facade.operations import OPERATIONS, AsyncOperations
 from telha_queue.job import JobRecord
-from telha_queue.keeper import LeaseKeeper
+from telha_queue.keeper import LeaseKeeper, ThreadKeeper
 from telha_queue.queue import Queue
 from telha_queue.transaction import Transaction
 
@@ -202,3 +201,26 @@ class Connecting:
 
     async def __aexit__(self, *error: Any) -> None:
         await self._queue.__aexit__(*error)
+
+
+class TaskKeeper(ThreadKeeper):
+    """Has a task in place of the thread. Create it on the event loop and call its methods under `greenlets.run`."""
+
+    def __init__(self, extend_many: Callable[..., Any], now_us: Callable[[], int], default_ttl_us: int) -> None:
+        super().__init__(extend_many, now_us, now_us, default_ttl_us)
+        self._lock: Any = Condition()
+        self._work_ready: Any = Condition()
+        self._hold_stopped: Any = Condition()
+        self._thread: Any = _Task(self._run)
+
+
+class _Task:
+    """Runs a function in its own task, with the `join` of a `threading.Thread`."""
+
+    def __init__(self, function: Callable[[], None]) -> None:
+        self._task = asyncio.ensure_future(run(function))
+
+    def join(self, timeout: float | None = None) -> None:
+        """Wait for the task to finish, unless called from that task."""
+        if asyncio.current_task() is not self._task:
+            wait(asyncio.wait([self._task], timeout=timeout))

@@ -6,13 +6,14 @@ The server returns jobs in their stored encoding, so neither side converts indiv
 from __future__ import annotations
 
 import os
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from pathlib import Path
-from typing import Any, Never, TypeVar
+from typing import Any, Never
 from uuid import UUID
 
 from telha_queue._internal._wire import pack_jobs, pack_new_jobs, pack_tokens
+from telha_queue.client.older_releases import ServerFeatures
 from telha_queue.client.transport import Transport
 from telha_queue.data import split_key
 from telha_queue.engines.interface import (
@@ -40,7 +41,7 @@ from telha_queue.engines.interface import (
     Weights,
 )
 from telha_queue.engines.separate_calls import finish_in_halves, finish_separately
-from telha_queue.errors import InvalidArgument, InvalidType, JobError, JobNotFound, NotEnded, UnsupportedByEngine
+from telha_queue.errors import InvalidType, JobError, JobNotFound, NotEnded, UnsupportedByEngine
 from telha_queue.facade import arguments as check
 from telha_queue.facade.tickets import TICKET_BITS
 from telha_queue.job import KEY_BYTES, DeadJob, JobRecord, JobState, ReapReport, position_at
@@ -62,9 +63,7 @@ from telha_queue.shared.older_releases import metering_in
 from telha_queue.wire import messages
 from telha_queue.wire.features import (
     DIAGNOSE_FEATURE,
-    FENCE_FEATURE,
     FINISH_FEATURE,
-    LIMITS_FEATURE,
     METERING_FEATURE,
     SEARCH_FEATURE,
     SETTINGS_FEATURE,
@@ -72,12 +71,9 @@ from telha_queue.wire.features import (
 )
 from telha_queue.wire.jobs import new_job_message, outcomes_of, record_of, records_of
 from telha_queue.wire.limits import limit_message, limit_of, number_fields, override_of, usages_of
-from telha_queue.wire.messages import METERED
 from telha_queue.wire.settings import configure_request, settings_of
 from telha_queue.wire.values import actor_and_reason, kinds_message, lease_message, scope_of
 from telha_queue.wire.workers import worker_message, worker_of
-
-T = TypeVar("T")
 
 _PROGRESS_SCALE = 1_000_000
 _ACCEPT_LATE = "accept_if_unclaimed"
@@ -114,6 +110,7 @@ class ServerEngine:
 
     def __init__(self, transport: Transport) -> None:
         self.transport = transport
+        self._server = ServerFeatures(transport)
         self._scopes: dict[bytes, Scope] = {}
         self._unsent_names: dict[bytes, str] = {}
         """Scope names the server may not have yet. Each is sent with the next call that stores data in its scope."""
@@ -122,12 +119,12 @@ class ServerEngine:
 
     def enqueue(self, scope: bytes, job: NewJob, now_us: int) -> JobRecord:
         if job.group is not None:
-            self._require_limits("groups")
+            self._server.require_limits("groups")
         with self._sending_name(scope) as scope_message:
             request = messages.EnqueueRequest(scope=scope_message, job=new_job_message(job))
-            record = self._write("Enqueue", request, metering_in([job]), self._job)
+            record = self._server.write("Enqueue", request, metering_in([job]), self._job)
         if job.group is not None:
-            self._verify_groups([job], [record])
+            self._server.verify_groups([job], [record])
         return record
 
     def enqueue_many(self, scope: bytes, jobs: Sequence[NewJob], atomic: bool, now_us: int) -> Outcomes:
@@ -137,11 +134,11 @@ class ServerEngine:
             if packed is not None:  # no job has a group
                 request.packed = packed
             else:
-                self._require_groups(jobs)
+                self._server.require_groups(jobs)
                 request.jobs.extend(map(new_job_message, jobs))
-            outcomes = self._write("EnqueueMany", request, metering_in(jobs), self._outcomes)
+            outcomes = self._server.write("EnqueueMany", request, metering_in(jobs), self._outcomes)
         if packed is None:
-            self._verify_groups(jobs, outcomes)
+            self._server.verify_groups(jobs, outcomes)
         return outcomes
 
     def lease_next(
@@ -177,12 +174,12 @@ class ServerEngine:
         return self._outcomes("ExtendMany", request)
 
     def report_cost(self, token: LeaseToken, cost: int, now_us: int) -> JobRecord:
-        with self._requiring_metering("report_cost"):
+        with self._server.requiring_metering("report_cost"):
             return self._job("ReportCost", messages.ReportCostRequest(lease=lease_message(token), cost=cost))
 
     def throttle(self, token: LeaseToken, delay_us: int, limit: str | None, now_us: int) -> JobRecord:
         """Run `Queue.throttle` in the server, because its steps alone would need more than the lease permission."""
-        with self._requiring_metering("throttle"):
+        with self._server.requiring_metering("throttle"):
             request = messages.ThrottleRequest(lease=lease_message(token), delay_us=delay_us, limit=limit)
             return self._job("Throttle", request)
 
@@ -208,13 +205,10 @@ class ServerEngine:
         greeting = self.transport.greeting  # reconnecting refreshes it, as does its age
         if _needs_splitting(len(tokens), results, failures, greeting.max_message_bytes):
             return finish_in_halves(self, *args)
-        if FINISH_FEATURE in greeting.features:
-            try:
-                return self._finish_together(*args)
-            except (UnsupportedByEngine, InvalidArgument):  # how gRPC and the local socket reject an unknown call
-                self._greet_again()
-                if FINISH_FEATURE in self.transport.greeting.features:
-                    raise
+        if FINISH_FEATURE in greeting.features and (
+            finished := self._server.try_call(FINISH_FEATURE, self._finish_together, *args)
+        ):
+            return finished
         return finish_separately(self, *args)
 
     def _finish_together(
@@ -265,7 +259,7 @@ class ServerEngine:
         self, changes: Sequence[JobUpdate], groups: Sequence[JobGroup], puts: Sequence[DataWrite], now_us: int
     ) -> TransactionResult:
         new_jobs = [job for _, jobs in groups for job in jobs]
-        self._require_groups(new_jobs)
+        self._server.require_groups(new_jobs)
         request = messages.TransactRequest(changes=map(_change, changes))
         scopes = []
         for scope, jobs in groups:
@@ -274,16 +268,10 @@ class ServerEngine:
         for key, value in puts:
             family, row_key = split_key(key)
             request.puts.add(family=family, key=row_key, value=value)
-        try:
-            reply = self._write("Transact", request, metering_in(new_jobs), self.transport.call)
-        except InvalidArgument:  # also how an older server rejects an unknown operation
-            if any(change.HasField("extend") for change in request.changes):
-                self._greet_again()
-                self._require("Transaction.extend", FENCE_FEATURE)
-            raise
+        reply = self._server.transact(request, metering_in(new_jobs))
         self._mark_names_sent(scopes)
         records = self._records(reply.stored)
-        self._verify_groups(new_jobs, records)
+        self._server.verify_groups(new_jobs, records)
         stored = iter(records)
         return self._records(reply.changed), [[next(stored) for _ in jobs] for _, jobs in groups]
 
@@ -349,7 +337,7 @@ class ServerEngine:
         )
         if group is None and ready_at_us is None:
             return self._jobs("List", request)
-        self._require_limits("the group and ready filters")
+        self._server.require_limits("the group and ready filters")
         return self._jobs("ListFiltered", request)
 
     def list_newest(
@@ -365,7 +353,7 @@ class ServerEngine:
 
     def _search(self, scope: bytes | None, before: bytes, limit: int, **fields: Any) -> JobRecords:
         """Search by indexed fields only, so that every examined job matches and the page is never cut short."""
-        self._require("searches and newest-first lists", SEARCH_FEATURE)
+        self._server.require("searches and newest-first lists", SEARCH_FEATURE)
         request = messages.SearchRequest(scope=_scope_message(scope), after=before.hex(), limit=limit, **fields)
         return self.jobs_of(self.transport.call("Search", request).jobs)
 
@@ -386,7 +374,7 @@ class ServerEngine:
         }
 
     def ready_counts(self, scope: bytes | None, kinds: Kinds, now_us: int) -> dict[str, int]:
-        self._require_limits("ready counts")
+        self._server.require_limits("ready counts")
         return dict(sorted(self.transport.call("ReadyCountsByKind", _counts_request(scope, kinds)).kinds.items()))
 
     def oldest_ready(self, scope: bytes | None, kinds: Kinds, now_us: int) -> int | None:
@@ -434,7 +422,7 @@ class ServerEngine:
         duration_us, metering = (None, None) if until_us is None else (until_us - now_us, "timed pauses")
         with self._sending_name(scope) as scope_message:
             request = messages.PauseRequest(scope=scope_message, kind=kind, actor=actor, duration_us=duration_us)
-            return bool(self._write("Pause", request, metering, self.transport.call).done)
+            return bool(self._server.write("Pause", request, metering, self.transport.call).done)
 
     def resume(self, scope: bytes | None, kind: str | None, now_us: int) -> bool:
         return bool(self.transport.call("Resume", messages.ResumeRequest(scope=_scope_message(scope), kind=kind)).done)
@@ -442,26 +430,26 @@ class ServerEngine:
     # Limits and fairness. A server that predates them has none to report.
 
     def set_limit(self, spec: LimitSpec, now_us: int) -> bool:
-        self._require_limits("limits")
+        self._server.require_limits("limits")
         with self._sending_name(spec.scope) as scope_message:
             metering = None if spec.cost_count is None else "cost_rate"
-            self._write("SetLimit", limit_message(spec, scope_message), metering, self.transport.call)
+            self._server.write("SetLimit", limit_message(spec, scope_message), metering, self.transport.call)
         return True  # the server raises if there are too many
 
     def remove_limit(self, name: str, now_us: int) -> bool:
-        self._require_limits("limits")
+        self._server.require_limits("limits")
         return bool(self.transport.call("RemoveLimit", messages.LimitName(name=name)).done)
 
     def limits(self) -> Limits:
-        return [*map(limit_of, self._read_limits("Limits", messages.Nothing()).limits)]
+        return [*map(limit_of, self._server.read_limits("Limits", messages.Nothing()).limits)]
 
     def limit_usage(self, name: str, max_keys: int, now_us: int) -> KeyUsages:
-        reply = self._read_limits("LimitUsage", messages.LimitUsageRequest(name=name, max_keys=max_keys))
+        reply = self._server.read_limits("LimitUsage", messages.LimitUsageRequest(name=name, max_keys=max_keys))
         return usages_of(name, reply, self._key_of)
 
     def set_override(self, spec: OverrideSpec, now_us: int) -> bool:
         numbers = number_fields(spec)
-        with self._requiring_metering("limit overrides"), self._sending_name(spec.scope) as scope_message:
+        with self._server.requiring_metering("limit overrides"), self._sending_name(spec.scope) as scope_message:
             key = _key_fields(spec.name, scope_message, spec.key)
             if not any(numbers.values()):
                 return bool(self.transport.call("RemoveLimitOverride", messages.RemoveLimitOverrideRequest(**key)).done)
@@ -471,7 +459,7 @@ class ServerEngine:
     def overrides(self, name: str, limit: int, after: LimitKey | None) -> Overrides:
         position = after and messages.LimitOverride(scope=_scope_message(after[0]), key=after[1])
         request = messages.LimitOverridesRequest(name=name, limit=limit, after=position)
-        reply = self._read_limits("LimitOverrides", request, METERING_FEATURE)
+        reply = self._server.read_limits("LimitOverrides", request, METERING_FEATURE)
         return [override_of(name, row, self._key_of) for row in reply.overrides]
 
     def cool_down(
@@ -479,13 +467,13 @@ class ServerEngine:
     ) -> bool:
         if only_extends:
             raise UnsupportedByEngine("a client extends a cooldown only through throttle")
-        with self._requiring_metering("cooldowns"), self._sending_name(scope) as scope_message:
+        with self._server.requiring_metering("cooldowns"), self._sending_name(scope) as scope_message:
             fields = _key_fields(name, scope_message, key)
             self.transport.call("CoolDown", messages.CoolDownRequest(**fields, duration_us=max(until_us - now_us, 0)))
         return True  # the server raises if there is no such key
 
     def blocking_limits(self, scope: bytes, job_id: bytes, now_us: int) -> LimitBlocks:
-        reply = self._read_limits("WhyWaiting", messages.JobId(scope=_scope_message(scope), job_id=job_id))
+        reply = self._server.read_limits("WhyWaiting", messages.JobId(scope=_scope_message(scope), job_id=job_id))
         return [
             (row.limit, row.reason, row.until or None, next(iter(row.job_ids), None))
             for row in reply.reasons
@@ -493,22 +481,22 @@ class ServerEngine:
         ]
 
     def set_weight(self, scope: bytes, weight: int) -> None:
-        self._require_limits("weights")
+        self._server.require_limits("weights")
         with self._sending_name(scope) as scope_message:
             self.transport.call("SetWeight", messages.Weight(scope=scope_message, weight=weight))
 
     def weights(self) -> Weights:
-        reply = self._read_limits("Weights", messages.Nothing())
+        reply = self._server.read_limits("Weights", messages.Nothing())
         return [(self._key_of(row.scope), row.weight) for row in reply.weights]
 
     # Settings.
 
     def configure(self, values: Mapping[str, Any]) -> None:
-        self._require("stored settings", SETTINGS_FEATURE)
+        self._server.require("stored settings", SETTINGS_FEATURE)
         self.transport.call("Configure", configure_request(values))
 
     def settings(self, is_worker: bool) -> dict[str, Setting]:
-        self._require("stored settings", SETTINGS_FEATURE)
+        self._server.require("stored settings", SETTINGS_FEATURE)
         return settings_of(self.transport.call("Settings", messages.Nothing()))
 
     # Workers.
@@ -525,7 +513,7 @@ class ServerEngine:
         return [*map(worker_of, reply.workers)]
 
     def _call_workers(self, name: str, request: Any) -> Any:
-        self._require("the list of workers", WORKERS_FEATURE)
+        self._server.require("the list of workers", WORKERS_FEATURE)
         return self.transport.call(name, request)
 
     # Application data.
@@ -608,7 +596,7 @@ class ServerEngine:
 
     def diagnose(self) -> Sequence[dict[str, str]]:
         """Run the server's health checks, and return the fields of each result."""
-        self._require("health checks", DIAGNOSE_FEATURE)
+        self._server.require("health checks", DIAGNOSE_FEATURE)
         results = self.transport.call("Diagnose", messages.Nothing()).results
         return [{name: getattr(row, name) for name in row.DESCRIPTOR.fields_by_name} for row in results]
 
@@ -645,68 +633,6 @@ class ServerEngine:
 
     def close(self) -> None:
         self.transport.close()
-
-    # Older servers, which ignore fields that they do not know.
-
-    def _supports(self, feature: str) -> bool:
-        if feature not in self.transport.greeting.features:
-            self._greet_again()  # the server may have been upgraded
-        return feature in self.transport.greeting.features
-
-    def _greet_again(self) -> None:
-        self.transport.in_flight.run(self.transport.refresh_handshake)
-
-    def _require_limits(self, what: str) -> None:
-        self._require(what, LIMITS_FEATURE)
-
-    def _require(self, what: str, feature: str) -> None:
-        if not self._supports(feature):
-            version = self.transport.greeting.version
-            raise UnsupportedByEngine(f"the server (telha-queue {version}) does not support {what}; upgrade it")
-
-    @contextmanager
-    def _requiring_metering(self, what: str) -> Iterator[None]:
-        """Guard a call that older servers lack, including one that has replaced the server since the handshake."""
-        self._require(what, METERING_FEATURE)
-        try:
-            yield
-        except (UnsupportedByEngine, InvalidArgument):  # how gRPC and the local socket reject an unknown call
-            self._greet_again()
-            self._require(what, METERING_FEATURE)
-            raise
-
-    def _write(self, name: str, request: Any, metering: str | None, call: Callable[[str, Any], T]) -> T:
-        """Make a call that every server has. `metering` names what an older one would ignore in this request."""
-        if metering is None:
-            return call(name, request)
-        with self._requiring_metering(metering):
-            return call(name + METERED, request)
-
-    def _require_groups(self, jobs: Sequence[NewJob]) -> None:
-        if any(job.group is not None for job in jobs):
-            self._require_limits("groups")
-
-    def _verify_groups(self, jobs: Sequence[NewJob], outcomes: Sequence[JobRecord | JobError]) -> None:
-        """Detect a server that was downgraded since the handshake: gRPC reconnects without reporting it."""
-        for job, stored in zip(jobs, outcomes, strict=True):
-            if job.group is not None and isinstance(stored, JobRecord) and stored.is_new and stored.group is None:
-                with suppress(JobError):
-                    self._greet_again()
-                raise UnsupportedByEngine(
-                    f"the call was applied, but job {stored.job_id} was stored without its group {job.group!r}: "
-                    "the server has been replaced by a version that does not support groups; upgrade it"
-                )
-
-    def _read_limits(self, name: str, request: Any, feature: str = LIMITS_FEATURE) -> Any:
-        """Make a call, or return an empty reply if the server lacks the feature."""
-        try:
-            if self._supports(feature):
-                return self.transport.call(name, request)
-        except (UnsupportedByEngine, InvalidArgument):  # how gRPC and the local socket reject an unknown call
-            self._greet_again()
-            if self._supports(feature):
-                raise
-        return messages.CALLS[name].decode_reply(b"")
 
     # Calls that return jobs.
 

@@ -6,58 +6,42 @@ import os
 import weakref
 from collections.abc import Callable, Sequence
 from contextlib import suppress
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, Any
 
-from telha_queue._internal._keeper import Renewer
+from telha_queue._internal._keeper import Renewer, socket_renewer
 from telha_queue._internal._pool import forwarder
 from telha_queue._internal.clock import GuardedClock
 from telha_queue.config import QueueConfig
-from telha_queue.engines.interface import (
-    Capabilities,
-    DataWrite,
-    FailureInfo,
-    FinishResult,
-    JobGroup,
-    JobRecords,
-    JobUpdate,
-    Kinds,
-    LeaseTerms,
-    LeaseToken,
-    Outcomes,
-    Results,
-    TransactionResult,
-    kind_pairs,
-)
-from telha_queue.engines.separate_calls import finish_separately
-from telha_queue.errors import InvalidArgument, JobError, UnsupportedByEngine
+from telha_queue.engines.interface import Capabilities, JobRecords, Kinds, LeaseToken, Outcomes, kind_pairs
+from telha_queue.errors import ConfigError, JobError
 from telha_queue.job import JobRecord, JobState
-from telha_queue.model.transitions import Command, Operation
+from telha_queue.model.transitions import Command
 from telha_queue.reports import Setting, SnapshotReport, WorkerInfo
 from telha_queue.scope import Scope, scope_as_stored, warn_if_lookalike
 from telha_queue.shared.launch import Launcher
+from telha_queue.shared.older_releases import BridgedCalls
 from telha_queue.shared.pool import ConnectionPool
-from telha_queue.shared.protocol import METHODS, PROPERTIES, encode_terms
-from telha_queue.shared.renewal import owner_renewer
+from telha_queue.shared.protocol import METHODS, PROPERTIES, SOCKET_NAME
 from telha_queue.shared.settings import from_resolved
 from telha_queue.shared.snapshots import snapshot_through_owner
+from telha_queue.shared.spawn import python_command
 from telha_queue.shared.update_calls import PARAMETERS, update_call, update_many_call
 
 _MAX_CACHED_SCOPES = 1024
 _NAME_UUID_VERSION = 5
 
 
-class SharedEngine:
+class SharedEngine(BridgedCalls):
     """An engine whose store is open in another process. Methods that are not defined here come from `METHODS`."""
 
     capabilities = Capabilities(durable=True, single_owner=False, native_keeper=True, wakes_when_due=True, remote=True)
+    _pool: ConnectionPool
 
     def __init__(self, launcher: Launcher) -> None:
         """Connect through `launcher`, which is closed with the engine or if connecting fails."""
         self.launcher = launcher
         self._pool = ConnectionPool(launcher)
         self._scopes: dict[bytes, Scope] = {}
-        self._older_owner: bytes | None = None
-        """The instance of the last owner that lacked `finish_many`."""
         weakref.finalize(self, self._pool.close).atexit = False  # at exit, workers must release their jobs first
         try:
             self._pool.call("now_us")
@@ -85,10 +69,6 @@ class SharedEngine:
 
     def sync_clock(self) -> None:
         self.clock.advance_to(self._pool.call("now_us"))
-
-    def save_clock(self, at_us: int) -> None:
-        with suppress(UnsupportedByEngine):  # an older owner takes the step in `reap_expired`
-            self._pool.call("advance_clock", (at_us,))
 
     def describe_owner(self) -> dict[str, Any]:
         """See `service.describe_process`. Raises UnsupportedByEngine if the owner is an older release."""
@@ -120,42 +100,6 @@ class SharedEngine:
     ) -> Outcomes:
         outcomes: Outcomes = self._pool.call(*update_many_call(tokens, commands, atomic, now_us), True, self)
         return outcomes
-
-    def finish_many(
-        self,
-        tokens: Sequence[LeaseToken],
-        results: Results,
-        failures: Sequence[FailureInfo],
-        accept_late: bool,
-        n: int,
-        terms: LeaseTerms | None,
-        now_us: int,
-    ) -> FinishResult:
-        pool = self._pool
-        if self._older_owner != pool.owner_instance:
-            args = tokens, results, failures, accept_late, n, encode_terms(terms), now_us
-            try:
-                finished: FinishResult = pool.call("finish_many", args, True, self)
-            except UnsupportedByEngine:
-                self._older_owner = pool.owner_instance
-            else:
-                return finished
-        return finish_separately(self, tokens, results, failures, accept_late, n, terms, now_us)
-
-    def transact(
-        self, changes: Sequence[JobUpdate], groups: Sequence[JobGroup], puts: Sequence[DataWrite], now_us: int
-    ) -> TransactionResult:
-        args = [*map(_decodable_update, changes)], groups, puts, now_us
-        try:
-            result: TransactionResult = self._pool.call("transact", args, True, self)
-        except InvalidArgument as error:
-            if not str(error).startswith("operation must be one of"):  # the released owners' text
-                raise
-            raise UnsupportedByEngine(
-                "the queue's owner is too old to support Transaction.extend; "
-                "stop the processes that use the queue and restart them with one version"
-            ) from None
-        return result
 
     def list(
         self,
@@ -204,7 +148,20 @@ class SharedEngine:
         return snapshot_through_owner(self._pool.call, self.launcher.directory.current_path(), directory)
 
     def renewer(self) -> Renewer:
-        return owner_renewer(self.launcher.directory)
+        """The renewer reconnects, and replaces a dead owner, without the GIL. See ext/keeper/socket_renewer.hpp."""
+        directory = self.launcher.directory
+        try:
+            command, environment = python_command("telha_queue.shared.launch")
+        except ConfigError:  # no interpreter, so only another process can start an owner
+            command, environment = [], {}
+        return socket_renewer(
+            os.fsencode(SOCKET_NAME),
+            # The program may close the descriptor in the first path.
+            [os.fsencode(directory.join("")), os.fsencode(directory.current_path())],
+            [os.fsencode(argument) for argument in command],
+            [os.fsencode(f"{name}={value}") for name, value in environment.items()],
+            directory,
+        )
 
     def close(self) -> None:
         self._pool.close(flushes=self.launcher.config.durability != "sync")
@@ -217,13 +174,6 @@ class SharedEngine:
         self._scopes[scope.key] = scope
 
 
-def _decodable_update(update: JobUpdate) -> JobUpdate:
-    """Send RESET as a number. An older owner rejects an unknown number, but disconnects on an unknown member."""
-    if update.command.operation is not Operation.RESET:
-        return update
-    return update._replace(command=update.command._replace(operation=cast(Operation, Operation.RESET.value)))
-
-
-for _name in METHODS.keys() - vars(SharedEngine).keys() - PARAMETERS.keys():
+for _name in METHODS.keys() - dir(SharedEngine) - PARAMETERS.keys():
     _forward = forwarder(METHODS[_name].wire_name, METHODS[_name].writes)
     setattr(SharedEngine, _name, property(_forward) if _name in PROPERTIES else _forward)

@@ -1,4 +1,4 @@
-"""Calls between this release and those of revision 0, which predate metering.
+"""Calls between this release and older ones, such as those of revision 0, which predate metering.
 
 Such a process disconnects on a value that it cannot decode, so the newer side translates or refuses each call. It
 decides for each connection, because a call can be resent to an owner of another release.
@@ -7,14 +7,28 @@ decides for each connection, because a call can be resent to an owner of another
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator
-from contextlib import contextmanager
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import contextmanager, suppress
 from typing import Any, cast
 
-from telha_queue.engines.interface import Engine, NewJob
-from telha_queue.errors import UnsupportedByEngine
+from telha_queue.engines.interface import (
+    DataWrite,
+    Engine,
+    FailureInfo,
+    FinishResult,
+    JobGroup,
+    JobUpdate,
+    LeaseTerms,
+    LeaseToken,
+    NewJob,
+    Results,
+    TransactionResult,
+)
+from telha_queue.engines.separate_calls import finish_separately
+from telha_queue.errors import InvalidArgument, UnsupportedByEngine
+from telha_queue.model.transitions import Operation
 from telha_queue.reports import FindingKind, FsckReport
-from telha_queue.shared.protocol import NEW_JOBS, REVISION, Channel
+from telha_queue.shared.protocol import NEW_JOBS, REVISION, Channel, encode_terms
 
 _NO_METERING = 0, 0, 0, None, None
 """The last fields of a row of `KeyUsages`."""
@@ -61,6 +75,61 @@ _REFUSED: dict[str, Callable[..., str | None]] = {
     "report_cost": lambda *_: "report_cost",
 }
 """By wire name. Each takes a call's arguments, and names what an older owner lacks for it."""
+
+
+class BridgedCalls:
+    """The methods of `SharedEngine` that only an owner's reply shows it to lack."""
+
+    _pool: Any  # a ConnectionPool, whose module imports this one
+    _older_owner: bytes | None = None
+    """The instance of the last owner that lacked `finish_many`."""
+
+    def save_clock(self, at_us: int) -> None:
+        with suppress(UnsupportedByEngine):  # an older owner takes the step in `reap_expired`
+            self._pool.call("advance_clock", (at_us,))
+
+    def finish_many(
+        self,
+        tokens: Sequence[LeaseToken],
+        results: Results,
+        failures: Sequence[FailureInfo],
+        accept_late: bool,
+        n: int,
+        terms: LeaseTerms | None,
+        now_us: int,
+    ) -> FinishResult:
+        pool = self._pool
+        if self._older_owner != pool.owner_instance:
+            args = tokens, results, failures, accept_late, n, encode_terms(terms), now_us
+            try:
+                finished: FinishResult = pool.call("finish_many", args, True, self)
+            except UnsupportedByEngine:
+                self._older_owner = pool.owner_instance
+            else:
+                return finished
+        return finish_separately(cast(Engine, self), tokens, results, failures, accept_late, n, terms, now_us)
+
+    def transact(
+        self, changes: Sequence[JobUpdate], groups: Sequence[JobGroup], puts: Sequence[DataWrite], now_us: int
+    ) -> TransactionResult:
+        args = [*map(_decodable_update, changes)], groups, puts, now_us
+        try:
+            result: TransactionResult = self._pool.call("transact", args, True, self)
+        except InvalidArgument as error:
+            if not str(error).startswith("operation must be one of"):  # the released owners' text
+                raise
+            raise UnsupportedByEngine(
+                "the queue's owner is too old to support Transaction.extend; "
+                "stop the processes that use the queue and restart them with one version"
+            ) from None
+        return result
+
+
+def _decodable_update(update: JobUpdate) -> JobUpdate:
+    """Send RESET as a number. An older owner rejects an unknown number, but disconnects on an unknown member."""
+    if update.command.operation is not Operation.RESET:
+        return update
+    return update._replace(command=update.command._replace(operation=cast(Operation, Operation.RESET.value)))
 
 
 def adapted(channel: Channel) -> Channel:
