@@ -25,6 +25,8 @@ class HostedEngine(MemoryEngine):
     """A memory engine that a server also offers on the shared-mode socket. It keeps no receipts."""
 
     begin_call = end_call = staticmethod(lambda *_: None)
+    is_retention_behind = staticmethod(lambda: False)
+    retention_idle_secs = staticmethod(lambda: 0.0)
 
 
 class Dialer:
