@@ -18,7 +18,7 @@ import time
 from collections.abc import Callable, Iterable, Mapping
 from contextlib import ExitStack, nullcontext
 from copy import copy
-from functools import cache
+from functools import cache, lru_cache
 from typing import TYPE_CHECKING, Any, Self
 from uuid import UUID
 
@@ -1414,6 +1414,7 @@ def _enqueue_valid(
     return [next(remaining) if isinstance(job, NewJob) else job for job in jobs]
 
 
+@lru_cache(maxsize=16)  # building a command would add a quarter to the cost of a heartbeat
 def _extension(ttl_us: int) -> Command:
     return Command(Operation.EXTEND, ttl_us=ttl_us)
 
