@@ -29,7 +29,7 @@ def primary():
 def server(primary):
     yield primary
     require_standby(primary, "")
-    primary.execute("DROP SCHEMA telha CASCADE")
+    primary.execute("DROP SCHEMA IF EXISTS telha CASCADE")  # a skipped test creates none
 
 
 def require_standby(server, name):
