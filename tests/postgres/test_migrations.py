@@ -167,18 +167,26 @@ def test_upgrade_by_a_superuser_keeps_the_owner(postgres, postgres_url, postgres
 
 
 @pytest.mark.matrix
-def test_owner_upgrades_functions_that_a_superuser_added(postgres, postgres_schema, role):
+@pytest.mark.parametrize("owns_schema", [True, False])
+def test_owner_upgrades_functions_that_a_superuser_added(postgres, postgres_schema, role, owns_schema):
     create_schema(postgres, postgres_schema, 2)
     objects = postgres.execute(
         """SELECT CASE relkind WHEN 'r' THEN 'TABLE ' ELSE 'TYPE ' END || oid::regclass FROM pg_class
         WHERE relnamespace = %(schema)s::regnamespace AND relkind IN ('r', 'c')
         UNION ALL SELECT 'FUNCTION ' || oid::regprocedure FROM pg_proc WHERE pronamespace = %(schema)s::regnamespace
-            AND proname NOT IN ('list_finished_v1', 'list_bands_v1', 'list_unfinished_v1')
-        UNION ALL SELECT 'SCHEMA ' || %(schema)s::regnamespace""",
+            AND proname NOT IN ('list_finished_v1', 'list_bands_v1', 'list_unfinished_v1')""",
         {"schema": postgres_schema},
     )
     postgres.execute("".join(f"ALTER {name} OWNER TO {role['user']};" for (name,) in objects))
+    rights = "ALTER SCHEMA {} OWNER TO {}" if owns_schema else "GRANT ALL ON SCHEMA {} TO {}"
+    postgres.execute(rights.format(postgres_schema, role["user"]))
+    postgres.execute(f"REVOKE EXECUTE ON FUNCTION {postgres_schema}.list_bands_v1 FROM PUBLIC")
     assert migrate(postgres.url(schema=postgres_schema, **role))
+    privileges = f"SELECT has_function_privilege('public', '{postgres_schema}.list_bands_v1'::regproc, 'EXECUTE')"
+    assert postgres.execute(privileges) == [(False,)]
+    postgres.execute(f"GRANT EXECUTE ON FUNCTION {postgres_schema}.list_bands_v1 TO PUBLIC")
+    if not owns_schema:
+        postgres.execute(f"REVOKE ALL ON SCHEMA {postgres_schema} FROM {role['user']}")
     assert_fully_upgraded(postgres, postgres_schema)
 
 

@@ -33,19 +33,8 @@ BEGIN
 END $$;
 
 -- The release with schema 2 left the next three functions to the role that ran its upgrade, and only their owner can
--- replace them. The schema's owner can drop them instead.
-DO $$
-DECLARE
-    v_function regprocedure;
-BEGIN
-    FOR v_function IN
-        SELECT oid FROM pg_proc
-        WHERE pronamespace = '{schema}'::regnamespace AND NOT pg_has_role(proowner, 'USAGE')
-            AND proname IN ('list_finished_v1', 'list_bands_v1', 'list_unfinished_v1')
-    LOOP
-        EXECUTE 'DROP FUNCTION ' || v_function;
-    END LOOP;
-END $$;
+-- replace them. Any other role keeps them as they are, so never edit them: add a function with the next suffix.
+DO $schema_2$ BEGIN
 
 -- A page of completed or dead jobs below the position (p_before_at, p_before_id), newest first.
 CREATE OR REPLACE FUNCTION {schema}.list_finished_v1(
@@ -119,6 +108,9 @@ BEGIN
     ) page
     ORDER BY substr(page.place, 2) DESC LIMIT p_limit;
 END $$;
+
+EXCEPTION WHEN insufficient_privilege THEN NULL;
+END $schema_2$;
 
 -- The scopes that have live or archived jobs, at one index probe each. A scope with both is returned twice.
 CREATE OR REPLACE FUNCTION {schema}.list_scopes_v1() RETURNS SETOF bytea
