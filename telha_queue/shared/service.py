@@ -19,7 +19,7 @@ from collections.abc import Callable, Sequence
 from contextlib import ExitStack, suppress
 from functools import partial
 from queue import SimpleQueue
-from typing import Any
+from typing import Any, cast
 
 from telha_queue import __version__
 from telha_queue._internal._loop import Connection, Loop, Route
@@ -27,6 +27,7 @@ from telha_queue._internal.directory import DirectoryHandle
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue._internal.unix_socket import SocketFile
 from telha_queue.config import MAX_BATCH_BYTES
+from telha_queue.engines.optional import owns_directory
 from telha_queue.engines.rocks import RocksEngine, build_info
 from telha_queue.engines.rocks.snapshots import take_snapshot
 from telha_queue.errors import InvalidPath, JobError, PermissionDenied, StorageError, TooBusy, short_repr
@@ -328,8 +329,8 @@ def _run(queue: Queue, name: str, *args: Any) -> object:
 def _snapshot(queue: Queue, directory: str) -> object:
     """Skip the limit on a path's length: the client has checked its own, and sends a longer, temporary one."""
     engine = queue._engine
-    if isinstance(engine, RocksEngine):
-        return take_snapshot(engine, directory, is_final=False)
+    if owns_directory(engine):  # a server wraps it in a proxy
+        return take_snapshot(cast(RocksEngine, engine), directory, is_final=False)
     return engine.snapshot(directory)
 
 

@@ -325,8 +325,9 @@ def test_age_of_the_last_snapshot(telha, path, tmp_path, way):
         os.utime(path / "telha.last-snapshot", (time.time() - 2 * DAY,) * 2)
         with suppress(InvalidPath):
             snapshot(tmp_path / "first")  # a failure does not count
-        if way == "shared":  # nor does an owner's part of a client's call
-            queue._engine._pool.call("snapshot", (str(tmp_path / "unfinished"),))
+        if way != "exclusive":  # nor does an owner's part of a client's call
+            with Queue.open(path, QueueConfig(durability="os"), shared=True) as client:
+                client._engine._pool.call("snapshot", (str(tmp_path / "unfinished"),))
         assert check(queue, "backup")[:2] == ("warning", "the last snapshot was taken 2 d ago")
         snapshot(tmp_path / "second")
         assert check(queue, "backup").status == "passed"
