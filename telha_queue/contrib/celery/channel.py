@@ -11,7 +11,7 @@ from kombu.transport import virtual
 
 from telha_queue import JobSpec, JobState, Queue, Scope
 from telha_queue.config import MAX_BATCH_JOBS
-from telha_queue.contrib.celery.bindings import TRANSIENT_SECS, Binding, Bindings
+from telha_queue.contrib.celery.bindings import TRANSIENT_SECS, Binding, Bindings, drop_abandoned
 from telha_queue.contrib.celery.consumers import Consumers
 from telha_queue.contrib.celery.messages import RawMessage, kind_prefix, to_job
 from telha_queue.contrib.celery.options import Options
@@ -19,7 +19,6 @@ from telha_queue.contrib.celery.overflow import Overflow, continues_accepted_wor
 from telha_queue.contrib.celery.periodic import Periodic
 from telha_queue.contrib.celery.revocations import Revocations
 from telha_queue.contrib.celery.subscription import Callback
-from telha_queue.contrib.celery.transient import drop_abandoned
 from telha_queue.errors import BacklogFull, ConfigError, JobError
 from telha_queue.facade import arguments as check
 from telha_queue.limits import MAX_COST

@@ -2,25 +2,26 @@
 
 from __future__ import annotations
 
+import random
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Container, Iterator
 from contextlib import ExitStack, suppress
 from functools import partial
 from typing import Any, Protocol
 
-from telha_queue import Queue, Scope
-from telha_queue.contrib.celery.bindings import Bindings
+from telha_queue import JobRecord, JobState, Queue, Scope
+from telha_queue.config import MAX_BATCH_JOBS
+from telha_queue.contrib.celery.bindings import Bindings, Sweeper
 from telha_queue.contrib.celery.deliveries import Deliveries
-from telha_queue.contrib.celery.leases import Leases, has_started
+from telha_queue.contrib.celery.leases import Leases, has_started, log_if_dead
 from telha_queue.contrib.celery.messages import RawMessage, kind_prefix, prefix_of, to_message
 from telha_queue.contrib.celery.options import Options
-from telha_queue.contrib.celery.outcomes import WORKER_LOST
+from telha_queue.contrib.celery.outcomes import WORKER_LOST, Outcome
 from telha_queue.contrib.celery.periodic import Periodic
-from telha_queue.contrib.celery.recovery import Recovery
 from telha_queue.contrib.celery.revocations import Revocations
 from telha_queue.contrib.celery.subscription import Callback, Subscription
-from telha_queue.contrib.celery.transient import Sweeper
-from telha_queue.errors import JobError, UnsupportedByEngine
+from telha_queue.errors import JobError, JobNotFound, LeaseConflict, PermissionDenied, UnsupportedByEngine
+from telha_queue.facade.framework_tasks import STARTED
 from telha_queue.search import JobFilter
 
 _BATCH_JOBS = 100
@@ -214,3 +215,61 @@ class Consumers:
     def _withdraw(self, started_at: int) -> None:
         with suppress(JobError):  # the entry expires anyway
             self._queue.withdraw_worker(self.deliveries.leases.worker_id, started_at)
+
+
+class Recovery:
+    """Redelivers a dead worker's messages as soon as their leases expire, and fails tasks that must not start twice.
+
+    The reaper would do so too, but only after its interval and the queue's backoff, which grows to an hour by default.
+    """
+
+    def __init__(self, queue: Queue, scope: Scope, lease_ttl_secs: float) -> None:
+        self._queue = queue
+        self._scope = scope
+        self._lease_ttl_secs = lease_ttl_secs
+        self._last_pass_us = self._resumes_at_us = 0
+
+    def run(self, prefixes: Container[str], kind_filter: list[str] | None) -> float:
+        """Run a pass over the queues with these kind prefixes, and return the seconds until the next one is due."""
+        jobs = [job for job in self._leased(kind_filter) if prefix_of(job) in prefixes]
+        now_us, pause_secs = self._queue.now_us(), self._lease_ttl_secs / 5
+        pause_us = round(pause_secs * 1_000_000)
+        if now_us - self._last_pass_us > 3 * pause_us:  # the queue may have been down, so let live workers renew first
+            self._resumes_at_us = now_us + pause_us
+        self._last_pass_us = now_us
+        grace_us = round(self._queue.config.lease_grace_secs * 1_000_000)
+        for job in jobs:
+            left_secs = (max(_deadline_us(job) + grace_us, self._resumes_at_us) - now_us) / 1_000_000
+            if left_secs > 0:
+                pause_secs = min(pause_secs, left_secs)
+            else:
+                self._end_lease(job)
+        return pause_secs
+
+    def _end_lease(self, job: JobRecord) -> None:
+        # Random delays separate a task that kills its worker from those that were prefetched along with it.
+        delay_secs = random.uniform(0, self._lease_ttl_secs) if job.crashes else 0
+        expired = Outcome(error=f"lease of {job.worker_id} expired", requeued=True)
+        outcome = WORKER_LOST if job.continuation == STARTED else expired
+        with suppress(LeaseConflict, JobNotFound, PermissionDenied):  # another token's lease is left to the reaper
+            log_if_dead(
+                self._queue.fail(
+                    job, outcome.error or "", retryable=outcome.requeued, delay_secs=delay_secs, cause="crash"
+                )
+            )
+
+    def _leased(self, kinds: list[str] | None) -> Iterator[JobRecord]:
+        after = None
+        while page := self._queue.list(
+            self._scope, state=JobState.LEASED, kinds=kinds, limit=MAX_BATCH_JOBS, after=after
+        ):
+            yield from page
+            after = page[-1]
+
+
+def _deadline_us(job: JobRecord) -> int:
+    """A started task's stored deadline is distant, so its lease ends one TTL after its last heartbeat."""
+    if job.continuation != STARTED:
+        return job.lease_deadline or 0
+    heartbeat = job.events[-1]
+    return (heartbeat.last_at or heartbeat.at) + (job.lease_ttl_us or 0)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import selectors
 import threading
 import time
 import weakref
@@ -20,7 +21,6 @@ from telha_queue.contrib.celery.messages import kind_prefix
 from telha_queue.contrib.celery.options import Options
 from telha_queue.contrib.celery.overflow import Overflow, in_worker
 from telha_queue.contrib.celery.periodic import Periodic
-from telha_queue.contrib.celery.prefork import keep_sent_tasks_on_flush
 from telha_queue.contrib.celery.revocations import Revocations, retried_at_us
 from telha_queue.contrib.celery.runs import Run, report_internal_errors
 from telha_queue.errors import JobError, JobNotFound, LeaseConflict, PermissionDenied, UnsupportedByEngine
@@ -30,6 +30,7 @@ _TICK_SECS = 0.25
 _LIMITS_SECS = 5
 _REFILL_SECS = 0.02
 """While every process has a task waiting for it, leases are this far apart, so that quick tasks share one."""
+_START_REPORT_SECS = 2
 
 
 class Step(bootsteps.StartStopStep):
@@ -246,3 +247,47 @@ def _matches(limit: Limit, prefixes: list[str]) -> bool:
         for kind in limit.kinds
         for prefix in prefixes
     )
+
+
+def keep_sent_tasks_on_flush(pool: Any, hub: Any) -> None:
+    """Make `pool.flush` remember the tasks that were sent to its processes, and that those are busy.
+
+    Celery discards a task whose start it has not read, although its process runs it. Celery 5.5 discards started tasks
+    too. Their outcomes would be ignored, so a task that succeeds would run twice or be dead. This needs the pool's
+    private attributes, and does nothing if they change.
+    """
+    flush = pool.flush
+
+    def flush_and_restore() -> None:
+        sent = []
+        with suppress(AttributeError, OSError):
+            _await_starts(pool._pool, hub)
+        with suppress(AttributeError):
+            unsent = set(pool._pool.outbound_buffer)  # includes the tasks taken back from a lost process
+            sent = [(key, job, job._write_to) for key, job in pool._pool._cache.items() if job not in unsent]
+        flush()  # finishes sending a task that is partly sent
+        with suppress(AttributeError):
+            for key, job, process in sent:
+                if job.ready():
+                    continue
+                if process and process._is_alive():
+                    pool._pool._cache[key] = job
+                    pool._pool._busy_workers.add(process.inqW_fd)
+                elif job.accepted():  # the pool has yet to report the loss of its process
+                    pool._pool._cache[key] = job
+
+    pool.flush = flush_and_restore
+
+
+def _await_starts(pool: Any, hub: Any) -> None:
+    """Read the starts that the processes are about to report, because after a cold shutdown nothing else would."""
+    deadline = time.monotonic() + _START_REPORT_SECS
+    for job in list(pool._cache.values()):
+        while job._write_to and not job.accepted() and time.monotonic() < deadline:
+            descriptor, read = job._write_to.outqR_fd, pool.handle_result_event
+            if hub.readers.get(descriptor) != (read, (descriptor,)):  # a message is partly read, or the hub was reset
+                break
+            with selectors.DefaultSelector() as selector:
+                selector.register(descriptor, selectors.EVENT_READ)
+                if selector.select(deadline - time.monotonic()):
+                    read(descriptor)

@@ -1,32 +1,49 @@
-"""The task backend."""
+"""The task backend, and one attempt of its tasks in a worker thread."""
 
 from __future__ import annotations
 
+import asyncio
 import json
-from collections.abc import Collection, Iterator
-from functools import cached_property
+from collections.abc import Callable, Collection, Coroutine, Iterator
+from contextlib import suppress
+from functools import cached_property, partial
+from inspect import iscoroutinefunction
 from typing import Any
 from uuid import UUID
 
+from asgiref.sync import async_to_sync
 from django.core import checks
 from django.core.exceptions import ImproperlyConfigured
-from django.db import connections
+from django.db import close_old_connections, connections
+from django.utils import timezone
 
 from telha_queue import JobState, Queue, Scope, worker
 from telha_queue.config import MAX_KINDS, MAX_SECS
 from telha_queue.contrib.django.catalog import Catalog, common_kind, load_catalog
-from telha_queue.contrib.django.execution import run_attempt
 from telha_queue.contrib.django.framework import (
     BaseTaskBackend,
     InvalidTask,
     Task,
+    TaskContext,
     TaskResult,
     TaskResultDoesNotExist,
+    TaskResultStatus,
     signals,
 )
-from telha_queue.contrib.django.options import Options, parse_options
-from telha_queue.contrib.django.results import PRIORITY_OFFSET, UnknownTask, build_result, encode_call, load_result
-from telha_queue.errors import ConfigError, JobNotFound
+from telha_queue.contrib.django.options import Options, is_testing, parse_options
+from telha_queue.contrib.django.results import (
+    PRIORITY_OFFSET,
+    UnknownTask,
+    build_result,
+    describe_error,
+    encode_call,
+    encode_json,
+    load_result,
+    parse_error,
+)
+from telha_queue.errors import ConfigError, JobError, JobNotFound, PayloadTooLarge
+from telha_queue.worker import ErrorRules, Job, Released
+from telha_queue.worker.execution.event_loop import LoopExecutor
 
 
 class TelhaBackend(BaseTaskBackend):
@@ -149,3 +166,58 @@ class TelhaBackend(BaseTaskBackend):
         except UnknownTask as error:  # during a deployment, the next attempt may reach a newer worker
             raise worker.Retry(str(error)) from None
         return run_attempt(job, result, self._options.rules, type(self))
+
+
+def run_attempt(job: Job, result: TaskResult[Any], rules: ErrorRules, sender: type) -> bytes:
+    """Call the task and send its signals. Returns the encoded return value, or raises the task's exception.
+
+    As around a request, this thread's database connections are closed if they are broken or past CONN_MAX_AGE.
+    """
+    close_old_connections()
+    try:
+        signals.task_started.send_robust(sender, task_result=result)
+        encoded = _call(job, result)
+    except Released:
+        raise
+    except BaseException as error:
+        detail = describe_error(error)
+        with suppress(JobError):  # the worker still records the failure, without the exception's module
+            job.stats(detail)
+        if not rules.passes(error) or job.attempt >= (job.record.max_attempts or job.queue.config.max_attempts):
+            result.errors.append(parse_error(detail))
+            _finish(job, result, "FAILED", sender)  # receivers expect sys.exc_info() to be set
+        raise
+    else:
+        object.__setattr__(result, "_return_value", json.loads(encoded))
+        _finish(job, result, "SUCCESSFUL", sender)
+        return encoded
+    finally:
+        close_old_connections()
+        if is_testing():  # a persistent connection would keep the runner from dropping the test database
+            connections.close_all()
+
+
+def _call(job: Job, result: TaskResult[Any]) -> bytes:
+    context = [TaskContext(task_result=result)] if result.task.takes_context else []
+    call = partial(result.task.func, *context, *result.args, **result.kwargs)
+    # async_to_sync runs a new event loop, and sends the coroutine's ORM calls back to this thread and its connections.
+    encoded = encode_json(async_to_sync(_await)(job, call) if iscoroutinefunction(result.task.func) else call())
+    if len(encoded) > (limit_bytes := job.queue.config.max_payload_bytes):
+        raise PayloadTooLarge("the return value", size_bytes=len(encoded), limit_bytes=limit_bytes)
+    return encoded
+
+
+async def _await(job: Job, call: Callable[[], Coroutine[Any, Any, object]]) -> object:
+    """Cancel the coroutine when the lease ends. Otherwise its loop's threads would keep a worker from exiting."""
+    running = asyncio.current_task()
+    assert running is not None
+    running.get_loop().set_default_executor(LoopExecutor(1))
+    job.lost.on_set(partial(running.get_loop().call_soon_threadsafe, running.cancel))
+    return await call()
+
+
+def _finish(job: Job, result: TaskResult[Any], status: str, sender: type) -> None:
+    if not job.lost:  # otherwise the outcome is discarded
+        object.__setattr__(result, "status", TaskResultStatus(status))
+        object.__setattr__(result, "finished_at", timezone.now())
+        signals.task_finished.send_robust(sender, task_result=result)

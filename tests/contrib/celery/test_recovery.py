@@ -3,7 +3,7 @@
 import pytest
 
 from telha_queue import JobState, QueueConfig
-from telha_queue.contrib.celery.recovery import Recovery
+from telha_queue.contrib.celery.consumers import Recovery
 from telha_queue.testing import memory_queue
 from tests.contrib.celery.support import SCOPE
 

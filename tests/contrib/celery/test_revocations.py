@@ -9,8 +9,7 @@ from kombu.common import Broadcast
 
 from telha_queue import JobState, Queue
 from telha_queue.contrib.celery import revocations
-from telha_queue.contrib.celery.bindings import Bindings
-from telha_queue.contrib.celery.transient import Sweeper
+from telha_queue.contrib.celery.bindings import Bindings, Sweeper
 from tests.contrib.celery.support import SCOPE
 
 pytestmark = pytest.mark.matrix(keep=["directory"])
@@ -67,7 +66,7 @@ def test_revocation_outlives_a_distant_eta(app, broker, advance):
 
 
 def test_broadcast_lives_as_long_as_its_queue(broker, advance, monkeypatch):
-    monkeypatch.setattr("telha_queue.contrib.celery.transient.TRANSIENT_SECS", 0)
+    monkeypatch.setattr("telha_queue.contrib.celery.bindings.TRANSIENT_SECS", 0)
     with kombu.Connection(broker.url) as connection:
         broadcast = Broadcast("reload")(connection)
         broadcast.declare()
