@@ -1,4 +1,4 @@
-"""Argument parsers for click's `type=`. Invalid input raises CommandError or a usage error."""
+"""Parsers for click's `type=`, and the files that arguments name. Bad input raises CommandError or a usage error."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ import os
 import re
 import sys
 from collections.abc import Callable
+from contextlib import AbstractContextManager, nullcontext
 from typing import IO, Any, TypeVar
 
 import click
@@ -168,3 +169,10 @@ def time_bound(text: str) -> str:
 def step(text: str) -> int | str:
     """Parse the number or name of a workflow's step."""
     return int(text) if re.fullmatch("[0-9]{1,10}", text) else text
+
+
+def open_output(path: str) -> AbstractContextManager[IO[bytes]]:
+    """Open a file for job data, or stdout for "-". A new file gets mode 0600, like the queue's own. Raises OSError."""
+    if path == "-":
+        return nullcontext(sys.stdout.buffer)
+    return open(path, "wb", opener=lambda name, flags: os.open(name, flags, 0o600))

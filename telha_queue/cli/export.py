@@ -15,8 +15,7 @@ import click
 
 from telha_queue.cli import arguments, exits, filters, listing
 from telha_queue.cli.connection import open_queue
-from telha_queue.cli.options import queue_options
-from telha_queue.cli.output_file import open_output
+from telha_queue.cli.options import limit_option, queue_options
 from telha_queue.cli.progress import ProgressBar
 from telha_queue.config import SCHEDULE_KIND, SIGNAL_KIND, WAKE_KIND
 from telha_queue.errors import CorruptRecord, JobError, JobNotFound, UnsupportedByEngine
@@ -38,7 +37,7 @@ _LOOKUP_PARAMS = ("id_prefix", "idempotency_key")
 @filters.ready_option
 @filters.archived_option
 @click.option("--newest", is_flag=True, help="Write the newest jobs first, instead of in queue order.")
-@click.option("--limit", metavar="N", type=arguments.limit, help="Export at most N jobs.")
+@limit_option(help="Export at most N jobs.")
 @click.option(
     "--output",
     metavar="FILE",
@@ -66,7 +65,7 @@ def export(
         jobs = _newest_first(queue, which) if is_search else listing.in_queue_order(queue, which, ready)
         jobs = islice(filter(_is_current, jobs), limit)
         first = list(islice(jobs, 1))  # an invalid or forbidden filter must not truncate the output file
-        stream = None if dry_run else stack.enter_context(open_output(output))
+        stream = None if dry_run else stack.enter_context(arguments.open_output(output))
         exporter = _Exporter(queue, stream, now_us, is_search)
         is_on_terminal = stream is not None and stream.isatty()
         with ProgressBar(

@@ -15,11 +15,10 @@ from telha_queue.cli import arguments, exits
 from telha_queue.cli.by_id import find_job_or_task
 from telha_queue.cli.connection import database_url, is_remote, open_queue
 from telha_queue.cli.options import queue_options
-from telha_queue.cli.output_file import open_output
 from telha_queue.config import MAX_SECS
 from telha_queue.errors import NotEnded, StoreLocked
 from telha_queue.facade import framework_tasks
-from telha_queue.job import JobState
+from telha_queue.job import FINISHED_STATES, JobState
 from telha_queue.render import describe, scopes
 from telha_queue.render.text import printable
 
@@ -27,7 +26,6 @@ if TYPE_CHECKING:
     from telha_queue.job import JobRecord
     from telha_queue.queue import Queue
 
-_FINISHED = (JobState.COMPLETED, JobState.DEAD)
 _LOCK_RETRY_SECS = 0.2
 _POLL_SECS = 1.0
 _UNUSED_POLLS = 5
@@ -66,7 +64,7 @@ def result(path: str | None, as_json: bool, id_text: str, output: str | None, st
         click.echo(json.dumps(fields))
     else:
         try:
-            with open_output("-" if output is None else output) as stream:
+            with arguments.open_output("-" if output is None else output) as stream:
                 stream.write(data)
         except OSError as error:
             if error.filename is None:  # a failed write
@@ -102,10 +100,10 @@ def wait(path: str | None, as_json: bool, id_text: str, timeout_secs: float | No
     with ExitStack() as stack:
         queue = _open_when_unlocked(stack, path, deadline, is_brief=True)
         job = find_job_or_task(queue, id_text)
-        if job.state not in _FINISHED and (timeout_secs or _is_in_use(queue, path)):
+        if job.state not in FINISHED_STATES and (timeout_secs or _is_in_use(queue, path)):
             stack.close()
             queue, unused_polls = _open_when_unlocked(stack, path, deadline, is_brief=False), 0
-            while job.state not in _FINISHED and time.monotonic() < deadline and unused_polls < _UNUSED_POLLS:
+            while job.state not in FINISHED_STATES and time.monotonic() < deadline and unused_polls < _UNUSED_POLLS:
                 job = _poll(queue, job, deadline)
                 unused_polls = 0 if timeout_secs or _is_in_use(queue, path) else unused_polls + 1
         names = scopes.ScopeNames.of(queue)
@@ -129,7 +127,7 @@ def watch(path: str | None, as_json: bool, id_text: str, timeout_secs: float | N
         job, seen_count = find_job_or_task(queue, id_text), 0
         while True:
             seen_count = _print_new_events(job, seen_count, as_json)
-            if job.state in _FINISHED or time.monotonic() >= deadline:
+            if job.state in FINISHED_STATES or time.monotonic() >= deadline:
                 raise _exit_for(job)
             job = _poll(queue, job, deadline)
 

@@ -15,7 +15,7 @@ from uuid import UUID
 from telha_queue._internal._wire import pack_jobs, pack_new_jobs, pack_tokens
 from telha_queue.client.older_releases import ServerFeatures
 from telha_queue.client.transport import Transport
-from telha_queue.data import split_key
+from telha_queue.data import Rows, split_key
 from telha_queue.engines.interface import (
     UNFENCED,
     Capabilities,
@@ -92,7 +92,6 @@ Pauses = list[Pause]  # inside the class, the `list` method shadows the builtin
 Limits = list[LimitSpec]
 Overrides = list[OverrideSpec]
 Workers = list[WorkerInfo]
-Rows = list[tuple[bytes, bytes]]
 
 
 def _scope_message(scope: bytes | None) -> Any:

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import fcntl
 import os
-from collections.abc import Iterator
-from contextlib import ExitStack, closing
+import re
+from collections.abc import Iterable, Iterator
+from contextlib import ExitStack, closing, contextmanager
 from enum import IntEnum
 from itertools import groupby
 from pathlib import Path
@@ -13,19 +15,27 @@ from telha_queue._internal._codec import JobRecord, decode_key
 from telha_queue._internal.token_document import FILE_NAME as TOKENS_NAME
 from telha_queue.config import QueueConfig
 from telha_queue.copying.interface import BATCH_BYTES, BATCH_ROWS, Row, Rows, Section
-from telha_queue.copying.staging import StagingDirectory, path_errors
 from telha_queue.engines.rocks import RocksEngine, limit_rows
 from telha_queue.engines.rocks.engine import SETTING_PREFIX
 from telha_queue.engines.rocks.limit_rows import NONCE_BYTES
-from telha_queue.engines.rocks.paths import sync, validate_path
+from telha_queue.engines.rocks.paths import (
+    COPY_NAME,
+    DIRECTORY_MODE,
+    IGNORED_NAMES,
+    LOCK_NAME,
+    prepare_directory,
+    sync,
+    validate_path,
+)
 from telha_queue.engines.rocks.pause_rows import PAUSE_PREFIX, TIMED_PREFIX
-from telha_queue.errors import CorruptionError
+from telha_queue.errors import CorruptionError, InvalidPath, TooBusy, path_error
 from telha_queue.job import JobState
 from telha_queue.reports import FsckReport
 
 _CONFIG = QueueConfig(durability="os", memtable_bytes=16 << 20, block_cache_bytes=8 << 20)
 """Closing the store makes the copy durable. Sequential scans need little cache."""
 _UNUSED_FEED = (0).to_bytes(8) + (1).to_bytes(8)
+_STORE_FILE = re.compile(r"CURRENT|IDENTITY|LOCK|(MANIFEST|OPTIONS)-\d+|\d+\.(log|sst)|telha\.(mark|tokens)")
 
 
 class Family(IntEnum):
@@ -176,3 +186,69 @@ def _index_rows(jobs: list[Row]) -> Iterator[tuple[Family, bytes, bytes]]:
         yield Family.IDS, job_id, scope + priority.to_bytes(1) + created_at.to_bytes(8)
         if state <= JobState.LEASED and (expires_at := JobRecord(key, value).expires_at) is not None:
             yield Family.EXPIRIES, expires_at.to_bytes(8) + job_id, b""
+
+
+@contextmanager
+def path_errors(path: str) -> Iterator[None]:
+    """Convert an OSError to a JobError that names `path`."""
+    try:
+        yield
+    except OSError as error:
+        raise path_error(path, error.errno) from error
+
+
+class StagingDirectory:
+    """Creates or reuses the subdirectory in which a copy is built, and excludes other copies until it is closed.
+
+    It is inside the target, which may be a mount point. Opening rejects a directory that contains it, and earlier
+    releases reject the target too, because its lock file arrives last.
+    """
+
+    def __init__(self, target: str, restart: bool) -> None:
+        self._target = target
+        self.path = os.path.join(target, COPY_NAME)
+        if not os.path.lexists(self.path):
+            prepare_directory(target, create=True)
+        with path_errors(target):
+            self._descriptor = os.open(target, os.O_RDONLY | os.O_DIRECTORY | os.O_CLOEXEC)
+            try:
+                self._prepare(restart)
+            except BaseException:
+                self.close()
+                raise
+
+    def publish(self) -> None:
+        """Move the closed store into the target, which makes it a queue."""
+        with path_errors(self._target):
+            _move([name for name in os.listdir(self.path) if name != LOCK_NAME], self.path, self._target)
+            _move([LOCK_NAME], self.path, self._target)
+            os.rmdir(self.path)
+            sync(self._target)
+
+    def close(self) -> None:
+        """Release the lock."""
+        os.close(self._descriptor)
+
+    def _prepare(self, restart: bool) -> None:
+        try:
+            fcntl.flock(self._descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            raise TooBusy(f"{self._target}: another telha copy is writing here; wait for it or stop it") from None
+        names = set(os.listdir(self._target)) - IGNORED_NAMES
+        if COPY_NAME not in names:
+            if names:
+                raise InvalidPath(f"{self._target}: already holds a queue; copy to a new or empty directory")
+            os.mkdir(self.path, DIRECTORY_MODE)
+        # Undo an interrupted `publish`.
+        _move(names & {LOCK_NAME}, self._target, self.path)
+        _move(filter(_STORE_FILE.fullmatch, names), self._target, self.path)
+        if restart:
+            for name in os.listdir(self.path):
+                os.unlink(os.path.join(self.path, name))
+
+
+def _move(names: Iterable[str], source: str, destination: str) -> None:
+    for name in names:
+        os.rename(os.path.join(source, name), os.path.join(destination, name))
+    sync(destination)
+    sync(source)

@@ -10,8 +10,7 @@ from typing import Any, NamedTuple
 
 from telha_queue._internal.last_snapshot import FILE_NAME as LAST_SNAPSHOT_NAME
 from telha_queue.config import ENV_PREFIX, QueueConfig
-from telha_queue.doctor.hosts import Host, TenantHost
-from telha_queue.doctor.mounts import NETWORK_TYPES
+from telha_queue.doctor.hosts import NETWORK_TYPES, Host, TenantHost
 from telha_queue.doctor.results import NOT_APPLICABLE, NOT_CHECKED, PASSED, WARNING, NotApplicable, Result, Unknown
 from telha_queue.doctor.schedules import survey
 from telha_queue.errors import JobError, ServerUnreachable, UnsupportedByEngine

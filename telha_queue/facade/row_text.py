@@ -18,9 +18,8 @@ from telha_queue.causes import headline
 from telha_queue.config import MAX_INLINE_BYTES
 from telha_queue.errors import PermissionDenied
 from telha_queue.facade.framework_tasks import FrameworkTask, listed_task, task_of
-from telha_queue.facade.scope_text import label
 from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec, JobState, dead_reason_label, shown_error
-from telha_queue.scope import Scope
+from telha_queue.scope import Scope, label
 
 _SHOWN_ARGUMENT_CHARS = 160
 _SHOWN_ERROR_CHARS = 200

@@ -1,4 +1,4 @@
-"""`Queue.throttle`, composed of engine operations."""
+"""Which limits apply to a job or a kind, by the engines' own rule, and `Queue.throttle`, which cools their keys."""
 
 from __future__ import annotations
 
@@ -6,15 +6,33 @@ from collections.abc import Callable, Iterable
 from typing import Protocol, cast
 
 from telha_queue._internal.clock import MAX_TIME_US
-from telha_queue.engines.interface import Engine, LeaseToken, LimitKey, LimitSpec
+from telha_queue.engines.interface import Engine, LeaseToken, LimitKey
+from telha_queue.engines.interface import LimitSpec as LimitSpec
+from telha_queue.engines.rules.limits import limit_key
 from telha_queue.errors import InvalidArgument
-from telha_queue.facade.limit_matching import is_metered, record_limit_key
 from telha_queue.job import JobRecord
 from telha_queue.limits import THROTTLE_ACTOR, THROTTLE_DETAIL
 from telha_queue.model.transitions import Command, Operation
+from telha_queue.scope import Scope
 
 MayHold = Callable[[bytes | None], bool]
 """Whether the caller may hold back a key that lies within this scope, or that spans scopes if it is None."""
+
+
+def record_limit_key(limit: LimitSpec, job: JobRecord) -> LimitKey | None:
+    """Like `limit_key`, for a job's record."""
+    return limit_key(limit, job.scope.key, job.kind, job.group)
+
+
+def kinds_under(limit: LimitSpec, scope: Scope | None, kinds: Iterable[str]) -> list[str]:
+    """Return the kinds whose leases a limit can restrict, in one scope or, for None, in any."""
+    scope_key = (limit.scope or b"") if scope is None else scope.key
+    return [kind for kind in kinds if limit_key(limit, scope_key, kind, "any group")]
+
+
+def is_metered(limit: LimitSpec) -> bool:
+    """Whether a lease uses up part of a sliding window, even if its job never starts."""
+    return bool(limit.rate_count or limit.cost_count)
 
 
 class ThrottlingEngine(Protocol):

@@ -11,10 +11,10 @@ from uuid import UUID
 
 from telha_queue._internal.text import DURATION_EXAMPLES, parse_duration
 from telha_queue.errors import InvalidArgument, short_repr
-from telha_queue.facade.scope_text import UUID_TEXT
-from telha_queue.facade.scope_text import scope_of as scope_of
 from telha_queue.job import JobState, Unique
 from telha_queue.render.text import microseconds
+from telha_queue.scope import UUID_TEXT
+from telha_queue.scope import scope_of as scope_of
 from telha_queue.search import JobFilter
 
 STATUSES = {

@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from telha_queue.errors import PermissionDenied
-from telha_queue.facade.scope_text import key_form as key_form
-from telha_queue.facade.scope_text import label as label
 from telha_queue.scope import Scope
+from telha_queue.scope import key_form as key_form
+from telha_queue.scope import label as label
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator

@@ -29,7 +29,8 @@ from telha_queue.facade import arguments as check
 from telha_queue.job import JobRecord, JobSpec, JobState, Unique, listed_at
 from telha_queue.queue import Queue
 from telha_queue.render import scopes
-from telha_queue.schedules.listing import SUPERSEDED, Source, StoredSchedule, describe, not_found, stopped_job
+from telha_queue.render.source import Source
+from telha_queue.schedules.listing import SUPERSEDED, StoredSchedule, describe, not_found, stopped_job
 from telha_queue.scope import Scope
 from telha_queue.worker.scheduling.schedule_record import Definition, ScheduleRecord, key_of, read_record, validated
 from telha_queue.worker.scheduling.stored_schedules import purge_previous

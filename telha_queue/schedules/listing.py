@@ -13,16 +13,13 @@ from telha_queue._internal.text import clipped
 from telha_queue.config import MAX_BATCH_JOBS, SCHEDULE_KIND
 from telha_queue.errors import CorruptRecord, InvalidArgument, JobNotFound, ScheduleNotFound
 from telha_queue.facade import arguments as check
-from telha_queue.facade.operations import Operations
 from telha_queue.job import Exact, JobRecord, JobState, shown_error
-from telha_queue.queue import Queue
 from telha_queue.render import scopes
 from telha_queue.render.schedules import LastRun, run_of
+from telha_queue.render.source import Source
 from telha_queue.scope import Scope
 from telha_queue.worker.scheduling.schedule_record import Definition, ScheduleRecord, key_of, name_of, read_record
 
-Source = Queue | Operations
-"""A queue or a server session."""
 SUPERSEDED = "the schedule was changed or removed"
 """The reason with which a change cancels a schedule's job. A job that died otherwise is listed as stopped."""
 _KIND = Exact(SCHEDULE_KIND)

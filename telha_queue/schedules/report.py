@@ -11,8 +11,9 @@ from telha_queue.config import SCHEDULE_KIND
 from telha_queue.errors import UnsupportedByEngine
 from telha_queue.job import JobSpec
 from telha_queue.render import schedules, scopes
+from telha_queue.render.source import Source
 from telha_queue.render.text import plural
-from telha_queue.schedules.listing import Entry, Source, StoredSchedule, read_schedules
+from telha_queue.schedules.listing import Entry, StoredSchedule, read_schedules
 from telha_queue.scope import Scope
 
 _MAX_UNSERVED_READS = 200

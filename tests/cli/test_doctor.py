@@ -12,7 +12,7 @@ from functools import partial
 import pytest
 
 from telha_queue import JobSpec, Queue, QueueConfig, Scope
-from telha_queue.doctor import mounts
+from telha_queue.doctor import hosts
 from telha_queue.doctor.checks import CHECKS, diagnose
 from telha_queue.doctor.hosts import host_of
 from telha_queue.errors import InvalidPath, StorageError
@@ -71,7 +71,7 @@ def mount(tmp_path, monkeypatch):
     """Adds a line to a mount table that starts with a local root."""
     table = tmp_path / "mounts"
     table.write_text("/dev/sda / ext4 rw 0 0\n")
-    monkeypatch.setattr(mounts, "MOUNT_TABLE", table)
+    monkeypatch.setattr(hosts, "MOUNT_TABLE", table)
     return lambda point, name: table.write_text(f"{table.read_text()}source {point} {name} rw 0 0\n")
 
 
@@ -151,7 +151,7 @@ def test_network_file_system(tmp_path, mount):
         assert check(queue, "file_system").status == "not_checked"
         mount(tmp_path / r"my\040queue", "xfs")
         assert check(queue, "file_system")[:2] == ("passed", "the directory is on xfs")
-        mounts.MOUNT_TABLE.unlink()
+        hosts.MOUNT_TABLE.unlink()
         assert check(queue, "file_system").status == "not_checked"
 
 

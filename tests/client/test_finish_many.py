@@ -16,7 +16,7 @@ from telha_queue.client.local_engine import LocalEngine
 from telha_queue.client.local_transport import LocalTransport, _ConnectionLost
 from telha_queue.errors import LeaseConflict, PayloadTooLarge, PermissionDenied, StorageError, TooBusy
 from telha_queue.server.access import Permission
-from telha_queue.server.grpc import dispatcher, local_connection, service
+from telha_queue.server.grpc import dispatcher, listener, local_connection
 from telha_queue.server.tokens import Tokens
 from telha_queue.shared import service as shared_service
 from telha_queue.wire.messages import CALLS
@@ -34,7 +34,7 @@ TRANSPORTS = ["shared", "shared socket", *WITH_TOKEN]
 def remove_finish_many(served: RestartableServer, patch: pytest.MonkeyPatch, *, is_announced: bool = False) -> None:
     """Restart the server as a version without the call."""
     served.stop()
-    for module in (service, local_connection):
+    for module in (listener, local_connection):
         patch.setattr(module, "CALLS", {name: call for name, call in CALLS.items() if name != "FinishMany"})
     methods = {name: method for name, method in shared_service.METHODS.items() if name != "finish_many"}
     patch.setattr(shared_service, "METHODS", methods)

@@ -18,7 +18,7 @@ from telha_queue.render.internal import mark_internal, without_internal
 from telha_queue.schedules import edit_schedule, list_schedules, listing, pause_schedule, remove_schedule, set_schedule
 from telha_queue.search import JobFilter
 from telha_queue.server.access import Permission, Principal
-from telha_queue.server.http import kind_labels, work_items
+from telha_queue.server.http import queue_metrics, work_items
 from telha_queue.server.mcp import tools
 from telha_queue.server.pages import dead as dead_page
 from telha_queue.server.pages import schedules as schedules_page
@@ -174,7 +174,7 @@ def reader_of(queue, scopes):
 
 
 def test_kinds_beyond_the_bound_share_one_label(client, queue, clock, make_dead_job, monkeypatch):
-    monkeypatch.setattr(kind_labels, "MAX_LABELS", 4)
+    monkeypatch.setattr(queue_metrics, "MAX_LABELS", 4)
     enqueue_kinds(queue, 4, "old")
     assert "(other)" not in scrape(client).text
     for kind in [*enqueue_kinds(queue, 10), "named", "ran"]:

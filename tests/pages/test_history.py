@@ -17,8 +17,7 @@ from telha_queue.scope import Scope
 from telha_queue.server.access import OWNER, Permission, Principal
 from telha_queue.server.pages import buckets, history
 from telha_queue.server.pages.buckets import HOUR_US, PERIODS, Bucket, Kinds, Period, add_to
-from telha_queue.server.pages.history import Histories
-from telha_queue.server.pages.history_rows import FAMILY, HistoryRows
+from telha_queue.server.pages.history import FAMILY, Histories, HistoryRows
 from telha_queue.server.session import Session
 from telha_queue.server.throughput import ThroughputCounter
 from telha_queue.testing import ManualClock, memory_queue

@@ -8,8 +8,7 @@ import pytest
 from telha_queue import JobState
 from telha_queue.engines.interface import unfenced
 from telha_queue.engines.postgres import base, leasing
-from telha_queue.engines.postgres.lease_cache import LeaseCache
-from telha_queue.engines.postgres.rows import ROW_COLUMNS, read_row
+from telha_queue.engines.postgres.rows import ROW_COLUMNS, LeaseCache, read_row
 from telha_queue.engines.postgres.write import Write
 from telha_queue.engines.rules import settings
 from telha_queue.errors import CorruptRecord, LeaseConflict, StorageError

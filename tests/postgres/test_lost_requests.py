@@ -88,7 +88,7 @@ def test_interrupted_lease_is_released_before_the_queue_closes(queue, postgres_u
     job = queue.enqueue(SCOPE, "k")
     with patch.object(queue._engine, "_accept", side_effect=KeyboardInterrupt), pytest.raises(KeyboardInterrupt):
         queue.lease_next(SCOPE, worker_id="w")
-    with patch("telha_queue.engines.postgres.unreceived.CLOSE_STEP_SECS", 20):
+    with patch("telha_queue.engines.postgres.leasing.CLOSE_STEP_SECS", 20):
         queue.close()
     with connect(postgres_url) as other:
         assert other.find(job.job_id).events[-1].transition == "released"

@@ -18,8 +18,7 @@ from telha_queue import Queue, connect, restore
 from telha_queue.errors import ConfigError
 from telha_queue.server import Server, ServerSettings
 from telha_queue.server.access import Permission
-from telha_queue.server.token_storage import FILE_NAME
-from telha_queue.server.tokens import Tokens
+from telha_queue.server.tokens import FILE_NAME, Tokens
 from tests.checks.pages import page
 from tests.conftest import TIMEOUT_SECS
 from tests.pages.client import DashboardClient

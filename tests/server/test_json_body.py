@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from telha_queue.errors import InvalidArgument
 from telha_queue.server.http import json_body
 from telha_queue.server.http.route import _role_of
-from telha_queue.worker.codecs.payload_fields import payload_of
+from telha_queue.worker.codecs.job_fields import payload_of
 
 TEXT = st.text(st.sampled_from('a"\\[]{},: \né😀'), max_size=8)
 VALUES = st.recursive(

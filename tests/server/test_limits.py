@@ -10,7 +10,7 @@ from telha_queue import Exact, JobSpec, connect
 from telha_queue.errors import BacklogFull, PermissionDenied, UnsupportedByEngine
 from telha_queue.limits import Limit, LimitUsage, WaitReason
 from telha_queue.server.access import Permission
-from telha_queue.server.grpc import dispatcher, service
+from telha_queue.server.grpc import dispatcher, listener
 from telha_queue.wire import jobs as wire_jobs
 from tests.server.conftest import ACME, GLOBEX
 from tests.server.test_mcp import call_tools
@@ -146,7 +146,7 @@ def downgrade(patch):
     unknown = ("Limits", "ListFiltered")
     patch.setattr(dispatcher, "FEATURES", ["other"])
     patch.setattr(dispatcher, "decode_request", decode_without_groups)
-    patch.setattr(service, "CALLS", {name: call for name, call in service.CALLS.items() if name not in unknown})
+    patch.setattr(listener, "CALLS", {name: call for name, call in listener.CALLS.items() if name not in unknown})
 
 
 def test_older_server_is_refused_until_it_is_upgraded(jobs, address, monkeypatch, assert_rejected):

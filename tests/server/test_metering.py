@@ -13,7 +13,7 @@ from telha_queue.errors import InvalidArgument, JobNotFound, LeaseConflict, Perm
 from telha_queue.job import Lease
 from telha_queue.limits import LimitOverride
 from telha_queue.server.access import Permission
-from telha_queue.server.grpc import dispatcher, service
+from telha_queue.server.grpc import dispatcher, listener
 from telha_queue.wire import messages
 from telha_queue.wire.features import FEATURES, METERING_FEATURE
 from telha_queue.wire.messages import CALLS, METERED
@@ -224,7 +224,7 @@ def test_server_that_was_downgraded_after_the_handshake_drops_nothing(jobs, addr
     ):
         with connect(address) as client, monkeypatch.context() as patch:
             patch.setattr(dispatcher, "FEATURES", {*FEATURES} - {METERING_FEATURE})
-            patch.setattr(service, "CALLS", {name: rpc for name, rpc in CALLS.items() if not name.endswith(METERED)})
+            patch.setattr(listener, "CALLS", {name: rpc for name, rpc in CALLS.items() if not name.endswith(METERED)})
             with assert_rejected(jobs, UnsupportedByEngine) as caught:
                 call(client)
             assert caught.match("does not support")

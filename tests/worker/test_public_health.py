@@ -12,7 +12,7 @@ from telha_queue import Scope
 from telha_queue.errors import ConfigError, StorageError
 from telha_queue.testing import memory_queue
 from telha_queue.worker import Job, task
-from telha_queue.worker.monitoring import bounded_http
+from telha_queue.worker.monitoring import health
 from telha_queue.worker.monitoring.status_client import WorkerUnreachable, fetch_status
 from tests.polling import TIMEOUT_SECS
 
@@ -81,9 +81,9 @@ def test_exposure_is_explicit(start_worker, settings, message):
 
 
 def test_idle_clients_cannot_block_a_probe(worker, monkeypatch):
-    monkeypatch.setattr(bounded_http, "MAX_CONNECTIONS", 3)
-    monkeypatch.setattr(bounded_http, "CONNECTION_SECS", 3600)
-    monkeypatch.setattr(bounded_http, "_EVICTION_SECS", TIMEOUT_SECS)
+    monkeypatch.setattr(health, "MAX_CONNECTIONS", 3)
+    monkeypatch.setattr(health, "CONNECTION_SECS", 3600)
+    monkeypatch.setattr(health, "_EVICTION_SECS", TIMEOUT_SECS)
     with ExitStack() as stack:
         idle = [stack.enter_context(socket.create_connection(address_of(worker), TIMEOUT_SECS)) for _ in range(5)]
         assert get(worker, "/healthz")[0] == 200
@@ -98,7 +98,7 @@ def test_idle_clients_cannot_block_a_probe(worker, monkeypatch):
     ids=["slow", "large"],
 )
 def test_slow_or_large_request_is_dropped(worker, monkeypatch, capsys, secs, data):
-    monkeypatch.setattr(bounded_http, "CONNECTION_SECS", secs)
+    monkeypatch.setattr(health, "CONNECTION_SECS", secs)
     with socket.create_connection(address_of(worker), TIMEOUT_SECS) as connection:
         connection.sendall(data)
         assert is_dropped(connection)

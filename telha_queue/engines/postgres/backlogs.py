@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Sequence
 
-from telha_queue.engines.interface import JobGroup, LimitSpec, OverrideSpec
+from telha_queue.engines.interface import JobGroup, LimitKey, LimitSpec, OverrideSpec
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.limit_rows import read_key, read_limit
 from telha_queue.engines.postgres.parameters import BYTEA, pack_rows
-from telha_queue.engines.rules.limits import Backlog, LimitKey, job_backlog_key
+from telha_queue.engines.rules.limits import Backlog, job_backlog_key
 from telha_queue.engines.rules.store import StoredJob
 from telha_queue.job import JobState
 

@@ -17,9 +17,8 @@ from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.config import QueueConfig
 from telha_queue.engines.postgres.backlogs import BacklogNearlyFull
 from telha_queue.engines.postgres.database import Database
-from telha_queue.engines.postgres.lease_cache import LeaseCache
 from telha_queue.engines.postgres.reserved_slots import reserving
-from telha_queue.engines.postgres.rows import Row
+from telha_queue.engines.postgres.rows import LeaseCache, Row
 from telha_queue.engines.postgres.settings import SettingsCache
 from telha_queue.engines.postgres.write import APPLIED_UNDER_LIMITS, LOST_RACE, NEARLY_FULL, Write
 from telha_queue.errors import JobError

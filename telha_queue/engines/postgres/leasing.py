@@ -1,11 +1,14 @@
-"""Leasing: calls of the SQL function `claim_v1`."""
+"""Leasing: calls of the SQL function `claim_v1`, and the release of leases that no caller received."""
 
 from __future__ import annotations
 
 import json
-from collections.abc import Sequence
-from contextlib import suppress
-from functools import cache, lru_cache
+import threading
+import time
+from collections import deque
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager, suppress
+from functools import cache, lru_cache, partial
 from hashlib import sha256
 from operator import itemgetter
 from typing import Any, NamedTuple
@@ -13,16 +16,16 @@ from typing import Any, NamedTuple
 from telha_queue._internal._facade import token
 from telha_queue.engines.interface import JobRecords, Kinds
 from telha_queue.engines.postgres.base import placeholders
-from telha_queue.engines.postgres.database import statement
+from telha_queue.engines.postgres.database import CLOSE_STEP_SECS, Database, statement
+from telha_queue.engines.postgres.failures import is_transient
 from telha_queue.engines.postgres.operations import Operations
 from telha_queue.engines.postgres.parameters import bytea_array
 from telha_queue.engines.postgres.rows import ROW_COLUMNS, read_row
 from telha_queue.engines.postgres.scan_bounds import ClaimBounds
-from telha_queue.engines.postgres.session import OwnedSession, Rows
-from telha_queue.engines.postgres.unreceived import SEAL, ClaimId, UnreceivedLeases
+from telha_queue.engines.postgres.session import OwnedSession, Rows, log
 from telha_queue.engines.postgres.write import Write, new_version
 from telha_queue.engines.rules.updates import fenced_many
-from telha_queue.errors import CorruptRecord, JobError, StoreClosed, UnsupportedVersion
+from telha_queue.errors import CorruptRecord, JobError, StoreClosed, TooBusy, UnsupportedVersion
 from telha_queue.job import JobRecord
 from telha_queue.model.transitions import Command, Operation
 
@@ -34,6 +37,20 @@ _MAX_SMALL_JOBS = 16
 """The reply to a claim of up to this many jobs normally fits in the socket's buffer."""
 _MAX_BIGINT = 2**63 - 1
 _place_of = itemgetter(ROW_COLUMNS.split(", ").index("place"))
+SEAL = """
+INSERT INTO {schema}.receipt AS r (call, leased) SELECT $1, 0 FROM pg_advisory_xact_lock($2)
+ON CONFLICT (call) DO UPDATE SET leased = r.leased
+RETURNING (
+    SELECT count(*) FROM (SELECT FROM {schema}.job WHERE state = 1 AND claim = $2 FOR NO KEY UPDATE SKIP LOCKED) held
+)
+"""
+"""Takes a `ClaimId`, waits for that claim if it is running, and keeps it from leasing anything later.
+
+A claim that finds no job stores no receipt, so a delayed copy of its request could otherwise lease a later job. The row
+locks keep reapers away from the claim's jobs while the commit waits for a standby.
+"""
+_RETRY_SECS = 0.25
+_POLL_SECS = 0.01
 
 
 class Claim(NamedTuple):
@@ -217,3 +234,73 @@ def _disjoint_filters(kinds: Kinds) -> tuple[bytes, bytes]:
             prefixes += (prefix,)
     exact = {text.encode() for text, is_exact in kinds if is_exact}
     return bytea_array(sorted(kind for kind in exact if not kind.startswith(prefixes))), bytea_array(prefixes)
+
+
+class ClaimId(NamedTuple):
+    """The receipt of a claim, and the version that it writes."""
+
+    call: bytes
+    version: int
+
+
+class UnreceivedLeases:
+    """Releases the jobs of leases that no caller received. If those expired instead, each would count as a crash.
+
+    Calls `release` for each claim, in a transaction, from a thread that retries until the queue is closed.
+    """
+
+    def __init__(self, database: Database, release: Callable[[ClaimId], None]) -> None:
+        self._database = database
+        self._release = release
+        self._claims: deque[ClaimId] = deque()
+        self._calls: set[int] = set()
+        self._is_running = False
+        self._is_closed = False
+        self._lock = threading.RLock()  # a signal handler may use the queue
+        database.after_close(self._close)
+
+    @contextmanager
+    def guard(self) -> Iterator[list[ClaimId]]:
+        """Provide a list for the claims of one call, and release them if it is interrupted, as by Ctrl-C."""
+        sent: list[ClaimId] = []
+        try:
+            self._calls.add(id(sent))
+            yield sent
+        except JobError:
+            raise
+        except BaseException:
+            self.release(sent)
+            raise
+        finally:
+            self._calls.discard(id(sent))
+
+    def release(self, claims: Sequence[ClaimId]) -> None:
+        """Release the jobs of claims that may have been applied. Does not block."""
+        with self._lock, suppress(RuntimeError):  # at the thread limit, the next call starts the thread
+            self._claims.extend(claims)
+            if self._claims and not self._is_running:
+                threading.Thread(target=self._run, name="telha-release", daemon=True).start()
+                self._is_running = True
+
+    def _run(self) -> None:
+        while True:
+            with self._lock:
+                if self._is_closed or not self._claims:
+                    self._is_running = False
+                    return
+            try:
+                self._database.clean_up(partial(self._release, self._claims[0]))
+            except JobError as error:
+                if is_transient(error) or isinstance(error, TooBusy):
+                    time.sleep(_RETRY_SECS)
+                    continue
+                log.warning("could not release the jobs of a failed lease call, so their leases will expire: %s", error)
+            self._claims.popleft()
+
+    def _close(self) -> None:
+        deadline = time.monotonic() + min(CLOSE_STEP_SECS, self._database.cleanup_secs())
+        while (self._calls or self._claims) and time.monotonic() < deadline:
+            time.sleep(_POLL_SECS)
+        self._is_closed = True
+        if self._claims:
+            log.warning("%s did not answer a lease call; any lease that it grants will expire", self._database.name)

@@ -7,7 +7,7 @@ from typing import Any
 
 from telha_queue.engines.interface import LimitKey, LimitSpec, OverrideSpec
 from telha_queue.engines.postgres.database import Database
-from telha_queue.engines.postgres.filters import kind_bounds
+from telha_queue.engines.postgres.parameters import kind_bounds
 from telha_queue.scope import SCOPE_BYTES
 
 LIMIT_COLUMNS = "name, scope, kinds, per, running, rate_count, rate_us, ordered, waiting, kind_bounds"

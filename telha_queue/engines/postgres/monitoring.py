@@ -8,9 +8,9 @@ from typing import Any
 from telha_queue.engines.interface import Kinds, kind_pairs, kind_patterns
 from telha_queue.engines.postgres import migration_steps
 from telha_queue.engines.postgres.base import EngineBase
-from telha_queue.engines.postgres.filters import kind_bounds
 from telha_queue.engines.postgres.migration import stored_version
 from telha_queue.engines.postgres.migration_script import latest_version
+from telha_queue.engines.postgres.parameters import kind_bounds
 from telha_queue.engines.postgres.write import COMPLETIONS, FAILURES
 from telha_queue.engines.rules.workers import expired_at_us, weight_of
 from telha_queue.job import JobState

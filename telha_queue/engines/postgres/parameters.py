@@ -1,10 +1,14 @@
-"""Encodes statement parameters. They are untyped, so the server infers each type from the statement."""
+"""Encodes statement parameters, including kind filters. They are untyped, so the server infers each type."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
+from functools import lru_cache
 from struct import Struct
 from typing import Any
+
+from telha_queue.engines.interface import Kinds
+from telha_queue.engines.long_filter import MAX_CACHED_FILTERS
 
 BOOLEAN, BYTEA, BIGINT = 16, 17, 20  # type OIDs
 
@@ -86,3 +90,22 @@ def _text(text: str) -> bytes:
     if "\0" in text:  # libpq would silently truncate it
         raise ValueError("a text parameter cannot contain NUL; send it as bytes")
     return text.encode()
+
+
+@lru_cache(maxsize=MAX_CACHED_FILTERS)
+def kind_bounds(kinds: Kinds) -> tuple[bytes, ...]:
+    """Return the bounds of the sorted, disjoint, half-open ranges that a filter matches.
+
+    A kind matches if `width_bucket(kind, bounds)` is odd. The empty kind of a corrupt row never does.
+    """
+    ranges = (
+        (text.encode() or b"\0", text.encode() + (b"\0" if is_exact else b"\xff"))  # UTF-8 has no byte 0xff
+        for text, is_exact in ((("", False),) if kinds is None else kinds)
+    )
+    bounds: list[bytes] = []
+    for low, high in sorted(ranges):
+        if bounds and low <= bounds[-1]:
+            bounds[-1] = max(bounds[-1], high)
+        else:
+            bounds += low, high
+    return tuple(bounds)

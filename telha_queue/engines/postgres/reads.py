@@ -14,7 +14,7 @@ from uuid import UUID
 from telha_queue._internal._codec import prefix_successor
 from telha_queue.engines.interface import JobRecords, Kinds, ScopeNames
 from telha_queue.engines.postgres.base import EngineBase, placeholders
-from telha_queue.engines.postgres.filters import kind_bounds
+from telha_queue.engines.postgres.parameters import kind_bounds
 from telha_queue.engines.postgres.ready_jobs import ReadyJobs
 from telha_queue.engines.postgres.rows import ROW_COLUMNS, read_row
 from telha_queue.errors import CorruptRecord, JobError, JobNotFound

@@ -14,8 +14,8 @@ from typing import Any
 from telha_queue.engines.interface import Kinds, LimitKey, LimitSpec
 from telha_queue.engines.postgres import schema_2
 from telha_queue.engines.postgres.database import Database
-from telha_queue.engines.postgres.filters import kind_bounds
 from telha_queue.engines.postgres.limit_rows import OVERRIDE_NUMBERS, key_bytes, read_key, read_override, stored_limits
+from telha_queue.engines.postgres.parameters import kind_bounds
 from telha_queue.engines.postgres.rows import ID_AT, PLACE_AT, ROW_COLUMNS
 from telha_queue.engines.rules.budgets import Budget, Call, Contender, Flow, Level, level_of
 from telha_queue.engines.rules.limits import limit_key, matches_kind, with_override

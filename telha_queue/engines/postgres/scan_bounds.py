@@ -11,7 +11,7 @@ from telha_queue.engines.interface import Kinds
 from telha_queue.engines.long_filter import MAX_CACHED_FILTERS, LongFilter
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.failures import sqlstate
-from telha_queue.engines.postgres.filters import kind_bounds
+from telha_queue.engines.postgres.parameters import kind_bounds
 from telha_queue.errors import JobError
 
 ADVANCE_CLAIMS = 32

@@ -12,7 +12,7 @@ _REPLACE = """
 
 
 class TokenTable:
-    """Implements `TokenStorage` of telha_queue/server/token_storage.py."""
+    """Implements `TokenStorage` of telha_queue/server/tokens.py."""
 
     is_networked = True
     noun = "token table"

@@ -7,8 +7,7 @@ from typing import NamedTuple
 
 from telha_queue._internal.overriding import with_override as with_override
 from telha_queue.config import CONTROL_KINDS
-from telha_queue.engines.interface import KeyUsages, Kinds, LimitSpec, NewJob, OverrideSpec
-from telha_queue.engines.interface import LimitKey as LimitKey
+from telha_queue.engines.interface import KeyUsages, Kinds, LimitKey, LimitSpec, NewJob, OverrideSpec
 from telha_queue.engines.long_filter import LongFilter
 from telha_queue.engines.rules.store import StoredJob
 from telha_queue.errors import BacklogFull

@@ -18,7 +18,7 @@ from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.errors import InvalidArgument
 from telha_queue.job import MAX_DEPENDENCIES
 from telha_queue.worker.codecs import JSON
-from telha_queue.worker.codecs.payload_fields import EncodedJson
+from telha_queue.worker.codecs.job_fields import EncodedJson
 
 MAX_TEXT_CHARS = 16 * 1024
 """The longest string outside a payload. No valid field has more than 4 KiB."""

@@ -23,8 +23,7 @@ from telha_queue.job import MAX_DEPENDENCIES, Unique
 from telha_queue.limits import MAX_BUDGET, MAX_COST, MAX_LIMIT_JOBS, MAX_LIMIT_NAME_BYTES, MAX_RATE_COUNT, MAX_WEIGHT
 from telha_queue.render.parse import unique_of
 from telha_queue.server.http.errors import Refusal
-from telha_queue.worker.codecs.job_fields import check_names
-from telha_queue.worker.codecs.payload_fields import EncodedJson
+from telha_queue.worker.codecs.job_fields import EncodedJson, check_names
 
 State = Literal["pending", "leased", "completed", "dead"]
 Status = Literal["runnable", "running", "done", "failed"]

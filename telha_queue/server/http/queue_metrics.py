@@ -2,26 +2,30 @@
 
 from __future__ import annotations
 
+import heapq
 import logging
 import threading
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from heapq import nlargest
+from operator import itemgetter
 from types import SimpleNamespace
-from typing import Any
+from typing import Any, TypeVar
 
 from telha_queue._internal.extras import import_extra
 from telha_queue.doctor.schedules import Survey, survey
 from telha_queue.errors import StorageError
-from telha_queue.job import JobState
+from telha_queue.job import JobRecord, JobState
 from telha_queue.limits import Limit, LimitUsage
 from telha_queue.queue import MAX_LIST
 from telha_queue.render import limits
 from telha_queue.render.counts import STATES
 from telha_queue.render.internal import without_internal
 from telha_queue.render.workers import unserved_kinds
-from telha_queue.server.http.deaths import Deaths
-from telha_queue.server.http.kind_labels import KindLabels
-from telha_queue.server.http.scope_metrics import ScopeMetrics
+from telha_queue.reports import WorkerInfo
+from telha_queue.scope import Scope
+from telha_queue.search import JobFilter
+from telha_queue.server.http.scope_metrics import OTHER, ScopeMetrics
 from telha_queue.server.session import Session
 
 _log = logging.getLogger("telha_queue.server")
@@ -42,6 +46,14 @@ _LIMIT_HELP = {
     "oversized_jobs": "Due jobs that cost more than their key's whole budget.",
 }
 SCHEDULES_CACHE_US = 60_000_000
+MAX_LABELS = 1000
+DEATHS_KEPT_SECS = 3600
+MAX_DEATH_PAGES = 5
+_MAX_DEATHS = 10_000
+"""Kinds, and scopes. Those with the latest deaths are kept."""
+_OVERLAP_US = 30_000_000
+"""A death can commit after a later one, so each read goes back this far before the previous one."""
+_Key = TypeVar("_Key")
 
 
 class QueueMetrics:
@@ -215,3 +227,73 @@ class ScheduleMetrics:
             "Wait time of the most overdue tick of a stored schedule; 0 if there is none.",
             value=overdue_us / 1_000_000,
         )
+
+
+class KindLabels:
+    """Chooses the kinds that get their own series. Producers name kinds, so there can be any number.
+
+    Keeps the selection between scrapes, so that series do not flap. Not thread-safe.
+    """
+
+    def __init__(self) -> None:
+        self._selected: set[str] = set()
+
+    def update(
+        self, counts: Mapping[str, Mapping[JobState, int]], died: Iterable[str], workers: Iterable[WorkerInfo]
+    ) -> Callable[[str], str]:
+        """Return a function from a kind to its label, which is `OTHER` for all but `MAX_LABELS` kinds.
+
+        Kinds that a worker names come first, and then those that have run, because a producer can cause neither alone.
+        """
+        named, previous = {kind for worker in workers for kind in worker.kinds or ()}, self._selected
+
+        def rank(kind: str) -> tuple[bool, bool, bool, int]:
+            row = counts.get(kind, {})
+            has_run = bool(row.get(JobState.LEASED) or row.get(JobState.COMPLETED))
+            return kind in named, has_run, kind in previous, sum(row.values())
+
+        def label(kind: str) -> str:
+            if len(selected) < MAX_LABELS:  # for a kind that appears during the scrape
+                selected.add(kind)
+            return kind if kind in selected else OTHER
+
+        self._selected = selected = set(heapq.nlargest(MAX_LABELS, dict.fromkeys([*counts, *died]), rank))
+        return label
+
+
+class Deaths:
+    """The latest death of each kind and scope, kept for `DEATHS_KEPT_SECS` even if its job is purged or retried.
+
+    Cancellations do not count. The number of dead jobs cannot reveal a new death, because retention and retries lower
+    it. The jobs' own end times do, whichever process ended them, and they survive a restart of the server.
+    """
+
+    def __init__(self) -> None:
+        self.by_kind: dict[str, int] = {}
+        """µs since the epoch, as in `by_scope`."""
+        self.by_scope: dict[Scope, int] = {}
+        self._read_at_us = 0
+
+    def update(self, session: Session) -> None:
+        """Read the jobs that have died since the last call, up to `MAX_DEATH_PAGES` pages of the newest."""
+        now_us = session.now_us()
+        oldest_us = max(now_us - DEATHS_KEPT_SECS * 1_000_000, 0)
+        for job in _dead_since(session, max(oldest_us, self._read_at_us - _OVERLAP_US)):
+            if job.dead_reason != "cancelled":
+                self.by_kind[job.kind] = max(job.ended_at or 0, self.by_kind.get(job.kind, 0))
+                self.by_scope[job.scope] = max(job.ended_at or 0, self.by_scope.get(job.scope, 0))
+        self.by_kind, self.by_scope = _since(self.by_kind, oldest_us), _since(self.by_scope, oldest_us)
+        self._read_at_us = now_us
+
+
+def _dead_since(session: Session, since_us: int) -> Iterator[JobRecord]:
+    after = None
+    for _ in range(MAX_DEATH_PAGES):
+        page = session.search(JobFilter(state=JobState.DEAD, since=since_us), limit=MAX_LIST, after=after)
+        yield from page.jobs
+        if (after := page.after) is None:
+            return
+
+
+def _since(times_us: dict[_Key, int], oldest_us: int) -> dict[_Key, int]:
+    return {key: at_us for key, at_us in nlargest(_MAX_DEATHS, times_us.items(), itemgetter(1)) if at_us >= oldest_us}

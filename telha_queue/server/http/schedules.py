@@ -26,7 +26,7 @@ from telha_queue.server.http.filters import scope_of
 from telha_queue.server.http.queue import ScopeName
 from telha_queue.server.http.route import ApiRoute
 from telha_queue.server.session import Session
-from telha_queue.worker.codecs.payload_fields import PAYLOAD_FIELDS, payload_of
+from telha_queue.worker.codecs.job_fields import PAYLOAD_FIELDS, payload_of
 from telha_queue.worker.scheduling.schedule_record import MAX_NAME_BYTES
 
 router = APIRouter(route_class=ApiRoute, prefix="/v1/schedules", tags=["schedules"], responses=openapi_errors())

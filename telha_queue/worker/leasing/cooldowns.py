@@ -6,8 +6,7 @@ import threading
 from contextlib import suppress
 
 from telha_queue.errors import JobError
-from telha_queue.facade.limit_matching import LimitSpec, record_limit_key
-from telha_queue.facade.throttling import held_keys
+from telha_queue.facade.throttling import LimitSpec, held_keys, record_limit_key
 from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
 from telha_queue.worker.execution.outcome import Requeued

@@ -10,7 +10,7 @@ from contextlib import suppress
 from uuid import UUID
 
 from telha_queue.errors import JobError, JobNotFound, PermissionDenied, UnsupportedByEngine
-from telha_queue.facade.limit_matching import LimitSpec, kinds_under
+from telha_queue.facade.throttling import LimitSpec, kinds_under
 from telha_queue.job import Exact, JobRecord, JobState
 from telha_queue.limits import THROTTLE_DETAIL, WaitReason
 from telha_queue.queue import Queue

@@ -13,7 +13,7 @@ from collections.abc import Callable
 from contextlib import suppress
 
 from telha_queue.errors import JobError, StorageError, UnsupportedByEngine
-from telha_queue.facade.limit_matching import LimitSpec, record_limit_key
+from telha_queue.facade.throttling import LimitSpec, record_limit_key
 from telha_queue.queue import Queue
 from telha_queue.worker.execution.outcome import Outcome
 from telha_queue.worker.execution.running_job import RunningJob

@@ -23,7 +23,7 @@ from telha_queue.errors import (
     Unauthenticated,
     UnsupportedByEngine,
 )
-from telha_queue.facade.limit_matching import is_metered, kinds_under
+from telha_queue.facade.throttling import is_metered, kinds_under
 from telha_queue.job import Exact, JobRecord
 from telha_queue.keeper import LeaseKeeper
 from telha_queue.queue import Queue

@@ -1,4 +1,4 @@
--- When a job next becomes due, or a limit next admits one. `p_kinds` comes from `kind_bounds` in filters.py. The notes
+-- When a job next becomes due, or a limit next admits one. `p_kinds` comes from `kind_bounds` in parameters.py. The notes
 -- of limit_reports.sql apply to the functions that consider limits.
 
 CREATE OR REPLACE FUNCTION {schema}.is_wanted_v1(p_kind bytea, p_kinds bytea[]) RETURNS boolean

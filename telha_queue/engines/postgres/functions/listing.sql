@@ -1,4 +1,4 @@
--- Pages of jobs, and lists of scopes. `p_kinds` comes from `kind_bounds` in filters.py.
+-- Pages of jobs, and lists of scopes. `p_kinds` comes from `kind_bounds` in parameters.py.
 
 -- A page of jobs after the position (v_scope, v_state, v_place). It seeks to each of the ascending `p_states` in each
 -- scope, so a list of dead jobs reads no completed ones, and none passes over the dead index entries that a bulk action

@@ -1,4 +1,4 @@
--- Since when the oldest job has been ready. `p_kinds` comes from `kind_bounds` in filters.py. The notes of
+-- Since when the oldest job has been ready. `p_kinds` comes from `kind_bounds` in parameters.py. The notes of
 -- limit_reports.sql apply to the functions that consider limits.
 
 CREATE OR REPLACE FUNCTION {schema}.created_at_v1(place bytea) RETURNS bigint LANGUAGE sql IMMUTABLE AS $$

@@ -10,7 +10,7 @@ CREATE TABLE {schema}.job_limit (
     rate_us bigint,
     ordered boolean NOT NULL,
     waiting bigint,
-    kind_bounds bytea[] NOT NULL  -- see filters.py
+    kind_bounds bytea[] NOT NULL  -- see parameters.py
 );
 
 -- Recent leases under a rate limit. `seq` numbers those of a key in time order, so two probes count a window.
