@@ -73,7 +73,7 @@ Check = Callable[[Any], Any]
 
 _MAX_WAIT_US = 60_000_000  # a wait may return early, and this bounds the life of one whose client has gone
 _MAX_TERMS_BYTES = 144 << 10  # the longest filter takes 130 KiB, if it does not compress
-_UNFENCED = (Operation.RETRY, Operation.CANCEL)
+_BY_ID = (Operation.RETRY, Operation.CANCEL)
 _HEARTBEATS = (Operation.CHECKPOINT, Operation.EXTEND, Operation.RESET)
 _FENCED = (Operation.COMPLETE, Operation.FAIL, Operation.RELEASE, *_HEARTBEATS)
 _POLICY_NAMES = {number: name for name, number in POLICIES.items()}
@@ -119,7 +119,7 @@ def _checks(queue: Queue) -> dict[str, Check | None]:
         "jobs": _each(lambda item: item if type(item) is JobRecord else _job_id(item)),
         "enqueue_many.jobs": jobs,
         "operate_many.jobs": _distinct_records,
-        "operation": partial(_operation, _UNFENCED),
+        "operation": partial(_operation, _BY_ID),
         "token": check_token,
         "tokens": _each(check_token),
         "failure": _failure,
@@ -332,8 +332,8 @@ def _job_with_options(limit_bytes: int, job: NewJob) -> NewJob:
 def _update(limit_bytes: int, update: JobUpdate) -> JobUpdate:
     """Keep only the fields of the command that a transaction can set."""
     scope, job_id, given, result = update
-    operation = _operation(_FENCED + _UNFENCED, given.operation)
-    if operation in _UNFENCED:
+    operation = _operation(_FENCED + _BY_ID, given.operation)
+    if operation in _BY_ID:
         command = Command(operation, detail=check_optional(check.detail, given.detail))
         return JobUpdate(_scope(scope), _job_id(job_id), command)
     command = Command(
