@@ -14,11 +14,10 @@ from typing import NamedTuple
 from telha_queue._internal.clock import MAX_TIME_US, Clock
 from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.engines.interface import Engine
-from telha_queue.engines.rules.updates import records
 from telha_queue.errors import InvalidArgument, InvalidType, short_repr
 from telha_queue.facade import arguments as check
 from telha_queue.facade.waiting import sleep_until
-from telha_queue.job import FINISHED_STATES, KEY_BYTES, JobRecord, JobRecords, JobState
+from telha_queue.job import FINISHED_STATES, KEY_BYTES, JobRecord, JobRecords, JobState, Outcomes
 from telha_queue.model.transitions import Operation
 from telha_queue.scope import SCOPE_BYTES, Scope, exact_text
 from telha_queue.search import CURSOR as SEARCH_CURSOR
@@ -75,11 +74,15 @@ def _cancel(engine: Engine, jobs: JobRecords, detail: str | None, now_us: int) -
 
 
 def _archive(engine: Engine, jobs: JobRecords, detail: str | None, now_us: int) -> JobRecords:
-    return records(engine.archive_many(None, jobs, detail, now_us))
+    return _records(engine.archive_many(None, jobs, detail, now_us))
 
 
 def _purge(engine: Engine, jobs: JobRecords, detail: str | None, now_us: int) -> JobRecords:
-    return records(engine.purge_many(None, jobs))  # no event trail remains in which to record `detail`
+    return _records(engine.purge_many(None, jobs))  # no event trail remains in which to record `detail`
+
+
+def _records(outcomes: Outcomes) -> JobRecords:
+    return [outcome for outcome in outcomes if isinstance(outcome, JobRecord)]
 
 
 ACTIONS = {
