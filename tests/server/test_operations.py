@@ -4,11 +4,14 @@ from __future__ import annotations
 
 import ast
 import inspect
+from contextlib import suppress
 
 import pytest
 
-from telha_queue.client import AsyncQueue, engine
+from telha_queue.client import AsyncQueue, engine, older_releases
+from telha_queue.engines.interface import LeaseToken
 from telha_queue.facade.operations import OPERATIONS, Check, Declaration
+from telha_queue.model.transitions import Command, Operation
 from telha_queue.queue import Queue
 from telha_queue.server.grpc import handlers, requests
 from telha_queue.server.session import Session
@@ -29,8 +32,14 @@ def test_every_rpc_is_declared_once_and_has_a_handler() -> None:
 
 
 def test_client_engine_uses_every_rpc() -> None:
-    calls = [node for node in ast.walk(ast.parse(inspect.getsource(engine))) if isinstance(node, ast.Call)]
+    trees = [ast.parse(inspect.getsource(module)) for module in (engine, older_releases)]
+    calls = [node for tree in trees for node in ast.walk(tree) if isinstance(node, ast.Call)]
     used = {call.args[0].value for call in calls if call.args and isinstance(call.args[0], ast.Constant)}
+    token = LeaseToken(bytes(32), bytes(16), "worker", 1)
+    for operation in Operation:  # `update` names its RPC after the operation, if it can encode that
+        with suppress(ValueError):
+            engine._update_request(token, Command(operation, detail="detail"))
+            used.add(operation.name.title())
     assert handlers.HANDLERS.keys() - used == SECOND_NAMES
 
 
