@@ -104,8 +104,8 @@ def test_announced_worker_serves_the_listed_kinds(queue):
 
 
 def test_large_announcement_counts_as_several_workers(queue, monkeypatch):
-    for name in ("rules", "postgres"):
-        if module := sys.modules.get(f"telha_queue.engines.{name}.workers"):
+    for name in ("rules.workers", "postgres.monitoring"):
+        if module := sys.modules.get(f"telha_queue.engines.{name}"):
             monkeypatch.setattr(module, "MAX_WORKERS_PER_SCOPE", 5)
     for worker_id, kinds in (("large", KINDS), ("small", "a"), ("large", KINDS)):
         queue.announce_worker(ACME, kinds, worker_id=worker_id, started_at=1)

@@ -56,8 +56,8 @@ def test_workers_that_share_an_id_are_separate(queue):
 
 
 def test_list_is_bounded_per_scope_and_in_total(queue, clock, monkeypatch):
-    for name in ("rules", "postgres"):
-        if module := sys.modules.get(f"telha_queue.engines.{name}.workers"):
+    for name in ("rules.workers", "postgres.monitoring"):
+        if module := sys.modules.get(f"telha_queue.engines.{name}"):
             monkeypatch.setattr(module, "MAX_WORKERS", 3)
             monkeypatch.setattr(module, "MAX_WORKERS_PER_SCOPE", 2)
 
