@@ -19,7 +19,6 @@ from typing import Any
 from celery import exceptions, group, maybe_signature, states
 from celery.backends.base import KeyValueStoreBackend
 from celery.result import AsyncResult, GroupResult, ResultSet, allow_join_result, result_from_tuple
-from celery.utils.functional import regen
 from kombu.exceptions import EncodeError
 from kombu.utils.compat import detect_environment
 from kombu.utils.encoding import ensure_bytes
@@ -192,18 +191,22 @@ class Backend(KeyValueStoreBackend):
         group_id, results = header_result_args
         # Celery wraps a generator in a UserList. Reading all of it here would delay the first task until its end.
         if isinstance(results, UserList) and (header := _header_being_run(group_id)) is not None:
-            header.tasks = regen(self._start_after(header.tasks, group_id, results))
+            header.tasks = self._start_after(header, header.tasks, results)
         else:
             self._start_chord(group_id, list(results))
 
-    def _start_after(self, tasks: Iterable[Any], group_id: str, results: Iterable[Any]) -> Iterator[Any]:
-        """Yield a generator's tasks for publishing, then start the chord. Celery sets its size only after that."""
-        unread = iter(results)
+    def _start_after(self, header: Any, tasks: Iterable[Any], results: Iterable[Any]) -> Iterator[Any]:
+        """Yield a generator's tasks for publishing, then start the chord. Celery sets its size only after that.
+
+        This replaces the header's tasks for one pass. Celery's reusable wrapper would read one task further ahead.
+        """
+        header.tasks = tasks
+        unread = iter(results or ())  # as for the tasks, this test makes the wrapper read less far ahead at the start
         for task in tasks:
             if (result := next(unread, None)) is not None:  # reading a result assigns the task's ids
                 result.as_tuple()  # likewise for generators inside it
             yield task
-        self._start_chord(group_id, list(results))
+        self._start_chord(header.id, list(results))
 
     def _start_chord(self, group_id: str, members: list[Any]) -> None:
         is_nested = any(isinstance(member, GroupResult) for member in members)

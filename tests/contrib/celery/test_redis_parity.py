@@ -57,7 +57,8 @@ def test_generator_header_is_published_as_it_is_produced_and_counted_once(sent, 
     app, published, counts, count = new_app(), [], [], Chord._count
     monkeypatch.setattr(Chord, "_count", lambda *args: counts.append(1) or count(*args))
     chord((published.append(len(sent)) or app.signature("part") for _ in range(10)), app.signature("body"), app=app)()
-    assert published[-1] >= 5  # Celery reads a few tasks ahead
+    assert published[3] >= 1  # Celery itself reads this far ahead
+    assert published[-1] >= 6
     finish(app, sent)
     assert [request.args for request in sent[10:]] == [(list(range(10)),)]
     assert len(counts) == 2
