@@ -191,6 +191,7 @@ class Backend(KeyValueStoreBackend):
         group_id, results = header_result_args
         # Celery wraps a generator in a UserList. Reading all of it here would delay the first task until its end.
         if isinstance(results, UserList) and (header := _header_being_run(group_id)) is not None:
+            header._app = header.app  # otherwise Celery may index the tasks to find it
             header.tasks = self._start_after(header, header.tasks, results)
         else:
             self._start_chord(group_id, list(results))

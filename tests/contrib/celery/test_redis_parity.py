@@ -12,7 +12,7 @@ from types import SimpleNamespace
 
 import pytest
 from celery import Celery, chord, group, signals, states
-from celery.canvas import Signature
+from celery.canvas import Signature, StampingVisitor
 from celery.contrib.migrate import migrate_tasks
 
 from telha_queue import Scope
@@ -291,3 +291,18 @@ def test_chord_counts_the_parts_of_earlier_releases(jobs):
     assert state.is_complete()
     with state.finishing("old") as contents:
         assert contents.parts == [b"1", b"2"]
+
+
+def test_generator_header_without_an_app_is_published(sent):
+    """Stamping rebuilds the header, which then finds its app through its first task."""
+
+    class Visitor(StampingVisitor):
+        def on_signature(self, sig, **headers):
+            return {"stamp": "value"}
+
+    app = new_app()
+    canvas = chord((app.signature("part") for _ in range(3)), app.signature("body"))
+    canvas.stamp(Visitor())
+    canvas.delay()
+    finish(app, sent)
+    assert sent[-1].args == ([0, 1, 2],)
