@@ -17,6 +17,7 @@ from traceback import walk_stack
 from typing import Any
 
 from celery import exceptions, group, maybe_signature, states
+from celery.app.task import Context
 from celery.backends.base import KeyValueStoreBackend
 from celery.result import AsyncResult, GroupResult, ResultSet, allow_join_result, result_from_tuple
 from kombu.exceptions import EncodeError
@@ -202,12 +203,14 @@ class Backend(KeyValueStoreBackend):
         This replaces the header's tasks for one pass. Celery's reusable wrapper would read one task further ahead.
         """
         header.tasks = tasks
+        self._chord(header.id).hold()  # meanwhile, Celery 5.5 may report an inner group's size as the chord's
         unread = iter(results or ())  # as for the tasks, this test makes the wrapper read less far ahead at the start
         for task in tasks:
             if (result := next(unread, None)) is not None:  # reading a result assigns the task's ids
                 result.as_tuple()  # likewise for generators inside it
             yield task
         self._start_chord(header.id, list(results))
+        self._chord(header.id).release()
 
     def _start_chord(self, group_id: str, members: list[Any]) -> None:
         is_nested = any(isinstance(member, GroupResult) for member in members)
@@ -223,6 +226,13 @@ class Backend(KeyValueStoreBackend):
 
     def on_chord_part_return(self, request: Any, state: str, result: Any, **kwargs: Any) -> None:
         if not request.group or not request.id:
+            return
+        if getattr(request, "subtask_type", None) == "group":
+            # A failed chain reports the group at its end once, but the chord's size counts each of its tasks.
+            for task in _final_tasks(vars(request)):
+                member = Context(task["options"], group=request.group, chord=request.chord)
+                member.id = member.get("task_id")
+                self.on_chord_part_return(member, state, result)
             return
         chord, task_id = self._chord(request.group), str(request.id)
         rank = request.group_index if self._is_chord_ordered else self._store("celery.chords").queue.now_us()
@@ -295,6 +305,18 @@ def _header_being_run(group_id: str) -> Any:
     frames = walk_stack(currentframe())
     headers = (frame.f_locals.get("header") for frame, _ in frames if frame.f_code.co_name == "run")
     return next((header for header in headers if isinstance(header, group) and header.id == group_id), None)
+
+
+def _final_tasks(signature: Mapping[str, Any]) -> list[Mapping[str, Any]]:
+    """Return the tasks of a signature that report to an enclosing chord."""
+    match signature.get("subtask_type"):
+        case "group":
+            return [task for member in signature["kwargs"]["tasks"] for task in _final_tasks(member)]
+        case "chain":
+            return next(filter(None, map(_final_tasks, reversed(signature["kwargs"]["tasks"]))), [])
+        case "chord":
+            return _final_tasks(signature["kwargs"]["body"])
+    return [signature]
 
 
 def _last_task_id(members: list[Any]) -> str | None:

@@ -24,7 +24,7 @@ _CLAIM_SCOPE = Scope.named(DEFAULT_SCOPE + CONTROL_SUFFIX)
 
 # Key suffixes. The size sorts first, so it is the first to be deleted.
 _SIZE, _ADDED, _DONE, _HEADER, _PLACE, _VALUE, _AWAITED = b"0", b"a", b"d", b"h", b"p", b"v", b"w"
-_FAILED, _LOCK = b"f", b"l"
+_FAILED, _LOCK, _REPORTED_SIZE = b"f", b"l", b"s"
 
 
 class Contents(NamedTuple):
@@ -46,6 +46,13 @@ class Chord:
         """Store the id of the header's last task and the encoded structure of a nested header, where they exist."""
         self._put({_HEADER: header or b""} | ({_AWAITED + last_task_id.encode(): b""} if last_task_id else {}))
 
+    def hold(self) -> None:
+        """Keep the chord incomplete until `release`, by awaiting a task id that no task has."""
+        self._put({_AWAITED: b""})
+
+    def release(self) -> None:
+        self._store.delete(self._prefix + _AWAITED)
+
     def has_failed(self) -> bool:
         return self._get(_FAILED) is not None
 
@@ -59,7 +66,9 @@ class Chord:
         self._store.clear(self._prefix)
 
     def set_size(self, size: int) -> None:
-        self._put({_SIZE: b"%d" % size})
+        """The largest size counts: Celery 5.5 also reports that of each group that ends a chain in the header."""
+        value = b"%d" % size
+        self._put({_SIZE: value, _REPORTED_SIZE + value: value})
 
     def add_member(self, member_id: str, *, is_task: bool) -> None:
         self._put({_ADDED + member_id.encode(): b""} | ({_AWAITED + member_id.encode(): b""} if is_task else {}))
@@ -76,9 +85,11 @@ class Chord:
             if self._get(_DONE + key.removeprefix(awaited)) is None:
                 return False
             self._store.delete(key)
-        size = self._get(_SIZE)
+        if (latest := self._get(_SIZE)) is None:
+            return False
+        size = max([int(latest), *(int(value) for _, value in self._store.items(self._prefix + _REPORTED_SIZE))])
         # A task adds members before it finishes, so the parts must be counted first.
-        return size is not None and self._count(_DONE) + self._count_repeats() >= int(size) + self._count(_ADDED)
+        return self._count(_DONE) + self._count_repeats() >= size + self._count(_ADDED)
 
     @contextmanager
     def finishing(self, task_id: str) -> Iterator[Contents | None]:

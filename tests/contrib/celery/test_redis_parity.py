@@ -97,6 +97,37 @@ def test_generator_header_finishes(sent, last, expected):
     assert sent[-1].args == (expected,)
 
 
+def test_size_of_an_inner_group_does_not_finish_the_chord(sent):
+    """Celery 5.5 reports the size of a group that ends a chain as the size of the enclosing chord."""
+    app = new_app()
+
+    def report(request):
+        app.backend.set_chord_size(request.group, 1)
+        app.backend.on_chord_part_return(request, states.SUCCESS, *request.args)
+
+    def header():
+        yield from (app.signature("part", [value]) for value in range(10))
+        report(sent[0])
+
+    chord(header(), app.signature("body"), app=app)()
+    for request in sent[:0:-1]:
+        assert len(sent) == 10
+        report(request)
+    assert [request.args for request in sent[10:]] == [(list(range(10)),)]
+
+
+@pytest.mark.parametrize("last", ["task", "chain", "chord"])
+def test_chain_that_fails_before_its_group_fails_the_chord(sent, last):
+    app = new_app()
+    app.task(name="body", shared=False, typing=False)(finish)
+    a, b, c, d = map(app.signature, "abcd")
+    member = {"task": c, "chain": c | d, "chord": chord([c], d, app=app)}[last]
+    result = chord([app.signature("part"), a | group(b, member, app=app)], app.signature("body"), app=app)()
+    finish(app, sent[:1])
+    app.backend.mark_as_failure(sent[1].id, ValueError(), request=sent[1])
+    assert "raised ValueError" in str(result.result)
+
+
 def test_body_that_cannot_be_published_is_a_callback_error(sent, monkeypatch):
     app = new_app()
     app.task(name="body", shared=False, typing=False)(finish)
