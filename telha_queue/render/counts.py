@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
+from operator import itemgetter
 from typing import NamedTuple
 
 from telha_queue.job import Exact, JobState
@@ -12,6 +13,7 @@ from telha_queue.scope import Scope
 
 STATES = (JobState.PENDING, JobState.LEASED, JobState.COMPLETED, JobState.DEAD)
 """The states that a job can be in, in display order."""
+_STATE_NAMES = [(state, str(state)) for state in STATES]
 MAX_READY_SCAN_JOBS = 100_000
 """Counting ready jobs may read every pending job, so monitors skip it for larger backlogs unless asked."""
 
@@ -32,11 +34,14 @@ def of_scopes(queue: Source, selection: Iterable[Scope], now_us: int) -> list[Sc
 
 
 def of_kinds(queue: Source, scope: Scope, now_us: int) -> list[ScopeCounts]:
-    """Return the counts of each kind in a scope. Undecodable rows are never ready, so they have no wait time."""
-    return [
-        ScopeCounts(scope, counts, _wait_us(queue, scope, Exact(kind), now_us) if kind else None, kind)
-        for kind, counts in queue.counts_by_kind(scope).items()
-    ]
+    """Return the counts of each kind in a scope."""
+    return [of_kind(queue, scope, kind, counts, now_us) for kind, counts in queue.counts_by_kind(scope).items()]
+
+
+def of_kind(queue: Source, scope: Scope, kind: str, counts: dict[JobState, int], now_us: int) -> ScopeCounts:
+    """Add the wait time to a kind's counts. Undecodable rows are never ready, so they have none."""
+    wait_us = _wait_us(queue, scope, Exact(kind), now_us) if kind and counts[JobState.PENDING] else None
+    return ScopeCounts(scope, counts, wait_us, kind)
 
 
 def ready_by_scope(queue: Source, entries: Iterable[ScopeCounts]) -> dict[Scope, dict[str, int]]:
@@ -54,13 +59,17 @@ def ready_of(entry: ScopeCounts, ready: dict[str, int]) -> int:
 
 def total_of(entries: Iterable[ScopeCounts]) -> dict[JobState, int]:
     """Sum the counts by state."""
-    items = list(entries)
-    return {state: sum(entry.counts[state] for entry in items) for state in STATES}
+    return sum_of([entry.counts for entry in entries])
+
+
+def sum_of(rows: Collection[dict[JobState, int]]) -> dict[JobState, int]:
+    """Sum rows of counts by state."""
+    return {state: sum(map(itemgetter(state), rows)) for state in STATES}
 
 
 def by_state_name(counts: dict[JobState, int]) -> dict[str, int]:
     """Key the counts by state name."""
-    return {str(state): counts[state] for state in STATES}
+    return {name: counts[state] for state, name in _STATE_NAMES}
 
 
 def as_json(

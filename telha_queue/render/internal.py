@@ -14,7 +14,7 @@ from telha_queue.engines.rules.limits import matches_kind
 from telha_queue.errors import InvalidScope, PermissionDenied, UnsupportedByEngine
 from telha_queue.facade.arguments import kind_filter
 from telha_queue.job import Exact, JobRecord, JobState, KindArgument, position_of
-from telha_queue.render.counts import STATES
+from telha_queue.render.counts import sum_of
 from telha_queue.scope import Scope
 from telha_queue.search import MAX_SCANNED_JOBS, JobFilter, SearchPage
 
@@ -76,19 +76,21 @@ class _View:
             return self._source.counts(scope, kinds)
         selection = kind_filter(kinds)
         rows = [row for kind, row in self.counts_by_kind().items() if not selection or matches_kind(kind, selection)]
-        return {state: sum(row[state] for row in rows) for state in STATES}
+        return sum_of(rows)
 
     def counts_by_kind(self, scope: Scope | None = None) -> dict[str, dict[JobState, int]]:
         """The calls are not atomic, so read the internal scopes twice and subtract the larger count."""
         if scope is not None:
             return self._source.counts_by_kind(scope)
         before, totals, after = self._hidden_counts(), self._source.counts_by_kind(None), self._hidden_counts()
-        visible = {}
-        for kind, row in totals.items():
+        for kind in (before.keys() | after.keys()) & totals.keys():
+            row = totals[kind]
             hidden = max(before.get(kind, Counter()), after.get(kind, Counter()), key=Counter.total)
             if sum(row.values()) > hidden.total():
-                visible[kind] = {state: max(count - hidden[state], 0) for state, count in row.items()}
-        return visible
+                totals[kind] = {state: max(count - hidden[state], 0) for state, count in row.items()}
+            else:
+                del totals[kind]
+        return totals
 
     def _hidden_counts(self) -> dict[str, Counter[JobState]]:
         counts: dict[str, Counter[JobState]] = {}

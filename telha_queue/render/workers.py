@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator
-from itertools import chain
+from itertools import chain, islice
 from typing import Any, NamedTuple
 
 from telha_queue.config import MAX_FILTER_KINDS, MAX_KINDS
@@ -34,6 +34,9 @@ _KIND_JOBS = 1000
 """The maximum number of pending jobs to list of one kind."""
 _ALL_KINDS_JOBS = 50_000
 """The approximate maximum for all kinds of a scope."""
+_FILTERED_KINDS = 10 * MAX_FILTER_KINDS
+"""For more kinds, listing every pending job once is cheaper than a scan for each filter."""
+_ByKind = dict[str, dict[JobState, int]]
 _Pauses = set[tuple[Scope | None, str | None]]
 
 
@@ -114,8 +117,13 @@ def unserved_kinds(queue: Source, scope: Scope | None = None) -> list[UnservedKi
     pending jobs instead for a limited kind with no worker and no ready job, and for all but the largest 10 to 200
     kinds with no worker. Raises UnsupportedByEngine if the server or the queue's owner is an older release.
     """
+    return unserved_among(queue, scope, queue.counts_by_kind(scope))
+
+
+def unserved_among(queue: Source, scope: Scope | None, by_kind: _ByKind) -> list[UnservedKind]:
+    """Like `unserved_kinds`, given the scope's counts by kind."""
     now_us = queue.now_us()
-    waiting = [*_waiting(queue, scope, now_us)]
+    waiting = [*_waiting(queue, scope, by_kind, now_us)]
     if waiting:
         since_us = max(now_us - UNSERVED_AFTER_SECS * 1_000_000, 0)
         completed = queue.list(scope, state=JobState.COMPLETED, since=since_us, limit=_SAMPLED_JOBS)
@@ -139,7 +147,7 @@ def lacks_worker(queue: Source, scope: Scope, kind: str) -> bool:
 
 
 def _without_listed_worker(
-    queue: Source, scope: Scope | None
+    queue: Source, scope: Scope | None, totals: _ByKind
 ) -> Iterator[tuple[str, Scope | None, dict[JobState, int]]]:
     """Yield the kinds that have pending jobs and no listed worker, each with the affected scope and its counts."""
     everywhere: list[WorkerInfo] = []  # workers that serve the whole selection
@@ -151,7 +159,7 @@ def _without_listed_worker(
             by_scope.setdefault(worker.scope, []).append(worker)
     everywhere, somewhere = _distinct(everywhere), _distinct(chain.from_iterable(by_scope.values()))
     served_in_part: Counter[str] = Counter()  # pending jobs by kind
-    for kind, counts in queue.counts_by_kind(scope).items():
+    for kind, counts in totals.items():
         if not kind or not counts[JobState.PENDING] or _is_served(kind, everywhere):
             continue
         if _is_served(kind, somewhere):
@@ -177,9 +185,9 @@ def _distinct(workers: Iterable[WorkerInfo]) -> list[WorkerInfo]:
     return [*{tuple((kind, type(kind)) for kind in each.kinds or ()): each for each in workers}.values()]
 
 
-def _waiting(queue: Source, selection: Scope | None, now_us: int) -> Iterator[UnservedKind]:
+def _waiting(queue: Source, selection: Scope | None, totals: _ByKind, now_us: int) -> Iterator[UnservedKind]:
     """Describe the kinds that have no listed worker, unless no job has waited long enough or one is running."""
-    entries = sorted(_without_listed_worker(queue, selection), key=lambda entry: -entry[2][JobState.PENDING])
+    entries = sorted(_without_listed_worker(queue, selection, totals), key=lambda entry: -entry[2][JobState.PENDING])
     scope_count = len(queue.scopes()) if selection is None and len(entries) > _FEW_KINDS else 1
     measured = min(max(_MEASURED_SCOPES // (scope_count or 1), _FEW_KINDS), _MEASURED_KINDS)
     limits = queue.limits() if entries else []
@@ -211,7 +219,7 @@ def _waiting_by_listing(
     """Describe the kinds that have an overdue job among their first pending ones. `pending` counts those by kind."""
     most_jobs = min(_ALL_KINDS_JOBS // len(pending) + 1, _KIND_JOBS)
     unread = [(kind, min(count, most_jobs)) for kind, count in pending.items()]
-    step = 1 if len(unread) <= _FEW_KINDS else MAX_FILTER_KINDS
+    step = 1 if len(unread) <= _FEW_KINDS else MAX_FILTER_KINDS if len(unread) <= _FILTERED_KINDS else len(unread)
     for start in range(0, len(unread), step):
         for kind, due_us in _due_times(queue, scope, dict(unread[start : start + step]), pauses, now_us).items():
             yield UnservedKind(kind, scope, pending[kind], now_us - due_us)
@@ -244,9 +252,11 @@ def _due_times(
     after = None
     while unread:
         # Asking for more than exist would scan the jobs of other kinds to the end.
-        wanted = min(sum(unread.values()), _SAMPLED_JOBS)
-        jobs = queue.list(scope, state=JobState.PENDING, kinds=[*map(Exact, unread)], limit=wanted, after=after)
-        for job in jobs:
+        wanted = min(sum(islice(unread.values(), _SAMPLED_JOBS)), _SAMPLED_JOBS)
+        selection = [*map(Exact, unread)] if len(unread) <= MAX_FILTER_KINDS else None
+        jobs = queue.list(scope, state=JobState.PENDING, kinds=selection, limit=wanted, after=after)
+        matches = [job for job in jobs if job.kind in unread]
+        for job in matches:
             unread[job.kind] -= 1
             has_expired = job.expires_at is not None and job.expires_at <= now_us
             if job.is_held or has_expired or _is_paused(pauses, job.scope, job.kind):
@@ -255,7 +265,9 @@ def _due_times(
                 due[job.kind] = min(due_us, due.get(job.kind, due_us))
         if len(jobs) < wanted:
             break
-        unread = {kind: left for kind, left in unread.items() if left > 0 and kind not in due}
+        for kind in {job.kind for job in matches}:
+            if unread[kind] <= 0 or kind in due:
+                del unread[kind]
         after, last_scope = jobs[-1].key, jobs[-1].scope
         if all(_is_paused(pauses, last_scope, kind) for kind in unread):  # skip the rest of this scope's pending jobs
             after = after[: SCOPE_BYTES + 1].ljust(len(after), b"\xff")

@@ -49,6 +49,7 @@ from telha_queue.search import JobFilter, SearchPage
 from telha_queue.server.access import OWNER, Permission, Principal
 from telha_queue.server.address import Exposure
 from telha_queue.server.diagnosis import Doctor
+from telha_queue.server.kind_counts import KindCounts, KindCountsCache
 from telha_queue.server.producing import NewJobs
 from telha_queue.server.redaction import redacted, without_holder
 from telha_queue.server.snapshots import Snapshots
@@ -191,6 +192,7 @@ class Session(Operations):
         snapshots: Snapshots | None = None,
         wakeups: WakeupQueue | None = None,
         doctor: Doctor | None = None,
+        counts: KindCountsCache | None = None,
     ) -> None:
         self.principal = principal
         self._throughput = throughput
@@ -198,6 +200,7 @@ class Session(Operations):
         self._snapshots = snapshots
         self._wakeups = WakeupQueue(queue) if wakeups is None else wakeups
         self._doctor = Doctor(queue) if doctor is None else doctor
+        self._counts = KindCountsCache() if counts is None else counts
 
     @property
     def config(self) -> QueueConfig:
@@ -424,7 +427,7 @@ class Session(Operations):
         """
         self.principal.require_scope(scope)
         workers = self._target.workers(scope)
-        if self.principal.scopes is None:
+        if self.principal.scopes is None or not workers:
             return workers
         own_kinds = [Exact(kind) for kind in self._target.counts_by_kind(scope) if kind]
         visible = []
@@ -501,6 +504,11 @@ class Session(Operations):
         """Return the recent warnings of `diagnose`, except for kinds without a worker. Cheap to poll."""
         self.principal.require(Permission.READ)
         return self._doctor.warnings(self.principal.scopes)
+
+    def recent_counts(self, scope: Scope | None) -> KindCounts:
+        """Return the counts for a page, sample or scrape. They are current unless there are thousands of kinds."""
+        self.principal.check(Permission.READ, scope)
+        return self._counts.read(self, self.principal.scopes, scope)
 
     def _own_keys(self, name: str, read: Callable[[Limit], Iterable[KeyRow]]) -> builtins.list[KeyRow]:
         """Read rows about a limit's keys, and keep those whose key counts only jobs in the caller's scopes."""
@@ -663,6 +671,7 @@ class SessionFactory:
         self.tokens = tokens
         self._snapshots = snapshots
         self._wakeups = WakeupQueue(queue)
+        self._counts = KindCountsCache()
         self.doctor = Doctor(queue, lambda: tokens.is_enabled)
         self.throughput = ThroughputCounter()
         self.throughput.watch(queue)
@@ -690,4 +699,6 @@ class SessionFactory:
                 "a token is required: pass connect(..., token=...) or the header Authorization: Bearer TOKEN; "
                 "create one with telha token create"
             )
-        return Session(self._queue, principal, self.throughput, self._snapshots, self._wakeups, self.doctor)
+        return Session(
+            self._queue, principal, self.throughput, self._snapshots, self._wakeups, self.doctor, self._counts
+        )

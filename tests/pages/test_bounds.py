@@ -12,15 +12,16 @@ from itertools import count
 import pytest
 
 from telha_queue import Exact, JobSpec, Queue, Scope, Unique, search
+from telha_queue.errors import PermissionDenied
 from telha_queue.facade.framework_tasks import task_of
-from telha_queue.render import pauses, workers
+from telha_queue.render import paging, pauses, workers
 from telha_queue.render.internal import mark_internal, without_internal
 from telha_queue.schedules import edit_schedule, list_schedules, listing, pause_schedule, remove_schedule, set_schedule
 from telha_queue.search import JobFilter
+from telha_queue.server import kind_counts
 from telha_queue.server.access import Permission, Principal
 from telha_queue.server.http import queue_metrics, work_items
 from telha_queue.server.mcp import tools
-from telha_queue.server.pages import dead as dead_page
 from telha_queue.server.pages import schedules as schedules_page
 from telha_queue.server.pages.contents import MAX_CHARS, contents_of
 from telha_queue.server.session import Session
@@ -296,7 +297,85 @@ def test_a_slow_search_stops_with_a_cursor(queue, make_dead_jobs, monkeypatch, w
 
 def test_slow_grouping_ends_a_page_of_dead_letters_with_a_cursor(client, make_dead_jobs, monkeypatch):
     make_dead_jobs(5, error="no")
-    monkeypatch.setattr(dead_page, "thread_time", count(0, 0.2).__next__)
+    monkeypatch.setattr(paging, "thread_time", count(0, 0.2).__next__)
     assert "A sample: the newest 3 of 5 dead jobs" in client.text_of("/dead")
     [cursor] = re.findall(r'after=(\w+)" rel="next"', client.get("/dead").text)
     assert "A sample: the next 2 of 5 dead jobs" in client.text_of(f"/dead?after={cursor}")
+
+
+@pytest.mark.parametrize("order", ["", "newest=true&"])
+def test_slow_causes_end_a_page_of_jobs_with_a_cursor(client, make_dead_jobs, monkeypatch, order):
+    make_dead_jobs(5)
+    whole = client.get(f"/v1/work-items?{order}").json()["items"]
+    monkeypatch.setattr(paging, "thread_time", count(0, 0.2).__next__)
+    first = client.get(f"/v1/work-items?{order}").json()
+    second = client.get(f"/v1/work-items?{order}after={first['next']}").json()
+    assert (len(whole), first["items"], second["items"], second["next"]) == (5, whole[:3], whole[3:], None)
+
+
+def test_pages_and_scrapes_reuse_only_a_large_read(calls, client, queue, clock, monkeypatch):
+    def pending():
+        assert all(client.get(path).is_success for path in ("/", "/workers"))
+        return sum(scrape(client).by("kind", "jobs", state="pending").values())
+
+    monkeypatch.setattr(kind_counts, "MAX_FRESH_KINDS", 9)
+    monkeypatch.setattr(kind_counts, "REUSE_PER_KIND_US", 100_000)
+    enqueue_kinds(queue, 9)
+    assert pending() == 9
+    queue.enqueue(ACME, "tenth")
+    assert pending() == 10
+    queue.enqueue(ACME, "eleventh")
+    clock.advance(0.9)
+    calls.clear()
+    assert (pending(), calls["counts_by_kind"], calls["counts"]) == (10, 0, 0)
+    assert client.get("/v1/counts").json()["total"]["pending"] == 11
+    clock.advance(0.2)
+    assert (pending(), calls["counts_by_kind"]) == (11, 1)
+
+
+def test_a_reused_read_is_authorized_and_shared_only_with_the_same_scopes(queue, monkeypatch):
+    def read(scopes, permission=Permission.READ):
+        principal = Principal("token", scopes and frozenset(scopes), frozenset([permission]))
+        return Session(queue, principal, ThroughputCounter(), counts=cache).recent_counts(ACME)
+
+    monkeypatch.setattr(kind_counts, "MAX_FRESH_KINDS", 1)
+    cache = kind_counts.KindCountsCache()
+    enqueue_kinds(queue, 2)
+    assert read([ACME]) is read([ACME]) is not read(None)
+    for denied in (([ACME], Permission.ENQUEUE), ([Scope.named("other")],)):
+        with pytest.raises(PermissionDenied):
+            read(*denied)
+
+
+def test_very_many_unserved_kinds_share_one_scan(queue, calls, clock, monkeypatch):
+    monkeypatch.setattr(workers, "MAX_FILTER_KINDS", 5)
+    monkeypatch.setattr(workers, "_FILTERED_KINDS", 50)
+    queue.enqueue(ACME, "z delayed", delay_secs=999)
+    kinds = enqueue_kinds(queue, 700)
+    clock.advance(60)
+    assert [entry.kind for entry in workers.unserved_kinds(queue)] == kinds
+    assert calls["list"] <= 6
+
+
+@pytest.mark.parametrize(
+    ("url", "rows_of", "sizes"),
+    [
+        ("counts?by_kind=true&", lambda page: [row for each in page["scopes"] for row in each["kinds"]], [2, 2, 2]),
+        ("counts?", lambda page: page["scopes"], [2, 1]),
+        ("ready?", lambda page: [*page["kinds"].items()], [2, 2, 2]),
+        ("workers?", lambda page: page["unserved"], [2, 2, 2]),
+    ],
+)
+def test_pages_of_a_listing_add_up_to_its_unpaged_form(client, queue, clock, url, rows_of, sizes):
+    enqueue_kinds(queue, 4)
+    for name in "ab":
+        queue.enqueue(Scope.named(name), name)
+    clock.advance(60)
+    whole, pages = client.get(f"/v1/{url}").json(), [client.get(f"/v1/{url}limit=2").json()]
+    while start := pages[-1]["next"]:
+        pages.append(client.get(f"/v1/{url}limit=2&start={start}").json())
+    assert "next" not in whole
+    assert [len(rows_of(page)) for page in pages] == sizes
+    assert [row for page in pages for row in rows_of(page)] == rows_of(whole)
+    assert all(page.get(name) == whole.get(name) for page in pages for name in ("total", "ready"))
+    assert rows_of(client.get(f"/v1/{url}start={10**30}").json()) == []

@@ -249,6 +249,7 @@ ROWS: dict[str, Row] = {
     "xmin_age": Row(READ, lambda s, j: s.xmin_age(), reach="all"),
     "diagnose": Row(READ, lambda s, j: s.diagnose(), reach="own"),
     "warnings": Row(READ, lambda s, j: s.warnings(), reach="own"),
+    "recent_counts": Row(READ, lambda s, j: s.recent_counts(ACME).by_kind, reveals=True),
     "disk_usage": Row(READ, lambda s, j: s.disk_usage(), reach="all"),
     "set_limit": Row(ADMIN, lambda s, j: s.set_limit("x", scope=ACME, running=1), reach="all"),
     "remove_limit": Row(ADMIN, lambda s, j: s.remove_limit("per-kind"), reach="all"),

@@ -105,7 +105,7 @@ def test_http_and_metrics(jobs, clock, http_client, make_token):
     acme = {"scope": str(ACME.tenant_id), "scope_name": "acme"}
 
     document = operator.get("/v1/workers").json()
-    assert document == routes.Workers(**document).model_dump()
+    assert document == routes.Workers(**document).model_dump(exclude={"next"})
     kinds = [{"kind": "sweep", "exact": True}]
     times = {"started_at": 5, "seen_at": clock()}
     assert document["workers"] == [{"worker_id": "w", **acme, "kinds": kinds, "concurrency": 4, "running": 0, **times}]

@@ -331,14 +331,20 @@ class ScopeCounts(Counted):
     kinds: list[KindCounts] | None = None
 
 
-class Counts(BaseModel):
+class Paged(BaseModel):
+    """A listing with optional paging."""
+
+    next: int | None = Field(None, description="Only with `limit`: the next page's `start`; null on the last page.")
+
+
+class Counts(Paged):
     """Job counts per scope and in total."""
 
     scopes: list[ScopeCounts]
     total: Counted
 
 
-class Ready(BaseModel):
+class Ready(Paged):
     """The number of jobs that could be leased now."""
 
     ready: int

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from typing import Annotated
 
 from fastapi import APIRouter, Query
@@ -14,6 +15,7 @@ from telha_queue.server.http import models
 from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import openapi_errors
 from telha_queue.server.http.filters import KindPrefix, scope_of, selected_scopes
+from telha_queue.server.http.paging import PageRows, Start, paged
 from telha_queue.server.http.route import ApiRoute
 
 router = APIRouter(route_class=ApiRoute, prefix="/v1", tags=["queue"])
@@ -29,13 +31,28 @@ def count(
     session: CurrentSession,
     scope: ScopeName = None,
     by_kind: Annotated[bool, Query(description="Include per-kind counts for each scope.")] = False,
+    start: Start = 0,
+    limit: PageRows = None,
 ) -> JSONResponse:
-    """Count jobs by scope and state. Counts are exact and served from memory."""
+    """Count jobs by scope and state. Counts are exact and served from memory.
+
+    `limit` pages the scopes or, with `by_kind`, their kinds. The totals cover all pages.
+    """
     scope_filter = None if scope is None else scope_of(session, scope)
-    now_us = session.now_us()
-    rows = counts.of_scopes(session, selected_scopes(session, scope_filter), now_us)
-    items = [counts.as_json(row, counts.of_kinds(session, row.scope, now_us) if by_kind else None) for row in rows]
-    return JSONResponse({"scopes": items, "total": counts.by_state_name(counts.total_of(rows))})
+    now_us, selected, kinds = session.now_us(), selected_scopes(session, scope_filter), defaultdict(list)
+    if by_kind:
+        page, cursor = paged(
+            ((each, *row) for each in selected for row in session.counts_by_kind(each).items()), start, limit
+        )
+        for each, kind, by_state in page:
+            kinds[each].append(counts.of_kind(session, each, kind, by_state, now_us))
+        shown = [*kinds] if start or limit else selected
+    else:
+        shown, cursor = paged(selected, start, limit)
+    rows = counts.of_scopes(session, shown, now_us)
+    items = [counts.as_json(row, kinds[row.scope] if by_kind else None) for row in rows]
+    total = counts.sum_of([*(row.counts for row in rows), *map(session.counts, {*selected} - {*shown})])
+    return JSONResponse({"scopes": items, "total": counts.by_state_name(total), **cursor})
 
 
 @router.get("/ready", response_model=models.Ready, responses=openapi_errors())
@@ -43,13 +60,16 @@ def ready_count(
     session: CurrentSession,
     scope: ScopeName = None,
     kind: KindPrefixes = [],  # noqa: B006  # FastAPI copies it
+    start: Start = 0,
+    limit: PageRows = None,
 ) -> JSONResponse:
     """Count the jobs that could be leased now, given delays, pauses, dependencies and limits.
 
-    The count is exact. Its cost can grow with the number of pending jobs.
+    The count is exact. Its cost can grow with the number of pending jobs. `limit` pages `kinds`.
     """
     by_kind = without_internal(session).ready_counts_by_kind(scope_of(session, scope), kind or None)
-    return JSONResponse({"ready": sum(by_kind.values()), "kinds": by_kind})
+    page, cursor = paged(by_kind.items(), start, limit)
+    return JSONResponse({"ready": sum(by_kind.values()), "kinds": dict(page), **cursor})
 
 
 @router.get("/paused", response_model=models.Pauses, responses=openapi_errors())

@@ -5,7 +5,7 @@ from __future__ import annotations
 import heapq
 import logging
 import threading
-from collections import Counter, defaultdict
+from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from heapq import nlargest
 from operator import itemgetter
@@ -19,13 +19,13 @@ from telha_queue.job import JobRecord, JobState
 from telha_queue.limits import Limit, LimitUsage
 from telha_queue.queue import MAX_LIST
 from telha_queue.render import limits
-from telha_queue.render.counts import STATES
+from telha_queue.render.counts import STATES, sum_of
 from telha_queue.render.internal import without_internal
-from telha_queue.render.workers import unserved_kinds
 from telha_queue.reports import WorkerInfo
 from telha_queue.scope import Scope
 from telha_queue.search import JobFilter
 from telha_queue.server.http.scope_metrics import OTHER, ScopeMetrics
+from telha_queue.server.kind_counts import KindCounts
 from telha_queue.server.session import Session
 
 _log = logging.getLogger("telha_queue.server")
@@ -53,6 +53,7 @@ _MAX_DEATHS = 10_000
 """Kinds, and scopes. Those with the latest deaths are kept."""
 _OVERLAP_US = 30_000_000
 """A death can commit after a later one, so each read goes back this far before the previous one."""
+_Counts = dict[JobState, int]
 _Key = TypeVar("_Key")
 
 
@@ -99,16 +100,15 @@ class QueueMetrics:
     def _queue(self, session: Session) -> Iterator[Any]:
         core, session = self._core, without_internal(session)
         jobs = core.GaugeMetricFamily("telha_queue_jobs", "Jobs in the queue.", labels=["kind", "state"])
-        by_kind, label_of, workers = self._counts(session)
+        recent, workers = session.recent_counts(None), session.workers()
+        by_kind, label_of = recent.derived((self, "jobs"), lambda: self._counts(recent, workers))
         for kind, counts in by_kind.items():
             for state in STATES:
                 jobs.add_metric([kind, str(state)], counts[state])
         yield jobs
         ready = core.GaugeMetricFamily("telha_queue_ready_jobs", "Jobs that could be leased now.", labels=["kind"])
-        ready_jobs = Counter(dict.fromkeys(by_kind, 0))
-        for kind, count in session.ready_counts_by_kind(None).items():
-            ready_jobs[label_of(kind)] += count
-        for kind, count in ready_jobs.items():
+        ready_jobs = recent.derived((self, "ready"), lambda: _ready_by_label(session, label_of))
+        for kind, count in (dict.fromkeys(by_kind, 0) | ready_jobs).items():
             ready.add_metric([kind], count)
         yield ready
         ready_at_us = session.oldest_ready(None)
@@ -123,12 +123,12 @@ class QueueMetrics:
         timed = sum(pause.until is not None for pause in paused)
         yield core.GaugeMetricFamily("telha_queue_timed_pauses", "Active pauses that end by themselves.", value=timed)
         yield from _limit_gauges(core, session)
-        yield core.GaugeMetricFamily("telha_queue_workers", "Workers, busy or idle.", value=workers)
+        yield core.GaugeMetricFamily("telha_queue_workers", "Workers, busy or idle.", value=len(workers))
         unserved = core.GaugeMetricFamily(
             "telha_queue_unserved", "1 if the kind has waiting jobs and no worker in some scope.", labels=["kind"]
         )
-        flags = dict.fromkeys(by_kind, 0) | {label_of(entry.kind): 1 for entry in unserved_kinds(session)}
-        for kind, flag in flags.items():
+        flags = recent.derived((self, "unserved"), lambda: {label_of(entry.kind): 1 for entry in recent.unserved()})
+        for kind, flag in (dict.fromkeys(by_kind, 0) | flags).items():
             unserved.add_metric([kind], flag)
         yield unserved
         attempts = core.CounterMetricFamily(
@@ -145,19 +145,18 @@ class QueueMetrics:
                 "Transactions since the oldest snapshot that keeps vacuum from removing dead rows.",
                 value=xmin_age,
             )
-        yield from self._remembered(session, sum(by_kind.values(), Counter[JobState]()), label_of)
+        yield from self._remembered(session, recent, label_of)
 
-    def _counts(self, session: Session) -> tuple[dict[str, Counter[JobState]], Callable[[str], str], int]:
-        """Return the job counts by label, the function that labels a kind, and the number of workers."""
-        by_kind, workers = session.counts_by_kind(None), session.workers()
+    def _counts(self, recent: KindCounts, workers: list[WorkerInfo]) -> tuple[dict[str, _Counts], Callable[[str], str]]:
+        """Return the job counts by label, and the function that labels a kind."""
         with self._lock:
-            label_of = self._labels.update(by_kind, self._deaths.by_kind, workers)
-        by_label: dict[str, Counter[JobState]] = defaultdict(Counter)
-        for kind, counts in by_kind.items():
-            by_label[label_of(kind)].update(counts)
-        return by_label, label_of, len(workers)
+            label_of = self._labels.update(recent.by_kind, self._deaths.by_kind, workers)
+        by_label: dict[str, list[_Counts]] = defaultdict(list)
+        for kind, counts in recent.by_kind.items():
+            by_label[label_of(kind)].append(counts)
+        return {label: sum_of(rows) for label, rows in by_label.items()}, label_of
 
-    def _remembered(self, session: Session, totals: Counter[JobState], label_of: Callable[[str], str]) -> list[Any]:
+    def _remembered(self, session: Session, recent: KindCounts, label_of: Callable[[str], str]) -> list[Any]:
         """Return the metrics that depend on earlier scrapes."""
         ages = self._core.GaugeMetricFamily(
             "telha_queue_last_death_age_seconds",
@@ -172,7 +171,14 @@ class QueueMetrics:
                 ages.add_metric([kind], max(now_us - at_us, 0) / 1_000_000)
             if self._scopes is None:
                 return [ages]
-            return [ages, *self._scopes.collect(session, totals, self._deaths.by_scope)]
+            return [ages, *self._scopes.collect(session, recent, self._deaths.by_scope)]
+
+
+def _ready_by_label(session: Session, label_of: Callable[[str], str]) -> dict[str, int]:
+    ready: dict[str, int] = defaultdict(int)
+    for kind, count in session.ready_counts_by_kind(None).items():
+        ready[label_of(kind)] += count
+    return ready
 
 
 def _limit_gauges(core: Any, session: Session) -> Iterable[Any]:

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from typing import Annotated, Any, Literal
+from typing import Any, Literal
 
-from fastapi import APIRouter, Query
+from fastapi import APIRouter
 from pydantic import BaseModel, Field
 from starlette.responses import JSONResponse
 
@@ -13,7 +13,6 @@ from telha_queue._internal.named_tuples import field_names
 from telha_queue.config import MAX_ATTEMPTS, MAX_GROUP_BYTES, MAX_KIND_BYTES, MAX_SECS
 from telha_queue.job import JobSpec
 from telha_queue.limits import MAX_COST
-from telha_queue.queue import MAX_LIST
 from telha_queue.render import describe
 from telha_queue.render import schedules as periodic
 from telha_queue.schedules import report
@@ -23,6 +22,7 @@ from telha_queue.server.http import models
 from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import openapi_errors
 from telha_queue.server.http.filters import scope_of
+from telha_queue.server.http.paging import PageRows, Start, paged
 from telha_queue.server.http.queue import ScopeName
 from telha_queue.server.http.route import ApiRoute
 from telha_queue.server.session import Session
@@ -110,12 +110,11 @@ class StoredSchedule(BaseModel):
     schedule_job_id: str = Field(description="The `telha.schedule` job that currently stores it.")
 
 
-class Schedules(BaseModel):
+class Schedules(models.Paged):
     """The periodic tasks, sorted by kind and scope, and the stored schedules, sorted by scope and name."""
 
     schedules: list[Schedule]
     stored: list[StoredSchedule]
-    next: int | None = Field(None, description="Only with `limit`: the next page's `start`; null on the last page.")
 
 
 class ScheduleName(models.RequestBody):
@@ -153,18 +152,15 @@ class NewSchedule(ScheduleChanges):
 
 @router.get("", response_model=Schedules)
 def list_schedules(
-    session: CurrentSession,
-    scope: ScopeName = None,
-    start: Annotated[int, Query(ge=0, description="The `next` of the previous page.")] = 0,
-    limit: Annotated[int | None, Query(ge=1, le=MAX_LIST, description="Of stored schedules. Defaults to all.")] = None,
+    session: CurrentSession, scope: ScopeName = None, start: Start = 0, limit: PageRows = None
 ) -> JSONResponse:
-    """List the periodic tasks and the stored schedules, with their next and last runs."""
+    """List the periodic tasks and the stored schedules, with their next and last runs. `limit` pages the latter."""
     selected = scope_of(session, scope)
     tasks, found = periodic.schedules(session, selected), find_schedules(session, selected)
-    end = len(found) if limit is None else start + limit
-    rows = report.each_row(session, selected, read_schedules(session, found[start:end]))
+    page, cursor = paged(found, start, limit)
+    rows = report.each_row(session, selected, read_schedules(session, page))
     document = {"schedules": [*map(periodic.as_json, tasks)], "stored": [*map(report.as_json, rows)]}
-    return JSONResponse(document if limit is None else {**document, "next": end if end < len(found) else None})
+    return JSONResponse(document | cursor)
 
 
 @router.get("/show", response_model=StoredSchedule, responses=openapi_errors(404))

@@ -14,6 +14,7 @@ from telha_queue.job import JobState
 from telha_queue.render import scopes
 from telha_queue.render.counts import STATES
 from telha_queue.scope import SCOPE_BYTES, Scope
+from telha_queue.server.kind_counts import KindCounts
 from telha_queue.server.session import Session
 
 OTHER = "(other)"
@@ -45,11 +46,12 @@ class ScopeMetrics:
         self._moved_ended: Counter[str] = Counter()
         """The counts that scopes had on entering the selection, minus those that they had on leaving it."""
 
-    def collect(self, session: Session, totals: Counter[JobState], deaths_us: Mapping[Scope, int]) -> Iterable[Any]:
+    def collect(self, session: Session, recent: KindCounts, deaths_us: Mapping[Scope, int]) -> Iterable[Any]:
         """Return the metrics, given the whole queue's job counts."""
         waits_us, other_wait_us = self._selection.update(session, deaths_us)
         labels = {scope: self._labels.get(scope) or _label(session.known_scope(scope)) for scope in waits_us}
-        counts = {scope: Counter(session.counts(scope)) for scope in labels}
+        counts = {scope: Counter(recent.of_scope(scope)) for scope in labels}
+        totals = Counter(recent.total)
         ended = self._read_ended(session, labels)
         rows = [(label, counts[scope], waits_us[scope], ended[scope]) for scope, label in labels.items()]
         rows.append((OTHER, totals - sum(counts.values(), Counter[JobState]()), other_wait_us, self._other_ended))

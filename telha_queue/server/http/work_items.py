@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import cache
 from itertools import accumulate
 from typing import Annotated, Any
 from uuid import UUID
@@ -16,7 +17,7 @@ from telha_queue.facade import framework_tasks
 from telha_queue.job import MAX_DEPENDENCIES, JobRecord
 from telha_queue.queue import MAX_LIST
 from telha_queue.render import describe, lookup, parse, waiting
-from telha_queue.render.paging import JobPage
+from telha_queue.render.paging import JobPage, jobs_within_budget
 from telha_queue.render.workflows import wait_of
 from telha_queue.scope import Scope
 from telha_queue.server.http import models
@@ -53,7 +54,8 @@ def list_work_items(session: CurrentSession, query: Annotated[ListQuery, Query()
 
     `newest`, and each parameter that implies it, makes the request a search. A search examines at most 10,000 jobs per
     request, so a page can be short or empty while `next` is set. Any page ends before its jobs have more than 100,000
-    dependencies. A job that changes state between two pages may appear twice or be missed.
+    dependencies, or once their causes have taken half a second of CPU time. A job that changes state between two pages
+    may appear twice or be missed.
     """
     return _page_response(lambda size: query.page(session, query.kind or None, size), query.limit)
 
@@ -143,14 +145,13 @@ def job_response(job: JobRecord) -> JSONResponse:
 
 
 def _page_response(read: Callable[[int], JobPage], limit: int) -> JSONResponse:
-    page = read(limit)
-    for fitting, total in enumerate(accumulate(len(job.depends_on) for job in page.jobs)):
-        if total > _PAGE_DEPENDENCIES:
-            page = read(fitting)  # for its cursor, whose form depends on the order
-            break
+    page, cause = read(limit), cache(cause_of)
+    fitting = sum(total <= _PAGE_DEPENDENCIES for total in accumulate(len(job.depends_on) for job in page.jobs))
+    if (fitting := jobs_within_budget(page.jobs[:fitting], cause)) < len(page.jobs):
+        page = read(fitting)  # for its cursor, whose form depends on the order
     items = [
         describe.as_json(job, job.scope)
-        | {"cause": cause_of(job) or None}
+        | {"cause": cause(job) or None}
         | framework_tasks.task_json(framework_tasks.listed_task(job))
         for job in page.jobs
     ]

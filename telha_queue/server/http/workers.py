@@ -11,7 +11,8 @@ from telha_queue.render.internal import without_internal
 from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import openapi_errors
 from telha_queue.server.http.filters import scope_of
-from telha_queue.server.http.models import KindFilter
+from telha_queue.server.http.models import KindFilter, Paged
+from telha_queue.server.http.paging import PageRows, Start, paged
 from telha_queue.server.http.queue import ScopeName
 from telha_queue.server.http.route import ApiRoute
 
@@ -41,7 +42,7 @@ class UnservedKind(BaseModel):
     wait_us: int = Field(description="The longest wait of a ready job.")
 
 
-class Workers(BaseModel):
+class Workers(Paged):
     """The workers, sorted by id, and the unserved kinds, longest wait first."""
 
     workers: list[Worker]
@@ -49,10 +50,13 @@ class Workers(BaseModel):
 
 
 @router.get("/workers", response_model=Workers)
-def list_workers(session: CurrentSession, scope: ScopeName = None) -> JSONResponse:
-    """List the workers, busy or idle, and the kinds that have waiting jobs and no worker."""
+def list_workers(
+    session: CurrentSession, scope: ScopeName = None, start: Start = 0, limit: PageRows = None
+) -> JSONResponse:
+    """List the workers, busy or idle, and the kinds that have waiting jobs and no worker, which `limit` pages."""
     selected = scope_of(session, scope)
     listed, unserved = session.workers(selected), workers.unserved_kinds(without_internal(session), selected)
+    page, cursor = paged(unserved, start, limit)
     return JSONResponse(
-        {"workers": [*map(workers.worker_json, listed)], "unserved": [*map(workers.unserved_json, unserved)]}
+        {"workers": [*map(workers.worker_json, listed)], "unserved": [*map(workers.unserved_json, page)], **cursor}
     )

@@ -14,6 +14,7 @@ from telha_queue.render import parse, scopes
 from telha_queue.render.describe import PAST_TENSES
 from telha_queue.render.internal import without_internal
 from telha_queue.scope import Scope
+from telha_queue.server.kind_counts import KindCounts
 from telha_queue.server.pages.history import Histories
 from telha_queue.server.session import Session
 
@@ -89,6 +90,11 @@ class PageContext:
             return parse.scope_of(selection)
         allowed = self.session.principal.scopes
         return None if allowed is None else min(allowed, key=lambda scope: scope.key)
+
+    @cached_property
+    def counts(self) -> KindCounts:
+        """The selected scope's counts. Raises PermissionDenied."""
+        return self.session.recent_counts(self.scope)
 
     @property
     def may_write(self) -> bool:

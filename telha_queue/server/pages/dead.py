@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from functools import cache
-from time import thread_time
 
 from telha_queue.causes import cause_of
 from telha_queue.job import JobState, position_of
+from telha_queue.render.paging import jobs_within_budget
 from telha_queue.server.pages.bulk import actions_for
 from telha_queue.server.pages.causes import causes_of
 from telha_queue.server.pages.context import Page, PageContext
@@ -18,8 +18,6 @@ from telha_queue.server.pages.query import filter_of, query_of
 PAGE_JOBS = 1000
 """Dead jobs grouped at a time."""
 PAGE_CAUSES = 50
-_MAX_GROUPING_CPU_SECS = 0.5
-"""Ends a page sooner. An error's text can make it a hundred times as slow to group."""
 
 
 @reporting_invalid_fields
@@ -29,12 +27,8 @@ def dead_letters(ctx: PageContext) -> Page:
     after = ctx.param("after") if last is None else position_of(last).hex()
     which, text_of = filter_of(ctx, query | {"state": "dead"}, now_us), cache(cause_of)
     found = ctx.session.search(which, limit=PAGE_JOBS, after=after or None)
-    deadline = thread_time() + _MAX_GROUPING_CPU_SECS
-    for grouped, job in enumerate(found.jobs):
-        if grouped and thread_time() > deadline:
-            found = ctx.session.search(which, limit=grouped, after=after or None)  # for its cursor
-            break
-        text_of(job)
+    if (grouped := jobs_within_budget(found.jobs, text_of)) < len(found.jobs):
+        found = ctx.session.search(which, limit=grouped, after=after or None)  # for its cursor
     return Page(
         "dead.html",
         {

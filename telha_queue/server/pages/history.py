@@ -9,6 +9,7 @@ import time
 from collections import deque
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
+from heapq import nlargest
 from typing import NamedTuple
 
 from telha_queue.data import MAX_SCAN
@@ -17,6 +18,7 @@ from telha_queue.job import Exact, JobState
 from telha_queue.render import counts
 from telha_queue.render.internal import internal_scopes, without_internal
 from telha_queue.scope import SCOPE_BYTES, Scope
+from telha_queue.server.kind_counts import KindCounts
 from telha_queue.server.pages.buckets import (
     HOUR_US,
     MAX_KINDS,
@@ -205,7 +207,7 @@ class Histories:
         session = without_internal(self._session)
         backlog = Backlog(session.now_us())
         if (ready_at_us := session.oldest_ready(scope)) is not None:
-            is_small = session.counts(scope)[JobState.PENDING] <= counts.MAX_READY_SCAN_JOBS
+            is_small = session.recent_counts(scope).total[JobState.PENDING] <= counts.MAX_READY_SCAN_JOBS
             ready = session.ready_count(scope) if is_small else None
             backlog = Backlog(backlog.at_us, max(backlog.at_us - ready_at_us, 0), ready)
         with self._lock:
@@ -332,12 +334,18 @@ def _increases(before: Counters, after: Counters) -> dict[bytes, Kinds]:
     return increases
 
 
+def _most_pending(recent: KindCounts) -> list[str]:
+    """Return the kinds to measure, and one more if there are others."""
+    pending = {kind: row[JobState.PENDING] for kind, row in recent.by_kind.items() if kind}
+    return nlargest(MAX_WAITING_KINDS + 1, filter(pending.get, pending), key=pending.__getitem__)
+
+
 def _waits(session: Session, scope: Scope | None, now_us: int) -> Kinds:
     """Return the wait of each kind's oldest ready job. `OTHER` has the longest one if its kind was not measured."""
     if (oldest_us := session.oldest_ready(scope)) is None:
         return {}
-    pending = {kind: row[JobState.PENDING] for kind, row in session.counts_by_kind(scope).items() if kind}
-    kinds = sorted(filter(pending.get, pending), key=lambda kind: -pending[kind])
+    recent = session.recent_counts(scope)
+    kinds = recent.derived("most pending", lambda: _most_pending(recent))
     if len(kinds) == 1:
         times_us = {kinds[0]: oldest_us}
     else:

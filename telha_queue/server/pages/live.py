@@ -29,7 +29,7 @@ def fingerprint(ctx: PageContext) -> object:
         if (reasons := waiting.reasons_of(ctx.session, job)) is not None:  # `waits_of` would read every dependency
             waits = reasons, ctx.session.paused(), workers.lacks_worker(ctx.session, job.scope, job.kind)
         return job.key, job.value, waits, related
-    return ctx.session.counts(ctx.scope), ctx.histories.backlog(ctx.scope)
+    return ctx.counts.total, ctx.histories.backlog(ctx.scope)
 
 
 async def events(ctx: Callable[[], PageContext]) -> AsyncIterator[str]:

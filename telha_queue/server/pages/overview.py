@@ -31,9 +31,9 @@ LANES_TIMEOUT_SECS = 1
 def overview(ctx: PageContext) -> Page:
     """Show the overview for the selected scope, or for all scopes."""
     session, scope = ctx.session, ctx.scope
-    counts = session.counts(scope)  # also authorizes reading the scope's history
+    counts, by_kind = ctx.counts.total, ctx.counts.by_kind  # also authorizes reading the scope's history
     period = _period(ctx)
-    kinds = sorted(session.counts_by_kind(scope).items(), key=lambda row: (_urgency(row[1]), row[0]))
+    kinds = ctx.counts.derived("by urgency", lambda: sorted(by_kind.items(), key=lambda row: _urgency(row[1])))
     now_us = session.now_us()
     buckets = ctx.histories.buckets(scope, period, now_us)
     dead = _newest_dead(ctx, now_us - _DAY_US) if counts[JobState.DEAD] else []
@@ -79,7 +79,7 @@ def _scopes(ctx: PageContext) -> list[tuple[Scope, Counts]]:
     """Return per-scope counts, or nothing if a scope is selected and the table would repeat the totals."""
     if ctx.param("scope"):
         return []
-    rows = [(scope, ctx.session.counts(scope)) for scope in ctx.session.scopes()]
+    rows = [(scope, ctx.counts.of_scope(scope)) for scope in ctx.session.scopes()]
     return sorted(rows, key=lambda row: (_urgency(row[1]), str(row[0])))
 
 

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from telha_queue.errors import UnsupportedByEngine
 from telha_queue.job import JobState
-from telha_queue.render.workers import MAX_LEASED_JOBS, UnservedKind, WorkerRow, holders_of, rows_of, unserved_kinds
+from telha_queue.render.workers import MAX_LEASED_JOBS, UnservedKind, WorkerRow, holders_of, rows_of
 from telha_queue.server.pages.context import Page, PageContext
 from telha_queue.server.pages.paging import page_of
 
@@ -30,11 +30,15 @@ def fleet_of(ctx: PageContext) -> Fleet:
     """Read the workers and the unserved kinds of the selected scope."""
     session, scope = ctx.session, ctx.scope
     try:
-        announced, unserved = session.workers(scope), unserved_kinds(session, scope)
+        unserved = ctx.counts.unserved()
+        if session.principal.scopes is None:
+            announced = session.workers(scope)
+        else:  # hiding other tenants' kinds reads all of this one's
+            announced = ctx.counts.derived("workers", lambda: session.workers(scope))
     except UnsupportedByEngine:  # the queue is reached through an older release
         announced, unserved = [], []
     leased = session.list(scope, state=JobState.LEASED, limit=MAX_LEASED_JOBS)
-    leased_jobs = session.counts(scope)[JobState.LEASED] if len(leased) == MAX_LEASED_JOBS else len(leased)
+    leased_jobs = max(ctx.counts.total[JobState.LEASED], len(leased)) if len(leased) == MAX_LEASED_JOBS else len(leased)
     rows = rows_of(announced, holders_of(leased))
     return Fleet(sorted(rows, key=lambda row: row.worker_id), unserved, len(leased), leased_jobs)
 
