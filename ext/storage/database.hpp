@@ -187,7 +187,9 @@ class Database {
     }
     const rocksdb::Status status = db_->Close();
     db_.reset();
-    (void)synced_files_.write_mark();  // Close() may have fsynced more; on failure the previous mark is still valid
+    // Close() may have fsynced more; on failure the previous mark is still valid. A read-only open tracks no files, so
+    // its mark could be empty.
+    if (!is_read_only_) (void)synced_files_.write_mark();
     synced_files_.close();
     return status;
   }
@@ -250,6 +252,7 @@ class Database {
   }
 
   rocksdb::Status open_rocksdb(const Settings& settings, bool is_new, bool read_only) noexcept {
+    is_read_only_ = read_only;
     std::vector<rocksdb::ColumnFamilyDescriptor> families;
     const auto cache = rocksdb::NewLRUCache(settings.block_cache_bytes, kCacheShardBits);
     for (size_t i = 0; i < kColumnFamilies; ++i) {
@@ -356,6 +359,7 @@ class Database {
   std::shared_ptr<BackgroundErrors> background_errors_;  // replaced on every open
   mutable WritePacer<> pacer_;
   SyncedFiles synced_files_;
+  bool is_read_only_ = false;
   std::unique_ptr<rocksdb::Env> env_ = rocksdb::NewCompositeEnv(std::make_shared<TrackingFileSystem>(&synced_files_));
   std::unique_ptr<rocksdb::DB> db_;
   std::array<rocksdb::ColumnFamilyHandle*, kColumnFamilies> handles_{};

@@ -137,8 +137,8 @@ class SyncedFiles {
       const bool is_ours = file.kind == FileKind::kSyncedWal && !file.is_from_last_open;
       if (is_ours) synced_wal_bytes_.emplace(name, file.tracked->synced_bytes.load());
     }
-    files_.clear();
     lock.unlock();
+    clear();
     file_.close();
   }
 
