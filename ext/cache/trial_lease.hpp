@@ -6,6 +6,7 @@
 #include <span>
 #include <unordered_set>
 
+#include "cache/kept_costs.hpp"
 #include "cache/scheduler.hpp"
 
 namespace telha {
@@ -45,18 +46,15 @@ class TrialLease {
   }
 
  private:
-  // The first jobs of a kind that the lease does not take.
-  struct Left {
-    LaneJob first;
-    LaneJob outside;  // of the call's scope
-  };
-
   // One key of a budget.
   struct Budget {
     Level level;
     int64_t size;
     int64_t room;
-    std::map<const Kind*, Left> left;
+    NodeList<Lane> left{};     // jobs that stay pending, until room_needed() passes them
+    NodeList<Lane> counted{};  // the jobs in `kept`
+    KeptCosts kept{};
+    size_t leased_holders = 0;  // when `kept` was started
   };
 
   struct Head {
@@ -144,7 +142,7 @@ class TrialLease {
     for (Limit* limit : budgets_->all()) {
       if (!limit->governs(lane.traits())) continue;
       const KeyUsage& usage = limit->usage_of(lane.traits());
-      const Budget fresh{limit->level(), usage.bounds.cost_count, usage.budget_room(), {}};
+      const Budget fresh{limit->level(), usage.bounds.cost_count, usage.budget_room()};
       found.push_back(
           &budget_by_key_[limit].try_emplace(std::string(limit->key_of(lane.traits())), fresh).first->second);
     }
@@ -153,11 +151,7 @@ class TrialLease {
 
   // Notes that a job stays pending.
   void leave(const LaneJob& job, std::span<Budget*> budgets) noexcept {
-    for (Budget* budget : budgets) {
-      Left& left = budget->left[job.lane->flow->kind];
-      Budgets::lower(&left.first, job);
-      if (!scope_.empty() && job.lane->flow->scope != scope_) Budgets::lower(&left.outside, job);
-    }
+    for (Budget* budget : budgets) budget->left.emplace_hint(budget->left.end(), job.order, job.lane);
   }
 
   // Takes a job's cost from its budgets, or closes the node of the first that refuses it.
@@ -166,7 +160,7 @@ class TrialLease {
     const LaneJob& job = head.job;
     if (closed_.contains(job.lane->flow) || closed_.contains(job.lane->flow->kind)) return false;
     const int64_t cost = Budgets::cost_of(job);
-    for (const Budget* budget : head.budgets) {
+    for (Budget* budget : head.budgets) {
       if (cost <= budget->room && room_needed(*budget, job, cost) <= budget->room) continue;
       if (budget->level == Level::kFlow) closed_.insert(job.lane->flow);
       if (budget->level == Level::kKind) closed_.insert(job.lane->flow->kind);
@@ -177,15 +171,23 @@ class TrialLease {
     return true;
   }
 
-  // The room for a job and for the earlier ones that stay pending. Visits each kind that has one.
-  int64_t room_needed(const Budget& budget, const LaneJob& job, int64_t cost) noexcept {
-    std::vector<LaneJob> earlier;
-    for (const auto& [kind, left] : budget.left) {
-      const LaneJob& other = kind == job.lane->flow->kind ? left.outside : left.first;
-      if (other.lane != nullptr && other.order < job.order) earlier.push_back(other);
+  // The room for a job and for the earlier ones that stay pending. Calls must be in lease order.
+  int64_t room_needed(Budget& budget, const LaneJob& job, int64_t cost) noexcept {
+    const JobTraits traits = job.lane->traits();
+    if (scheduler_->limits.is_holder(traits, job.order)) return cost;
+    if (std::exchange(budget.leased_holders, leased_holders_.size()) != leased_holders_.size()) {
+      budget.left.merge(budget.counted);  // those that awaited a holder may now need room
+      budget.kept = {};
     }
     const auto is_leased = [&](const JobOrder& holder) { return leased_holders_.contains(holder); };
-    return budgets_->need_behind(&earlier, budget.size, job.lane->traits(), job.order, cost, is_leased).room;
+    while (!budget.left.empty() && budget.left.begin()->first < job.order) {
+      auto earlier = budget.left.extract(budget.left.begin());
+      const Flow& flow = *earlier.mapped()->flow;
+      const int64_t kept = budgets_->kept_for({earlier.mapped(), earlier.key()}, traits, job.order, is_leased);
+      const bool is_outside = !scope_.empty() && flow.scope != scope_;
+      if (budget.kept.add(flow.kind, kept, is_outside)) budget.counted.insert(budget.counted.end(), std::move(earlier));
+    }
+    return cost + budget.kept.total(job.lane->flow->kind, budget.size);
   }
 
   Scheduler* scheduler_;

@@ -30,9 +30,11 @@ class Usage:
         self._pauses = pauses
         self._now_us = now_us
         self._budgets: dict[tuple[_LimitState, LimitKey], Budget] = {}
+        self._has_ordered = any(spec.ordered for spec in limits.specs())
         self._peers_of = lane_of if any(spec.by == "group" for spec in limits.specs()) else flow_of
         """Returns a branch whose jobs have the same keys as a given job."""
         self._refused: list[StoredJob] = []
+        self._leased_holders = 0
         self.closed: set[Branch] = set()
         """The lanes and flows whose further jobs cannot affect the result of `admit`, or the minimum of `due_us`."""
 
@@ -44,9 +46,11 @@ class Usage:
                     self.closed.add(self._peers_of(job))
                 continue
             budgets, contender = self._budgets_of(job), _contender(job)
+            is_holder = self._has_ordered and self._is_holder(job)
             if levels := {budget.level for budget in budgets if budget.has_refused(contender)}:
                 self.closed.add(lane_of(job) if levels == {Level.GROUP} else flow_of(job))
-            elif all(budget.admits(contender, call, self._is_holder(job)) for budget in budgets):
+            elif all(budget.admits(contender, call, is_holder, self._leased_holders) for budget in budgets):
+                self._leased_holders += is_holder
                 for budget in budgets:
                     budget.take(contender)
                 for state, key in self._keys(job):

@@ -113,6 +113,7 @@ class _LimitState:
         """How many more jobs each key may start."""
         self.overridden: dict[LimitKey, LimitSpec] = {}
         self.spent: dict[LimitKey, int] = {}
+        self.leased_holders = 0
 
     def spec_of(self, key: LimitKey) -> LimitSpec:
         return self.overridden.get(key, self.spec)
@@ -130,6 +131,7 @@ class _LimitState:
             self.room[key] -= 1
             if self.requeued.get(key):
                 del self.requeued[key][0]
+                self.leased_holders += 1
 
 
 class ReadyJobs:
@@ -253,7 +255,8 @@ def _replay_lease(
 
     def spend(place: bytes, lane: Lane) -> bool:
         job, is_holder = contender(place, lane), any(limit.holder(lane) for limit in limits)
-        if is_admitted := all(budget.admits(job, call, is_holder) for budget in budgets[lane]):
+        leased_holders = sum(limit.leased_holders for limit in limits)
+        if is_admitted := all(budget.admits(job, call, is_holder, leased_holders) for budget in budgets[lane]):
             for budget in budgets[lane]:
                 budget.take(job)
         return is_admitted

@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
 from enum import Enum, IntEnum, auto
+from heapq import heappop, heappush
 from typing import NamedTuple
 
 from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.engines.interface import LimitSpec
+from telha_queue.engines.rules.kept_costs import KeptCosts
 
 Flow = tuple[bytes, str]
 """A scope and a kind."""
@@ -72,16 +74,30 @@ class Budget:
         self._taken: set[Contender] = set()
         self._refused_kinds: set[str] = set()
         self._is_closed = False
+        self._unvisited = sorted(filter(None, self._heads.values()))
+        """A heap of the heads that `_kept_in_order` has not passed. Some may have been taken."""
+        self._kept: KeptCosts | None = None
+        self._counted: list[Contender] = []
+        """The jobs in `_kept`."""
+        self._leased_holders = 0
 
     def has_refused(self, job: Contender) -> bool:
         """Whether an earlier refusal covers a job. It is then skipped, so that it closes no other budget."""
         return self._is_closed or job.kind in self._refused_kinds
 
-    def admits(self, job: Contender, call: Call, is_holder: bool) -> bool:
-        """Whether a job fits. After a refusal, no job of its kind does, nor any job if scopes take turns in the key."""
+    def admits(self, job: Contender, call: Call, is_holder: bool, leased_holders: int) -> bool:
+        """Whether a job fits. After a refusal, no job of its kind does, nor any job if scopes take turns in the key.
+
+        Unless the call is fair, it must try jobs in lease order. `leased_holders` is the number of holders of ordered
+        keys that it has taken, under any limit.
+        """
         if self.has_refused(job):
             return False
-        if self.fits(job, call, is_holder):
+        if call == Call.FAIR or is_holder:
+            need = self._need(job, call, is_holder)
+        else:
+            need = job.cost + self._kept_in_order(job, call, leased_holders)
+        if need <= self._room:
             return True
         self._refused_kinds.add(job.kind)
         self._is_closed = self._has_turns(call)
@@ -132,7 +148,25 @@ class Budget:
         self._room -= job.cost
         self._taken.add(job)
         while self._heads[job.scope, job.kind] in self._taken:
-            self._heads[job.scope, job.kind] = next(self._flows[job.scope, job.kind], None)
+            self._heads[job.scope, job.kind] = head = next(self._flows[job.scope, job.kind], None)
+            if head:
+                heappush(self._unvisited, head)
+
+    def _kept_in_order(self, job: Contender, call: Call, leased_holders: int) -> int:
+        """Return the total cost of `kept_for`, continuing from the previous job."""
+        skipped: list[Contender] = []
+        if leased_holders != self._leased_holders:  # jobs that awaited a holder may now need room
+            skipped, self._counted = self._counted, []
+            self._kept, self._leased_holders = None, leased_holders
+        while self._unvisited and self._unvisited[0] < job:
+            if (head := heappop(self._unvisited)) not in self._taken:
+                skipped.append(head)
+        for head in skipped:
+            self._kept = self._kept or KeptCosts()
+            cost = 0 if self._awaits_holder(head) else head.cost
+            if self._kept.add(head.kind, cost, call == Call.SCOPED and head.scope != job.scope):
+                self._counted.append(head)
+        return self._kept.total(job.kind, self._size) if self._kept else 0
 
     def _need(self, job: Contender, call: Call, is_holder: bool) -> int:
         need = job.cost + sum(other.cost for other in self.kept_for(job, call, is_holder))

@@ -1,0 +1,42 @@
+"""Ready counts under `cost_rate`, with many kinds and mixed costs."""
+
+from __future__ import annotations
+
+from collections import Counter
+from random import Random
+
+import pytest
+from named_jobs import ACME, GLOBEX
+
+from telha_queue import JobSpec
+
+
+@pytest.mark.parametrize("seed", range(12))
+def test_ready_counts_predict_a_lease(queue, clock, seed):
+    random = Random(seed)
+    kinds = [f"kind{n}" for n in range(20)]
+    queue.set_limit("budget", by=random.choice(["all", "scope"]), cost_rate=(random.choice([100, 400]), 1))
+    queue.set_limit("one", by="group", running=1, ordered=True)
+    for _ in range(10):
+        for _ in range(15):
+            options = {"cost": random.choice([0, 1, 2, 5, 30, 90]), "priority": random.choice([1, 128])}
+            spec = JobSpec(random.choice(kinds), group=random.choice([None, *"abcd"]), **options)
+            queue.enqueue_many(random.choice([ACME, GLOBEX]), [spec])
+            clock.advance(secs=0.1)
+        scope, wanted = random.choice([None, ACME]), random.choice([None, random.sample(kinds, 12)])
+        counts = queue.ready_counts_by_kind(scope, wanted)
+        leased = queue.lease_many(scope, 200, wanted, worker_id="w")
+        assert counts == Counter(job.kind for job in leased)
+        for job in leased:
+            random.choice([queue.complete, queue.release])(job)
+
+
+def test_room_is_kept_for_a_job_once_its_holder_is_counted(queue):
+    queue.set_limit("one", by="group", running=1, ordered=True)
+    queue.enqueue(ACME, "holder", group="a", priority=3)
+    queue.release(*queue.lease_many(ACME, 1, worker_id="w"))
+    queue.set_limit("budget", by="all", kinds=["held", "before", "after"], cost_rate=(10, 60))
+    queue.enqueue(ACME, "held", group="a", priority=1, cost=9)
+    queue.enqueue(ACME, "before", priority=2, cost=2)
+    queue.enqueue(ACME, "after", priority=4, cost=2)
+    assert queue.ready_counts_by_kind() == {"before": 1, "holder": 1}
