@@ -29,6 +29,8 @@ class KindCounts:
         self._scope = scope
         self.by_kind = self._source.counts_by_kind(scope)
         self.total = sum_of(self.by_kind.values())
+        self.is_reusable = len(self.by_kind) > MAX_FRESH_KINDS
+        """Whether the read is cached, and so may be out of date."""
         self._locks: dict[Hashable, threading.Lock] = {}
         self._derived: dict[Hashable, Any] = {}
 
@@ -65,7 +67,7 @@ class KindCountsCache:
                 if key in self._entries:
                     return self._entries[key][1]
         counts = KindCounts(source, scope)  # without the lock, so that other tenants do not wait
-        if len(counts.by_kind) <= MAX_FRESH_KINDS:
+        if not counts.is_reusable:
             return counts
         now_us = source.now_us()
         valid_us = range(now_us, now_us + len(counts.by_kind) * REUSE_PER_KIND_US)

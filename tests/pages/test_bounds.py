@@ -19,9 +19,10 @@ from telha_queue.render.internal import mark_internal, without_internal
 from telha_queue.schedules import edit_schedule, list_schedules, listing, pause_schedule, remove_schedule, set_schedule
 from telha_queue.search import JobFilter
 from telha_queue.server import kind_counts
-from telha_queue.server.access import Permission, Principal
+from telha_queue.server.access import OWNER, Permission, Principal
 from telha_queue.server.http import queue_metrics, work_items
 from telha_queue.server.mcp import tools
+from telha_queue.server.pages import history
 from telha_queue.server.pages import schedules as schedules_page
 from telha_queue.server.pages.contents import MAX_CHARS, contents_of
 from telha_queue.server.session import Session
@@ -379,3 +380,17 @@ def test_pages_of_a_listing_add_up_to_its_unpaged_form(client, queue, clock, url
     assert [row for page in pages for row in rows_of(page)] == rows_of(whole)
     assert all(page.get(name) == whole.get(name) for page in pages for name in ("total", "ready"))
     assert rows_of(client.get(f"/v1/{url}start={10**30}").json()) == []
+
+
+@pytest.mark.parametrize("delayed", [0, 1, 2])
+def test_the_wait_of_a_kind_that_a_reused_read_lacks_is_sampled_as_other(queue, clock, monkeypatch, delayed):
+    monkeypatch.setattr(kind_counts, "MAX_FRESH_KINDS", 0)
+    monkeypatch.setattr(kind_counts, "REUSE_PER_KIND_US", 60_000_000)
+    queue.cancel(ACME, queue.enqueue(ACME, "cancelled").job_id)
+    for number in range(delayed):
+        queue.enqueue(ACME, f"delayed {number}", delay_secs=999)
+    session = Session(queue, OWNER, ThroughputCounter())
+    session.recent_counts(ACME)
+    queue.enqueue(ACME, "new")
+    clock.advance(20)
+    assert history._waits(session, ACME, clock()) == {history.OTHER: history.Values(wait_secs=pytest.approx(20))}

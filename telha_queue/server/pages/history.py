@@ -346,11 +346,11 @@ def _waits(session: Session, scope: Scope | None, now_us: int) -> Kinds:
         return {}
     recent = session.recent_counts(scope)
     kinds = recent.derived("most pending", lambda: _most_pending(recent))
-    if len(kinds) == 1:
+    if len(kinds) == 1 and not recent.is_reusable:
         times_us = {kinds[0]: oldest_us}
     else:
         found = ((kind, session.oldest_ready(scope, Exact(kind))) for kind in kinds[:MAX_WAITING_KINDS])
         times_us = {kind: at_us for kind, at_us in found if at_us is not None}
-    if len(kinds) > MAX_WAITING_KINDS and oldest_us not in times_us.values():
+    if (recent.is_reusable or len(kinds) > MAX_WAITING_KINDS) and oldest_us not in times_us.values():
         times_us[OTHER] = oldest_us
     return {kind: Values(wait_secs=max(now_us - at_us, 0) / 1e6) for kind, at_us in times_us.items()}
