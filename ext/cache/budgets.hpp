@@ -133,11 +133,6 @@ class Budgets {
     return head == kind.heads.end() ? LaneJob() : head_of(*head->second);
   }
 
- private:
-  static bool takes_turns(const Limit& limit, Call call) noexcept {
-    return call == Call::kFair && !limit.is_within_scope();
-  }
-
   // Visits the first due, unpaused job of each kind in the key of `job`. With `is_scoped`, the job of its own kind is
   // taken from the other scopes.
   void for_each_head(const Limit& limit, const JobTraits& job, bool is_scoped, auto visit) noexcept {
@@ -158,6 +153,11 @@ class Budgets {
       const LaneJob head = head_outside(kind, is_scoped && name == job.kind ? job.scope : std::string_view());
       if (head.lane != nullptr) visit(head);
     }
+  }
+
+ private:
+  static bool takes_turns(const Limit& limit, Call call) noexcept {
+    return call == Call::kFair && !limit.is_within_scope();
   }
 
   Limits* limits_;

@@ -23,20 +23,29 @@ class KeptCosts {
       blocks_.emplace_back();
     }
     Positions& own = entry->second;
-    if (!is_outside || own.has_outside) return is_first;
-    own = {own.first, costs_.size(), cost, true};
+    if (is_outside && own.outside_index == SIZE_MAX) {
+      own = {own.first, costs_.size(), cost, ends_.size()};
+    } else if (!is_first) {
+      return false;
+    }
+    ends_.push_back(costs_.size());
     return true;
   }
 
   // The room that a job of `kind` must leave in a budget of `size`.
-  int64_t total(const Kind* kind, int64_t size) noexcept {
+  int64_t total(const Kind* kind, int64_t size) noexcept { return total(kind, size, ends_.size()); }
+
+  // The same for a job that follows only the first `count` jobs that add() accepted.
+  int64_t total(const Kind* kind, int64_t size, size_t count) noexcept {
+    const size_t end = count == 0 ? 0 : ends_[count - 1];
     const auto entry = kinds_.find(kind);
-    if (entry == kinds_.end()) return sum(0, costs_.size(), size).total;
+    if (entry == kinds_.end() || entry->second.first >= end) return sum(0, end, size).total;
     const Positions& own = entry->second;
     int64_t kept = sum(0, own.first, size).total;
+    if (own.outside_index >= count) return kept + sum(own.first + 1, end, size - kept).total;
     kept += sum(own.first + 1, own.outside, size - kept).total;
     if (own.outside_cost <= size - kept) kept += own.outside_cost;
-    return kept + sum(own.outside, costs_.size(), size - kept).total;
+    return kept + sum(own.outside, end, size - kept).total;
   }
 
  private:
@@ -45,7 +54,7 @@ class KeptCosts {
     size_t first;
     size_t outside;
     int64_t outside_cost = 0;
-    bool has_outside = false;
+    size_t outside_index = SIZE_MAX;  // in `ends_`
   };
 
   // The same costs fit any room from `total` up to, but excluding, `total + margin`.
@@ -70,6 +79,7 @@ class KeptCosts {
 
   std::map<const Kind*, Positions> kinds_;
   std::vector<int64_t> costs_;  // of the first job of each kind
+  std::vector<size_t> ends_;    // the size of `costs_` after each accepted job
   std::vector<Sum> blocks_;     // a segment tree: the last sum of each aligned block of 2^n costs, by its middle
 };
 

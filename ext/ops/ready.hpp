@@ -3,6 +3,7 @@
 
 #include <map>
 
+#include "cache/budget_snapshot.hpp"
 #include "cache/trial_lease.hpp"
 #include "store/scheduling.hpp"
 
@@ -124,7 +125,7 @@ class OldestSearch {
 
   Next next_in_line(Lane& lane) noexcept {
     const LaneJob job = scheduler_->first_eligible(lane);
-    return {job, job.lane ? scheduler_->budgets.first_short(job, call_) : nullptr};
+    return {job, job.lane ? budgets_.first_short(job, call_) : nullptr};
   }
 
   Next next_in_line(const Flow& flow) noexcept {
@@ -169,7 +170,7 @@ class OldestSearch {
     while (const DueEntry* const job = lane.due.next(&position)) {
       const int64_t since_us = std::max(job->created_at_us(), job->not_before);
       if (since_us < *since_us_ && job->cost < refused_cost) {
-        if (scheduler_->budgets.first_short({&lane, job->order}, call_)) {
+        if (budgets_.first_short({&lane, job->order}, call_)) {
           refused_cost = job->cost;
         } else {
           *since_us_ = since_us;
@@ -186,6 +187,7 @@ class OldestSearch {
   }
 
   Scheduler* scheduler_;
+  BudgetSnapshot budgets_{scheduler_};
   int64_t* since_us_;
   Call call_ = Call::kPriority;
 };

@@ -362,6 +362,9 @@ class Engine(Protocol):
         With `scope`, take only its jobs, and judge "cost" as `lease_many(scope)` does: a budget that scopes share also
         keeps room for the kind's first job in the other scopes, if that is earlier. With or without `scope`, the result
         is thus None exactly if `ready_counts` is empty.
+
+        If a budget exists and over 32 of `kinds` have pending jobs in `scope`, an engine may take the minimum over the
+        jobs that `ready_counts` counts instead, as PostgreSQL does.
         """
 
     def ready_counts(self, scope: bytes | None, kinds: Kinds, now_us: int) -> dict[str, int]:

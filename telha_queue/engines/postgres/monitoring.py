@@ -11,6 +11,7 @@ from telha_queue.engines.postgres.base import EngineBase
 from telha_queue.engines.postgres.migration import stored_version
 from telha_queue.engines.postgres.migration_script import latest_version
 from telha_queue.engines.postgres.parameters import kind_bounds
+from telha_queue.engines.postgres.ready_jobs import ReadyJobs
 from telha_queue.engines.postgres.write import COMPLETIONS, FAILURES
 from telha_queue.engines.rules.workers import expired_at_us, weight_of
 from telha_queue.job import JobState
@@ -30,6 +31,15 @@ _THROUGHPUT_BY_KIND = """
     SELECT scope || kind, coalesce(sum(delta) FILTER (WHERE state = $1), 0)::bigint,
         coalesce(sum(delta) FILTER (WHERE state = $2), 0)::bigint
     FROM {schema}.count_delta WHERE state < 0 GROUP BY scope, kind"""
+_OLDEST_READY = "SELECT {schema}.oldest_ready_v1($1, $2, $3)"
+_TOO_MANY_KINDS = -1
+_OLDEST_READY_OF_FEW_KINDS = f"""
+    SELECT CASE WHEN EXISTS (SELECT FROM {{schema}}.limit_budget) AND EXISTS (
+        SELECT FROM {{schema}}.count_delta
+        WHERE state = 0 AND scope = coalesce($1, scope) AND width_bucket(kind, $2::bytea[]) % 2 = 1
+        GROUP BY kind HAVING sum(delta) > 0 OFFSET 32
+    ) THEN {_TOO_MANY_KINDS} ELSE {{schema}}.oldest_ready_v1($1, $2, $3) END"""
+"""Under a budget, `oldest_ready_v1` visits every kind for each kind that the call selects."""
 _NEXT_DUE = "SELECT least({schema}.next_due_v1($1, $2, $3), {schema}.next_window_v1($1, $2, $3))"
 _XMIN_AGE = """
     SELECT coalesce(max(age(xid)), 0)::bigint FROM (
@@ -121,9 +131,12 @@ class Monitoring(EngineBase):
         return self._integer("SELECT {schema}.estimate_archived_v1($1)", _EXACT_ARCHIVED) or 0
 
     def oldest_ready(self, scope: bytes | None, kinds: Kinds, now_us: int) -> int | None:
-        return self._integer(
-            "SELECT {schema}.oldest_ready_v1($1, $2, $3)", scope, kind_bounds(kinds), now_us, prepare=True
-        )
+        query = _OLDEST_READY_OF_FEW_KINDS if self._is_migrated() else _OLDEST_READY
+        since_us = self._integer(query, scope, kind_bounds(kinds), now_us, prepare=True)
+        if since_us != _TOO_MANY_KINDS:
+            return since_us
+        ready = ReadyJobs(self.database, is_migrated=True, now_us=now_us)
+        return self._read_usage(lambda: ready.oldest(scope, kinds), now_us)
 
     def next_due_us(self, scope: bytes | None, kinds: Kinds, now_us: int) -> int | None:
         return self._integer(_NEXT_DUE, scope, kind_bounds(kinds), now_us, prepare=True)

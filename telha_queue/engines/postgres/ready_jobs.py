@@ -40,6 +40,18 @@ _UNLIMITED_PAGE = """
     UNION ALL SELECT scope, place FROM {schema}.unmarked_jobs_v1($1, $2, $3)
     WHERE NOT is_limited AND (scope, place) > ($5, $6) AND job_group = coalesce($4, job_group)
     ORDER BY scope, place LIMIT $7"""
+_OLDEST = """
+    SELECT min(greatest({schema}.created_at_v1(place), not_before)) FROM (
+        SELECT place, not_before FROM {schema}.pending_kinds_v1($1, $2) k, LATERAL (
+            SELECT place, not_before FROM {schema}.job
+            WHERE ready AND scope = k.scope AND kind = k.kind AND grouped = k.grouped
+                AND {schema}.is_due_v1(not_before, expires_at, moved_at, $3) ORDER BY place
+        ) marked WHERE most IS NULL
+        UNION ALL SELECT place, not_before FROM {schema}.job WHERE id = ANY ($4::bytea[] || ARRAY(
+            SELECT substr(place, 10) FROM {schema}.unmarked_jobs_v1($1, $2, $3) WHERE NOT is_limited
+        ))
+    ) jobs"""
+"""$4 has the ids of the ready jobs that a limit applies to. A place ends with its job's id."""
 _LANE_HEADS = """
     SELECT scope, kind, ARRAY(
         SELECT * FROM {schema}.lane_prefix_v1(scope, kind, '', '', $3) WHERE NOT grouped
@@ -148,6 +160,12 @@ class ReadyJobs:
         for kind, count in self._database.read(_UNLIMITED_COUNTS, (scope, kind_bounds(kinds), self._now_us)):
             counts[kind.decode(errors="replace")] += count
         return {kind: count for kind, count in sorted(counts.items()) if count}
+
+    def oldest(self, scope: bytes | None, kinds: Kinds) -> int | None:
+        """Return the earliest ready time among the jobs that `counts` counts, or None."""
+        ids = [_id_at(place) for place, _ in self._allowed_jobs(scope, kinds)]
+        since_us: int | None = self._database.read(_OLDEST, (scope, kind_bounds(kinds), self._now_us, ids))[0][0]
+        return since_us
 
     def page(
         self, scope: bytes | None, kinds: Kinds, group: str | None, after: tuple[bytes, bytes], size: int
