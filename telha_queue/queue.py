@@ -667,7 +667,10 @@ class Queue(QueueBase):
         backoff. Jobs that are paused, expired, or blocked by a dependency or a limit are ignored. So are those that
         wait behind a job that a budget refuses, even one of another scope. Like `ready_count`, it assumes leases in
         priority order. Without limits, the first call scans the head of the queue; after that the cost does not depend
-        on the number of jobs. See docs/guides/monitoring.md.
+        on the number of jobs.
+
+        On PostgreSQL, if a `cost_rate` exists and the call selects over 32 pending kinds, it may miss an older job of
+        low priority and cost as much as `ready_count`. See docs/guides/monitoring.md.
         """
         key, pairs = None if scope is None else scope_key(scope), kind_filter(kinds)
         return self._engine.oldest_ready(key, pairs, self._now_us())

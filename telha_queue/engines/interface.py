@@ -364,7 +364,7 @@ class Engine(Protocol):
         is thus None exactly if `ready_counts` is empty.
 
         If a budget exists and over 32 of `kinds` have pending jobs in `scope`, an engine may take the minimum over the
-        jobs that `ready_counts` counts instead, as PostgreSQL does.
+        jobs that `ready_counts` counts instead. PostgreSQL does so where that is likely to be faster.
         """
 
     def ready_counts(self, scope: bytes | None, kinds: Kinds, now_us: int) -> dict[str, int]:

@@ -83,3 +83,12 @@ def test_oldest_ready_keeps_room_in_each_of_many_groups(queue, clock):
     assert queue.oldest_ready(None, "late") is None
     queue.pause(ACME, "kind39")
     assert queue.oldest_ready(None, "late") == jobs[39].created_at
+
+
+def test_oldest_ready_is_exact_for_a_large_backlog_of_dozens_of_kinds(queue, clock):
+    queue.set_limit("budget", by="all", cost_rate=(100, 60))
+    starved = queue.enqueue(ACME, "kind0", priority=255)
+    clock.advance(secs=1)
+    for _ in range(2):
+        queue.enqueue_many(ACME, [JobSpec(f"kind{n % 40}") for n in range(1000)])
+    assert queue.oldest_ready() == starved.created_at

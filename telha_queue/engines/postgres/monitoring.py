@@ -34,12 +34,18 @@ _THROUGHPUT_BY_KIND = """
 _OLDEST_READY = "SELECT {schema}.oldest_ready_v1($1, $2, $3)"
 _TOO_MANY_KINDS = -1
 _OLDEST_READY_OF_FEW_KINDS = f"""
-    SELECT CASE WHEN EXISTS (SELECT FROM {{schema}}.limit_budget) AND EXISTS (
-        SELECT FROM {{schema}}.count_delta
-        WHERE state = 0 AND scope = coalesce($1, scope) AND width_bucket(kind, $2::bytea[]) % 2 = 1
-        GROUP BY kind HAVING sum(delta) > 0 OFFSET 32
+    SELECT CASE WHEN EXISTS (SELECT FROM {{schema}}.limit_budget) AND (
+        SELECT count(*) > least(greatest(32, sqrt(sum(pending))), 200) FROM (
+            SELECT sum(delta) AS pending FROM {{schema}}.count_delta
+            WHERE state = 0 AND scope = coalesce($1, scope) AND width_bucket(kind, $2::bytea[]) % 2 = 1
+            GROUP BY kind HAVING sum(delta) > 0
+        ) kinds
     ) THEN {_TOO_MANY_KINDS} ELSE {{schema}}.oldest_ready_v1($1, $2, $3) END"""
-"""Under a budget, `oldest_ready_v1` visits every kind for each kind that the call selects."""
+"""Under a budget, `oldest_ready_v1` visits every kind for each kind that the call selects.
+
+The alternative, `ReadyJobs.oldest`, may read every pending job, so a larger backlog justifies more kinds. The upper
+bound keeps `oldest_ready_v1` to a few seconds.
+"""
 _NEXT_DUE = "SELECT least({schema}.next_due_v1($1, $2, $3), {schema}.next_window_v1($1, $2, $3))"
 _XMIN_AGE = """
     SELECT coalesce(max(age(xid)), 0)::bigint FROM (
