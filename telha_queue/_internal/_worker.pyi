@@ -27,6 +27,8 @@ class JobBase:
     _task: Any
     _lost: Any
     _resources: Any
+    _progress_filter: Callable[[tuple[float, str | None]], bool] | None
+    """Sees each report of progress, and returns whether to write it."""
     def __init__(self, record: JobRecord, queue: Any = None, task: Any = None) -> None: ...
 
 @disjoint_base

@@ -8,7 +8,7 @@ from collections.abc import Callable, Coroutine, Generator, Iterable
 from contextlib import contextmanager
 from typing import Any, Concatenate, ParamSpec, Protocol, TypeVar, Unpack, overload
 
-from telha_queue.app.handlers import call_directly, task_handler, workflow_handler
+from telha_queue.app.handlers import call_directly, task_handler, tolerate_removed_fields, workflow_handler
 from telha_queue.app.inline_queue import InlineQueue
 from telha_queue.app.location import Location
 from telha_queue.app.options import TaskOptions, WorkflowOptions
@@ -153,13 +153,21 @@ class App:
 
     @contextmanager
     def testing(
-        self, *, clock: ManualClock | None = None, config: QueueConfig | None = None, **options: Any
+        self,
+        *,
+        clock: ManualClock | None = None,
+        config: QueueConfig | None = None,
+        replay: bool = False,
+        **options: Any,
     ) -> Generator[InlineQueue]:
         """Replace the app's queue, in every thread, with an empty one in memory, and yield it.
 
         `Handle.result` then runs the due jobs itself, and moves a manual clock by up to its timeout instead of
         waiting. `clock` defaults to one that starts at the current time, and `config` to the app's. `options` are
         those of `run_due`, which enforces no timeouts and starts no processes.
+
+        With `replay`, each workflow is released and resumed after every step. If it then passes another input, reaches
+        another step or ends differently, it dies, and the call that ran it raises JobFailed.
         """
 
         def run(queue: Queue) -> list[JobRecord]:
@@ -167,7 +175,7 @@ class App:
 
         source, previous = self._source, self._source.inline
         config = config or source.location.config or QueueConfig()
-        with InlineQueue(config, clock or ManualClock(time.time_ns() // 1000), run) as source.inline:
+        with InlineQueue(config, clock or ManualClock(time.time_ns() // 1000), run, replay) as source.inline:
             try:
                 yield source.inline
             finally:
@@ -217,6 +225,8 @@ class App:
             declared.limits.backoff = backoff
             if adapt is task_handler and declared.limits.batch is None:
                 call_directly(declared, function)
+            elif adapt is workflow_handler:
+                tolerate_removed_fields(declared)
             bound = self._declared[chosen] = classes[declared.limits.is_async](self._source, declared, function)
             return bound
 

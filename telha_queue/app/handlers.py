@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import logging
 from collections.abc import Callable
+from contextlib import suppress
 from contextvars import ContextVar
 from functools import update_wrapper
 from inspect import Parameter
@@ -10,10 +12,14 @@ from types import UnionType
 from typing import Annotated, Any, Union, get_args, get_origin
 
 from telha_queue.errors import ConfigError, JobError
+from telha_queue.worker.codecs import BadPayload
 from telha_queue.worker.codecs.signatures import evaluate, is_async_handler, signature_of
 from telha_queue.worker.job import Job
 from telha_queue.worker.task import Task
-from telha_queue.workflows import AsyncFlow, Flow, run_workflow, run_workflow_async
+from telha_queue.worker.typed import TypedCodec
+from telha_queue.workflows import AsyncFlow, Flow, read_steps, run_workflow, run_workflow_async
+
+log = logging.getLogger("telha_queue.worker")
 
 _JOB = Parameter("__job", Parameter.POSITIONAL_ONLY)
 _NO_JOB = "no job of an App is running here; enqueue the task instead of calling it"
@@ -96,7 +102,30 @@ def workflow_handler(function: Callable[..., Any]) -> Callable[..., Any]:
             f"workflow {handler.__qualname__} must take its flow first, not {first}; "
             f"add flow: {'AsyncFlow' if is_async_handler(function) else 'Flow'} before it"
         )
+    given, other = (AsyncFlow, Flow) if is_async_handler(function) else (Flow, AsyncFlow)
+    if hint is other:
+        log.warning(
+            "workflow %s is annotated with %s, but receives %s", handler.__qualname__, hint.__name__, given.__name__
+        )
     return handler
+
+
+def tolerate_removed_fields(task: Task[..., Any]) -> None:
+    """Let a workflow that has begun ignore the parameters and fields that a deploy has removed."""
+    strict = task._arguments
+
+    def arguments(job: Job) -> dict[str, Any]:
+        try:
+            return strict(job)
+        except BadPayload:
+            if isinstance(task.codec, TypedCodec) and any(read_steps(job.queue, job.scope, job.job_id)):
+                with suppress(ValueError, TypeError):
+                    decoded: dict[str, Any] = task.codec._arguments.decode_stored(job.payload)
+                    task._binder.check(decoded)
+                    return decoded
+            raise
+
+    vars(task)["_arguments"] = arguments
 
 
 def _admits_flow(hint: Any) -> bool:

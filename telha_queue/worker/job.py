@@ -249,7 +249,9 @@ class Job(JobBase):
             progress(fraction, text)
         elif text is not None:
             raise InvalidArgument("progress text requires a fraction, as in job.progress(0.5, text)")
-        self._report_progress(None if fraction is None else (fraction, text))
+        update = None if fraction is None else (float(fraction), text)
+        is_held_back = update is not None and self._progress_filter is not None and not self._progress_filter(update)
+        self._report_progress(None if is_held_back else update)
 
     def report_cost(self, cost: int) -> None:
         """Replace this attempt's `cost` in each `cost_rate` with the actual cost, from 0 to 10^12.

@@ -12,6 +12,7 @@ import logging
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 
+from telha_queue.config import WAKE_KIND
 from telha_queue.errors import ConfigError
 from telha_queue.job import Exact
 
@@ -71,6 +72,8 @@ class Permits:
         self.general = Share("general", tuple(map(Exact, kinds)), concurrency - reserved)
         self.shares = [*self.lanes, self.general]
         """In fill order."""
+        self.spare = Share(WAKE_KIND, (Exact(WAKE_KIND),), 1) if WAKE_KIND in kinds else None
+        """One permit beyond `concurrency`, so that a workflow's children cannot block the job that cancels them."""
 
     def available(self, share: Share) -> int:
         """Return how many jobs the share may start now, counting permits that it can borrow."""

@@ -42,7 +42,7 @@ class Policy(NamedTuple):
         if limits.timeout_secs is None:
             limits.timeout_secs = self.timeout_secs
         limits.retries_timeout = limits.retries_timeout and self.retries_timeout
-        limits.late = self.late
+        limits.late, limits.rules = self.late, self.rules
         if self.applies_max_attempts:
             try:
                 limits.default_max_attempts = check.attempt_limit(task.defaults.get("max_attempts"))

@@ -60,7 +60,9 @@ class Slots:
         self.throttled: set[RunningJob] = set()
         """The jobs whose cooldowns are not yet stored. Nothing may be leased meanwhile."""
         self._shares_without_prefetch: set[str] = set()
-        self._backlogs: dict[str, deque[RunningJob]] = {share.name: deque() for share in self._permits.shares}
+        self.spare = self._permits.spare
+        self._all_shares = [*self._permits.shares, *filter(None, [self.spare])]
+        self._backlogs: dict[Share, deque[RunningJob]] = {share: deque() for share in self._all_shares}
         self._limits = _limits_by_kind(tasks, processes)
         self._reached_limits = {limit for limits in self._limits.values() for limit in limits if not limit.free}
         self._open_kinds = lru_cache(MAX_CACHED_FILTERS)(partial(_open_kinds, self._limits))
@@ -85,7 +87,7 @@ class Slots:
             if self._is_stopping or self.throttled or len(self.outcomes) >= MAX_WAITING_OUTCOMES:
                 self._is_backlogged = True
                 return 0, ()
-            count, waiting = self._permits.available(share), len(self._backlogs[share.name])
+            count, waiting = self._permits.available(share), len(self._backlogs[share])
             # Refill in batches, once the backlog is half empty.
             if waiting <= self._prefetch // 2 and share.name not in self._shares_without_prefetch:
                 count += self._prefetch - waiting
@@ -135,8 +137,15 @@ class Slots:
         """Append leased jobs to the share's backlog. Returns the jobs that got a slot, in FIFO order."""
         with self._lock:
             self._adjust_limits(jobs, -1)
-            self._backlogs[share.name].extend(jobs)
-            return self._assign_locked(share, self._permits.available(share))
+            self._backlogs[share].extend(jobs)
+            started = self._assign_locked(share, self._permits.available(share))
+            if (spare := self.spare) is not None and share is not spare and self._backlogs[share]:
+                for job in [job for job in self._backlogs[share] if job.task.kind in spare.kinds]:
+                    self._backlogs[share].remove(job)
+                    self._backlogs[spare].append(job)
+                    job.share = spare
+                started += self._assign_locked(spare, spare.free)
+            return started
 
     def release_finished(self) -> list[RunningJob]:
         """Free the slots of the `finished` jobs. Returns the prefetched jobs that take them over."""
@@ -159,9 +168,9 @@ class Slots:
         Returns the first share that has received a permit, if any, and whether other capacity may have been freed.
         """
         with self._lock:
-            free = [share.free for share in self.shares]
+            free = [share.free for share in self._all_shares]
             self._free_locked(self._take_finished_locked())
-            freed = [share for share, count in zip(self.shares, free, strict=True) if share.free > count]
+            freed = [share for share, count in zip(self._all_shares, free, strict=True) if share.free > count]
             return freed[0] if freed else None, len(freed) > 1 or bool(self._limits)
 
     def release(self, job: RunningJob) -> list[RunningJob] | None:
@@ -236,7 +245,7 @@ class Slots:
         """Return the utilization of each share, by name."""
         with self._lock:
             return {
-                share.name: Load(share.total, share.total - share.free, len(self._backlogs[share.name]))
+                share.name: Load(share.total, share.total - share.free, len(self._backlogs[share]))
                 for share in self.shares
             }
 
@@ -251,7 +260,7 @@ class Slots:
         return self._running.intersection([take() for _ in range(len(self.finished))])
 
     def _assign_locked(self, share: Share, permits: int) -> list[RunningJob]:
-        backlog = self._backlogs[share.name]
+        backlog = self._backlogs[share]
         count = 0 if self._is_stopping else min(len(backlog), permits)
         self._permits.acquire(share, count)
         started = [backlog.popleft() for _ in range(count)]
@@ -261,14 +270,16 @@ class Slots:
     def _free_locked(self, jobs: set[RunningJob]) -> None:
         self._running -= jobs
         self._adjust_limits(jobs, 1)
-        counts = Counter(job.share for job in jobs) if self._permits.lanes else {self._permits.general: len(jobs)}
+        is_divided = self._permits.lanes or (self.spare is not None and not self.spare.free)
+        counts = Counter(job.share for job in jobs) if is_divided else {self._permits.general: len(jobs)}
         for share, count in counts.items():
             self._permits.release(share, count)
 
     def _release_locked(self, jobs: set[RunningJob]) -> list[RunningJob]:
         self._free_locked(jobs)
-        started = [job for share in self.shares for job in self._assign_locked(share, share.free)]
-        if self._limits or any(len(backlog) <= self._prefetch // 2 for backlog in self._backlogs.values()):
+        started = [job for share in self._all_shares for job in self._assign_locked(share, share.free)]
+        has_room = any(len(self._backlogs[share]) <= self._prefetch // 2 for share in self.shares)
+        if self._limits or has_room or any(job.share is self.spare for job in jobs):
             self._notify_locked()
         return started
 

@@ -33,6 +33,7 @@ from telha_queue.worker.codecs.signatures import is_async_handler, payload_signa
 from telha_queue.worker.execution.backoff import Backoff
 from telha_queue.worker.job import Job
 from telha_queue.worker.monitoring import tracing
+from telha_queue.worker.retry_classification import ErrorRules
 from telha_queue.worker.scheduling.cron import Recurrence
 
 P = ParamSpec("P")
@@ -64,8 +65,8 @@ class Limits:
     """A task's timeouts, concurrency limit and execution mode. A worker uses a copy that includes its `Policy`."""
 
     __slots__ = (
-        "backoff", "batch", "batch_wait_secs", "concurrency", "default_max_attempts", "is_async", "is_process", "late",
-        "progress_secs", "retries_timeout", "timeout_secs",
+        "backoff", "batch", "batch_wait_secs", "concurrency", "default_max_attempts", "is_async", "is_process",
+        "is_stopping", "late", "progress_secs", "retries_timeout", "rules", "timeout_secs",
     )  # fmt: skip
 
     def __init__(
@@ -105,6 +106,9 @@ class Limits:
         self.default_max_attempts: int | None = None
         """The attempt limit for jobs that have none."""
         self.late = "refuse"
+        self.rules = ErrorRules()
+        self.is_stopping = False
+        """Set when the worker begins to stop."""
         self.backoff: Backoff | None = None
         """Overrides the queue's backoff."""
 

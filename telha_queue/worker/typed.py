@@ -67,7 +67,7 @@ class TypedCodec:
             raise InvalidType(f"the return value of {self._label}: {_explain(error)}") from None
 
     def decode_result(self, result: bytes) -> Any:
-        return self.result_format.decode(result)
+        return self.result_format.decode_stored(result)
 
     def _warm_up(self, keeps_result: bool) -> None:
         _ = self._arguments, keeps_result and self.result_format

@@ -185,6 +185,7 @@ class Worker:
         )
         self.queue = queue
         self._scope = scope
+        self._tasks = tasks
         self.grace_secs = grace_secs
         capabilities = queue._engine.capabilities
         self._reaper = reaper and not capabilities.remote
@@ -378,6 +379,8 @@ class Worker:
         deadline.begin(grace_secs)
         log.info("worker %s is stopping; waiting up to %g s for handlers", self.worker_id, grace_secs)
         self._poller.stop()
+        for task in self._tasks:
+            task.limits.is_stopping = True
         self._limited.begin_stop(self._note_read)
         self._poller.join(_POLLER_EXIT_SECS)  # a lease call that takes longer must not delay the releases
         released = self._release_prefetched()

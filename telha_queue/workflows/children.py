@@ -45,14 +45,14 @@ class TaskSpec(JobSpec, Generic[R_co]):
         return result
 
 
-def child_key(parent: JobRecord, step: Step, position: int) -> str:
+def child_key(parent: UUID, step: Step, position: int) -> str:
     """Return the idempotency key of a child. Every release must derive the same key."""
-    return f"child {position} of {parent.job_id} step {step.number} lease {step.generation}"
+    return f"child {position} of {parent} step {step.number} lease {step.generation}"
 
 
 def child_of(queue: Source, parent: JobRecord, step: Step, position: int) -> JobRecord | None:
     """Return a gather's child by its position, from 0, or None if it has been purged or is not yet enqueued."""
-    return queue.get_by_idempotency_key(parent.scope, child_key(parent, step, position))
+    return queue.get_by_idempotency_key(parent.scope, child_key(parent.job_id, step, position))
 
 
 def parent_id(job: JobRecord) -> UUID | None:
@@ -61,11 +61,11 @@ def parent_id(job: JobRecord) -> UUID | None:
     return None if match is None else UUID(match[1])
 
 
-def cancel_children(queue: Queue, parent: JobRecord, step: Step) -> None:
+def cancel_children(queue: Queue, scope: Scope, parent: UUID, step: Step) -> None:
     """Cancel a gather's unfinished children."""
     for positions in batches(range(step.enqueued)):
         while True:  # a child that has changed state since it was read is skipped
-            children = (child_of(queue, parent, step, position) for position in positions)
+            children = (queue.get_by_idempotency_key(scope, child_key(parent, step, each)) for each in positions)
             unfinished = [child for child in children if child is not None and child.state not in FINISHED_STATES]
             if not unfinished or len(queue.operate_many("cancel", unfinished, reason=_PARENT_ENDED)) == len(unfinished):
                 break

@@ -6,24 +6,29 @@ write that releases the workflow, and that job looks for the signal. Whichever w
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
-from typing import Any
+from hashlib import sha256
+from itertools import islice
+from typing import Any, NamedTuple
 from uuid import UUID
 
-from telha_queue.config import SIGNAL_KIND, WAKE_KIND
+from telha_queue.config import MAX_IDEMPOTENCY_KEY_BYTES, SIGNAL_KIND, WAKE_KIND
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import InvalidArgument, InvalidTransition, JobNotFound
 from telha_queue.facade import arguments as check
-from telha_queue.job import JobRecord, JobSpec, JobState, Unique
+from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec, JobState, Unique
+from telha_queue.model.key_ownership import owns_idempotency_key
 from telha_queue.worker import JSON, BadPayload, Job, Permanent, task
 from telha_queue.workflows.children import cancel_children
 from telha_queue.workflows.rows import MAX_NAME_BYTES, Rows
-from telha_queue.workflows.steps import Step, read_open_step
+from telha_queue.workflows.steps import Step, decode_step, encode_step, read_open_step
 
 RECHECK_SECS = 86_400
 """How long a workflow waits for signals or children before it checks for itself, in case a control job was removed."""
 _MAX_ATTEMPTS = 100
+_DELAY_EVENTS = ("released", "failed", "reaped", "retried")
+_GATHER_HEADER = "telha-gather"
 
 
 @task(SIGNAL_KIND, codec=JSON, priority=0, max_attempts=_MAX_ATTEMPTS)
@@ -39,6 +44,8 @@ def deliver(job: Job, job_id: str, name: str, value: Any) -> None:
     rows = Rows(job.queue, job.scope, _parse_id(job_id))
     key, is_stored = rows.signal(name, job.record), job.durable_continuation is not None
     if not is_stored:
+        if _repeats_signal(job, _parse_id(job_id)):
+            return
         with job.queue.transaction() as tx:
             tx.checkpoint(job.record, b"stored", durable=True)
             tx.put(STEPS_FAMILY, key, encoded)
@@ -55,15 +62,18 @@ def deliver(job: Job, job_id: str, name: str, value: Any) -> None:
 
 @task(WAKE_KIND, codec=JSON, priority=0, max_attempts=_MAX_ATTEMPTS)
 def wake(job: Job, job_id: str) -> None:
-    """Wake a workflow whose wait may be over, or cancel the children of one that is dead."""
-    workflow = _find(job, job_id)
-    if workflow is None:
-        return
-    rows = Rows(job.queue, job.scope, workflow.job_id)
-    if workflow.state is not JobState.DEAD:
+    """Wake a workflow whose wait may be over, or cancel the children of one that has ended."""
+    parent, workflow = _parse_id(job_id), _find(job, job_id)
+    rows = Rows(job.queue, job.scope, parent)
+    if workflow is not None and workflow.state not in FINISHED_STATES:
+        if parent in job.record.depends_on:  # it was retried before this job ran, and may end again
+            job.queue.enqueue(job.scope, **_watch(workflow, job.headers, "return")._asdict())
         _wake_if_ready(job, workflow, rows)
-    elif (step := read_open_step(rows)) is not None and step.error is None:
-        cancel_children(job.queue, workflow, step)
+    elif (step := read_open_step(rows)) is not None:
+        if step.error is None:
+            cancel_children(job.queue, job.scope, parent, step)
+    elif _GATHER_HEADER in job.headers and parent in job.record.depends_on and _find(job, job_id) is None:
+        cancel_children(job.queue, job.scope, parent, decode_step(job.headers[_GATHER_HEADER].encode()))
 
 
 CONTROL_TASKS = (deliver, wake)
@@ -76,32 +86,78 @@ def wake_after(workflow: JobRecord, jobs: Iterable[UUID] = ()) -> JobSpec:
     return options.spec(str(workflow.job_id))
 
 
-def watch(workflow: JobRecord) -> JobSpec:
-    """Return the wake job that runs when the workflow itself ends. Enqueueing it again has no effect until then."""
-    return wake_after(workflow, [workflow.job_id])._replace(unique=Unique.one_waiting(f"end of {workflow.job_id}"))
+def watch(workflow: JobRecord, gather: Step) -> JobSpec:
+    """Return the wake job that runs when the workflow itself ends. Until then, enqueueing it again only updates it.
+
+    It names the gather, because a purge may delete the workflow's rows before it runs.
+    """
+    children = Step(gather.number, "gather", "", 0, enqueued=gather.enqueued, generation=gather.generation)
+    return _watch(workflow, {_GATHER_HEADER: encode_step(children).decode().strip()}, "coalesce")
 
 
-def oldest_signal(rows: Rows, step: Step) -> tuple[str, bytes, bytes] | None:
-    """Return the name, key and value of the oldest stored signal that was sent in time for a wait."""
+def _watch(workflow: JobRecord, headers: Mapping[str, str], on_conflict: str) -> JobSpec:
+    unique = Unique(f"end of {workflow.job_id}", "leased", on_conflict)
+    return wake_after(workflow, [workflow.job_id])._replace(unique=unique, headers=headers)
+
+
+def signal_key(job_id: UUID, key: str) -> str:
+    """Return the idempotency key of a signal's job, given the sender's. Every release must derive the same key."""
+    scoped = f"signal to {job_id}: {key}"
+    if len(scoped.encode()) <= MAX_IDEMPOTENCY_KEY_BYTES:
+        return scoped
+    return f"signal to {job_id} #{sha256(key.encode()).hexdigest()}"
+
+
+def is_signal_to(job: JobRecord, workflow: UUID) -> bool:
+    """Whether a job carries a signal to this workflow."""
+    try:
+        return job.kind == SIGNAL_KIND and _parse_id(JSON.decode(job.payload).get("job_id", "")) == workflow
+    except (ValueError, RecursionError, BadPayload):
+        return False
+
+
+def is_released(workflow: JobRecord) -> bool:
+    """Whether a job is pending at its own request, and not in a backoff."""
+    causes = (event.transition for event in reversed(workflow.events) if event.transition in _DELAY_EVENTS)
+    return workflow.state is JobState.PENDING and next(causes, "released") == "released"
+
+
+class StoredSignal(NamedTuple):
+    """A row of a workflow's mailbox."""
+
+    sent_at: int
+    name: str
+    key: bytes
+    value: bytes
+
+
+def oldest_signal(rows: Rows, step: Step) -> StoredSignal | None:
+    """Return the oldest stored signal that was sent in time for a wait."""
     found = []
     for name in step.signals:
         prefix = rows.signals(name)
-        for key, value in rows.scan(prefix, page_rows=1):
-            order = key.removeprefix(prefix)
-            if step.until is None or int.from_bytes(order[:8]) <= step.until:
-                found.append((order, name, key, value))
-            break
-    return min(found)[1:] if found else None
+        for key, value in islice(rows.scan(prefix, page_rows=1), 1):
+            found.append(StoredSignal(int.from_bytes(key.removeprefix(prefix)[:8]), name, key, value))
+    return min((each for each in found if step.until is None or each.sent_at <= step.until), default=None)
 
 
 def _wake_if_ready(job: Job, workflow: JobRecord, rows: Rows) -> None:
-    """A workflow that is running either sees the signal, or enqueues another wake job."""
-    if workflow.state is not JobState.PENDING or (step := read_open_step(rows)) is None or step.error is not None:
+    """A workflow that is running either sees the signal, or enqueues another wake job. A backoff is kept."""
+    if not is_released(workflow) or (step := read_open_step(rows)) is None or step.error is not None:
         return
     is_ready = step.type == "gather" and job.kind == WAKE_KIND
     if is_ready or (step.until is not None and step.until <= job.queue.now_us()) or oldest_signal(rows, step):
         with suppress(InvalidTransition, JobNotFound):
             job.queue.reschedule(job.scope, workflow.job_id, delay_secs=0)
+
+
+def _repeats_signal(job: Job, workflow: UUID) -> bool:
+    """Whether release 0.2.0, which stores a sender's key as it is, has repeated a signal that a later release sent."""
+    key = job.record.idempotency_key
+    if key is None or key.startswith(f"signal to {workflow}"):
+        return False
+    first = job.queue.get_by_idempotency_key(job.scope, signal_key(workflow, key))
+    return first is not None and owns_idempotency_key(first, job.queue.config, job.record.created_at)
 
 
 def _find(job: Job, job_id: str) -> JobRecord | None:

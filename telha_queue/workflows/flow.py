@@ -6,6 +6,7 @@ import asyncio
 import inspect
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, ParamSpec, TypeVar, overload
+from weakref import ref
 
 from telha_queue.errors import ConfigError
 from telha_queue.job import JobSpec
@@ -14,9 +15,10 @@ from telha_queue.worker.execution.forks import ForkBoundary
 from telha_queue.workflows import waits
 from telha_queue.workflows.children import TaskSpec
 from telha_queue.workflows.gather import gather
-from telha_queue.workflows.replay import InvalidStep, Replay, StepMismatch
+from telha_queue.workflows.inputs import call_digest
+from telha_queue.workflows.replay import InvalidStep, Replay
 from telha_queue.workflows.steps import Step
-from telha_queue.workflows.values import explain, format_of_return
+from telha_queue.workflows.values import explain, format_of_call
 
 if TYPE_CHECKING:
     from telha_queue.worker.codecs.typed_format import TypedFormat
@@ -37,26 +39,24 @@ class _BaseFlow:
     def added(self, name: str) -> bool:
         """Return whether to run a step that a deploy has added here: False if the workflow is already past this point.
 
-        Use it as `if flow.added("scan"): flow.step("scan", scan, path)`.
+        Use it as `if flow.added("scan"): flow.step("scan", scan, path)`. A resumed workflow gets the same answer.
         """
-        return self._replay.next_name in (name, None)
+        return self._replay.added(name)
 
     def removed(self, name: str) -> None:
         """Take the place of a step that a deploy has removed. It is skipped if the workflow has stored it."""
-        if self._replay.next_name == name:
-            self._replay.skip()
+        self._replay.removed(name)
 
-    def _begin_step(self, name: str, function: Callable[..., Any]) -> tuple[Step, TypedFormat]:
-        step = self._replay.begin("step", name)
-        with self._replay.halting():
-            if not callable(function):
-                raise InvalidStep(
-                    f"step {name!r} needs a function, not {type(function).__name__}; pass it without calling it"
-                )
-            try:
-                return step, format_of_return(function)
-            except ConfigError as error:
-                raise InvalidStep(f"the value of step {name!r} cannot be stored: {error}") from None
+    def _format(self, name: str, function: Any, args: tuple[Any, ...], kwargs: dict[str, Any]) -> TypedFormat:
+        if not callable(function):
+            problem = f"step {name!r} needs a function, not {type(function).__name__}; pass it without calling it"
+            self._replay.halt(InvalidStep(problem))
+        try:
+            return format_of_call(function, args, kwargs)
+        except ConfigError as error:
+            self._replay.halt(InvalidStep(f"the value of step {name!r} cannot be stored: {error}"))
+        except Exception as error:  # noqa: BLE001  # annotations are user code
+            self._replay.halt(error)
 
     def _end_step(self, step: Step, value_format: TypedFormat, value: object) -> Step:
         with self._replay.halting():
@@ -73,39 +73,34 @@ class _BaseFlow:
                 ) from None
             return self._replay.end(step._replace(value=encoded))
 
-    def _value(self, step: Step, value_format: TypedFormat) -> Any:
-        try:
-            return value_format.decode(step.value)
-        except ValueError as error:
-            with self._replay.halting():
-                raise StepMismatch(
-                    f"the stored value of step {step.name!r} does not match its return annotation: {explain(error)}"
-                ) from None
-
 
 class Flow(_BaseFlow):
     """The first argument of a workflow. Each method is one step; a name may repeat, as in a loop.
 
     The function runs from the top whenever the workflow resumes, so the code between steps must do the same each time.
-    Methods that wait unwind the function with an exception that `except Exception` does not catch.
+    A wait, a retry, a stop or a cancellation unwinds it with an exception that `except Exception` does not catch.
     """
 
     def step(self, name: str, function: Callable[P, R], /, *args: P.args, **kwargs: P.kwargs) -> R:
         """Call a function and store its return value, or return the value that an earlier run has stored.
 
         The function runs at least once, and never again once it is stored. The value is validated against its return
-        annotation, and is returned as decoded. Its exceptions propagate. See docs/guides/workflows.md.
+        annotation, and is returned as decoded. An error that the worker's rules name as transient is retried first,
+        and raised only on the last attempt; any other is raised at once. See docs/guides/workflows.md.
         """
-        step, value_format = self._begin_step(name, function)
+        replay, digest = self._replay, call_digest(function, args, kwargs)
+        value_format = self._format(name, function, args, kwargs)
+        if (step := replay.take("step", name, digest)) is None:
+            step = replay.begin("step", name, digest)
         if step.ended_at is None:
             try:
                 with ForkBoundary():
                     value = function(*args, **kwargs)
             except Exception as error:
-                self._replay.fail(step, error)
+                replay.fail(step, error)
                 raise
             step = self._end_step(step, value_format, value)
-        decoded: R = self._value(step, value_format)
+        decoded: R = replay.value_of(step, value_format)
         return decoded
 
     @overload
@@ -132,18 +127,24 @@ class Flow(_BaseFlow):
         Each call consumes one signal, which may have been sent earlier. Raises BadPayload, and discards the signal, if
         its value is not a valid `value_type`.
         """
-        received = waits.wait(self._replay, name, [name], value_type, timeout_secs)
+        received = self.wait_any(name, [name], value_type, timeout_secs=timeout_secs)
         return None if received is None else received[1]
 
     def wait_any(
         self, name: str, signals: Sequence[str], value_type: Any = Any, *, timeout_secs: float | None = None
     ) -> tuple[str, Any] | None:
         """Like `wait`, for the first of up to 32 signals. Returns its name and value, or None after a timeout."""
-        return waits.wait(self._replay, name, signals, value_type, timeout_secs)
+        replay = self._replay
+        step = replay.take("wait", name, waits.digest_of(name, signals))
+        return waits.received(replay, step or waits.wait(replay, name, signals, value_type, timeout_secs), value_type)
 
     def sleep(self, name: str, secs: float) -> None:
-        """Wait without a worker until `secs` have passed since the workflow first reached this step."""
-        waits.sleep(self._replay, name, secs)
+        """Wait without a worker until `secs` have passed since the workflow first reached this step.
+
+        A negative time counts as 0, as it does for the timeout of a wait.
+        """
+        if self._replay.take("sleep", name) is None:
+            waits.sleep(self._replay, name, secs)
 
 
 class AsyncFlow(_BaseFlow):
@@ -155,15 +156,18 @@ class AsyncFlow(_BaseFlow):
     async def step(self, name: str, function: Callable[P, R], /, *args: P.args, **kwargs: P.kwargs) -> R: ...
     async def step(self, name: str, function: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
         """See `Flow.step`. A function that is not declared with `async def` runs in a thread."""
-        step, value_format = await asyncio.to_thread(self._begin_step, name, function)
+        replay, digest = self._replay, call_digest(function, args, kwargs)
+        value_format = self._format(name, function, args, kwargs)
+        if (step := replay.take("step", name, digest)) is None:
+            step = await self._start(replay.begin, "step", name, digest)
         if step.ended_at is None:
             try:
                 value = await _call(function, args, kwargs)
             except Exception as error:
-                await asyncio.to_thread(self._replay.fail, step, error)
+                await asyncio.to_thread(replay.fail, step, error)
                 raise
             step = await asyncio.to_thread(self._end_step, step, value_format, value)
-        return self._value(step, value_format)
+        return replay.value_of(step, value_format)
 
     @overload
     async def gather(self, name: str, children: Iterable[TaskSpec[R]]) -> list[R]: ...  # type: ignore[overload-overlap]
@@ -171,7 +175,7 @@ class AsyncFlow(_BaseFlow):
     async def gather(self, name: str, children: Iterable[JobSpec]) -> list[bytes]: ...
     async def gather(self, name: str, children: Iterable[JobSpec]) -> list[Any]:
         """See `Flow.gather`."""
-        return await asyncio.to_thread(Flow(self._replay).gather, name, children)
+        return await self._start(Flow(self._replay).gather, name, children)
 
     @overload
     async def wait(self, name: str, value_type: type[R], *, timeout_secs: float) -> R | None: ...
@@ -181,49 +185,104 @@ class AsyncFlow(_BaseFlow):
     async def wait(self, name: str, value_type: Any = Any, *, timeout_secs: float | None = None) -> Any: ...
     async def wait(self, name: str, value_type: Any = Any, *, timeout_secs: float | None = None) -> Any:
         """See `Flow.wait`."""
-        return await asyncio.to_thread(Flow(self._replay).wait, name, value_type, timeout_secs=timeout_secs)
+        received = await AsyncFlow.wait_any(self, name, [name], value_type, timeout_secs=timeout_secs)
+        return None if received is None else received[1]
 
     async def wait_any(
         self, name: str, signals: Sequence[str], value_type: Any = Any, *, timeout_secs: float | None = None
     ) -> tuple[str, Any] | None:
         """See `Flow.wait_any`."""
-        return await asyncio.to_thread(waits.wait, self._replay, name, signals, value_type, timeout_secs)
+        replay = self._replay
+        if (step := replay.take("wait", name, waits.digest_of(name, signals))) is None:
+            step = await self._start(waits.wait, replay, name, signals, value_type, timeout_secs)
+        return waits.received(replay, step, value_type)
 
     async def sleep(self, name: str, secs: float) -> None:
         """See `Flow.sleep`."""
-        await asyncio.to_thread(waits.sleep, self._replay, name, secs)
+        if self._replay.take("sleep", name) is None:
+            await self._start(waits.sleep, self._replay, name, secs)
+
+    def _start(self, blocking: Callable[..., R], *args: Any) -> Awaitable[R]:
+        """Begin a step that may need the queue."""
+        return asyncio.to_thread(blocking, *args)
+
+
+def _tracked(method: Any) -> Any:
+    async def run(flow: _TrackedFlow, args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
+        try:
+            return await method(flow, *args, **kwargs)
+        finally:
+            del flow._unfinished[id(kwargs)]
+
+    def call(flow: _TrackedFlow, /, *args: Any, **kwargs: Any) -> Any:
+        coroutine = run(flow, args, kwargs)
+        flow._unfinished[id(kwargs)] = ref(coroutine), args, kwargs
+        return coroutine
+
+    run.__qualname__ = method.__qualname__  # for Python's own warning
+    return call
+
+
+class _TrackedFlow(AsyncFlow):
+    """Notices a call that is never awaited, which a coroutine function cannot do itself."""
+
+    def __init__(self, replay: Replay) -> None:
+        super().__init__(replay)
+        self._unfinished: dict[int, tuple[ref[Any], tuple[Any, ...], dict[str, Any]]] = {}
+
+    step, gather, sleep = map(_tracked, (AsyncFlow.step, AsyncFlow.gather, AsyncFlow.sleep))
+    wait, wait_any = map(_tracked, (AsyncFlow.wait, AsyncFlow.wait_any))
+
+    def _start(self, blocking: Callable[..., R], *args: Any) -> Awaitable[R]:
+        self._require_awaited(has_returned=False)
+        return super()._start(blocking, *args)
+
+    def _require_awaited(self, *, has_returned: bool) -> None:
+        for coroutine, args, kwargs in self._unfinished.values():
+            if has_returned or coroutine() is None:
+                name = args[0] if args else kwargs.get("name")
+                self._replay.halt(InvalidStep(f"step {name!r} was never awaited; put await before each step"))
 
 
 async def _call(function: Callable[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
     if inspect.iscoroutinefunction(function):
         value = function(*args, **kwargs)
-    else:
-        value = await asyncio.to_thread(function, *args, **kwargs)
+    else:  # a future changes some exceptions, and never delivers StopIteration
+        value, error = await asyncio.to_thread(_outcome_of, function, *args, **kwargs)
+        if error is not None:
+            raise error
     with ForkBoundary():
         return await value if inspect.isawaitable(value) else value
+
+
+def _outcome_of(function: Callable[..., Any], /, *args: Any, **kwargs: Any) -> tuple[Any, BaseException | None]:
+    try:
+        with ForkBoundary():
+            return function(*args, **kwargs), None
+    except BaseException as error:  # noqa: BLE001  # the caller raises it
+        return None, error
 
 
 def run_workflow(job: Job, function: Callable[..., R], arguments: Mapping[str, Any]) -> R | None:
     """Call a workflow's function with a `Flow` and its arguments. Returns None if the job was released to wait."""
     replay = Replay(job)
-    try:
-        with ForkBoundary():
-            value = function(Flow(replay), **arguments)
-    except BaseException as error:
-        if replay.conclude(error):
-            return None
-        raise
-    return None if replay.conclude(None) else value
+    value: R | None = replay.conclude(*_outcome_of(function, Flow(replay), **replay.ordered(dict(arguments))))
+    return value
 
 
 async def run_workflow_async(job: Job, function: Callable[..., Awaitable[R]], arguments: Mapping[str, Any]) -> R | None:
     """Like `run_workflow`, for an async function."""
     replay = await asyncio.to_thread(Replay, job)
-    try:
-        with ForkBoundary():
-            value = await function(AsyncFlow(replay), **arguments)
-    except BaseException as error:
-        if replay.conclude(error):
-            return None
-        raise
-    return None if replay.conclude(None) else value
+
+    async def outcome() -> tuple[Any, BaseException | None]:
+        flow = _TrackedFlow(replay)
+        try:
+            with ForkBoundary():
+                returned = await function(flow, **replay.ordered(dict(arguments)))
+            flow._require_awaited(has_returned=True)
+        except BaseException as error:  # noqa: BLE001  # `conclude` raises it
+            return None, error
+        return returned, None
+
+    value: R | None = replay.conclude(*await outcome())
+    return value

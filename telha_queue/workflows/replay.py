@@ -2,29 +2,51 @@
 
 from __future__ import annotations
 
-from collections import deque
+import logging
+import threading
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
-from typing import NoReturn
+from copy import copy
+from typing import TYPE_CHECKING, Any, NoReturn, TypeVar
+from uuid import UUID
 
 from telha_queue.config import MAX_SECS
 from telha_queue.data import STEPS_FAMILY
-from telha_queue.errors import BacklogFull, InvalidArgument, JobError, PayloadTooLarge
+from telha_queue.errors import BacklogFull, InvalidArgument, JobError, LeaseConflict, PayloadTooLarge
 from telha_queue.facade import arguments as check
 from telha_queue.job import JobSpec
 from telha_queue.transaction import Transaction
-from telha_queue.worker import ErrorRules, Job, Permanent, Released, Retry
-from telha_queue.worker.execution.outcome import error_message, summarize
+from telha_queue.worker import Job, Permanent, Released, Retry
+from telha_queue.worker.execution.outcome import Failed, error_message, summarize
+from telha_queue.worker.retry_classification import classify_exception
 from telha_queue.workflows.children import cancel_children
-from telha_queue.workflows.failures import describe_error, rebuild_error
+from telha_queue.workflows.failures import (
+    MAX_ERROR_BYTES,
+    MissingClass,
+    describe_error,
+    rebuild_error,
+    stored_attributes,
+)
+from telha_queue.workflows.history import PAGE_STEPS, History
+from telha_queue.workflows.inputs import value_digest
+from telha_queue.workflows.ordered_sets import SetOrderer
 from telha_queue.workflows.rows import MAX_NAME_BYTES, Rows, batches
-from telha_queue.workflows.steps import Step, encode_step, load_steps
+from telha_queue.workflows.steps import Step, decode_step, encode_step
+from telha_queue.workflows.values import explain
+from telha_queue.workflows.versions import Declarations, contradict_name
+
+if TYPE_CHECKING:
+    from telha_queue.worker.codecs.typed_format import TypedFormat
+
+T = TypeVar("T")
+
+log = logging.getLogger("telha_queue.worker")
 
 POLL_SECS = 10
 """How often a workflow runs while a full backlog rejects its children, or the job that would wake it."""
 _EXPIRY_MARGIN_SECS = 1
 _MAX_ERROR_CHARACTERS = 1000
-_KNOWN_TRANSIENT = ErrorRules(unknown="dead")
+DETERMINISM_HINT = "compute inputs only from the workflow's arguments and the values of its steps"
 
 
 class StepMismatch(Retry):
@@ -35,63 +57,68 @@ class StepMismatch(Retry):
 
 
 class InvalidStep(Permanent):
-    """A step cannot run as written, or its value cannot be stored. The workflow dies even if it catches this."""
+    """A step cannot run as written, or its value cannot be stored. The workflow dies, and cannot catch this."""
+
+
+class ReplayDiffers(Permanent):
+    """Under `App.testing(replay=True)`, a resumed workflow did not do what it had done before."""
 
 
 class Suspended(BaseException):
-    """Unwinds the function of a workflow whose job has been released. `except Exception` does not catch it."""
+    """Unwinds the function of a workflow whose run has halted. `except Exception` does not catch it."""
 
 
 class Replay:
-    """The state of one run. Its methods block, and calls must not overlap.
+    """The state of one run. Its methods may block, except `take`.
 
-    Each step is `begin`, then one of `end`, `fail` and `suspend`. An error that is not the step's own *halts* the run:
-    every later call raises it again, so that catching it cannot lead the workflow down a path that is not stored.
+    A step is `begin`, and then, unless it is stored, one of `end`, `fail` and `suspend`. Anything but a step's own
+    final error *halts* the run: that call and every later one raise Suspended, and `conclude` raises the reason. The
+    function thus sees only what is stored.
     """
 
     def __init__(self, job: Job) -> None:
         self.job = job
         self.queue = job.queue
         self.rows = Rows(job.queue, job.scope, job.job_id)
-        self._stored: deque[Step] = deque()
-        """The steps that remain to be replayed. The last may be waiting."""
+        self._history = History(self.rows)
+        self._ahead = self._history.ahead
+        self._declarations = Declarations()
         self._last_number = 0
-        self._has_open_row = False
+        self._beginning = threading.Lock()
         self._active: str | None = None
+        self._skipped: Step | None = None
+        """A step that was waiting when a deploy removed it."""
         self._failed: tuple[Step, Exception] | None = None
         self._handled: list[tuple[Step, Exception]] = []
         """The steps that are stored with an error, which no attempt runs again."""
         self._halt: BaseException | None = None
+        self._displaced: dict[tuple[str, str], int] = {}
+        """By name and input, the number of each stored step that this run has given to another input."""
+        self._strays: set[tuple[str, str]] = set()
+        """The names and inputs of the calls that received those steps."""
+        self._has_ordered_sets = self._has_stored = self._has_warned = False
+        self._progress: tuple[float, str | None] | None = None
+        self._is_progress_due = False
+        self._expected: dict[UUID, str] | None = getattr(self.queue, "_expected_actions", None)
+        """Under `App.testing(replay=True)`, what each interrupted workflow was about to do."""
         if job.record.lease_generation > 1:
-            self._load()
+            if (rewind := self.rows.get(self.rows.rewind)) is not None:
+                self._discard_from(int.from_bytes(rewind))
+            self._history.load()
+        job._progress_filter = self._filter_progress
 
-    def _load(self) -> None:
-        rewound = []
-        for step, is_rewound in load_steps(self.rows):
-            self._has_open_row = step.ended_at is None
-            if is_rewound:
-                rewound.append(step)
-            elif step.ended_at is not None:
-                self._stored.append(step)
-                self._last_number = step.number
-            elif step.type != "step":  # nothing of a failed step is stored, so a corrected deploy may replace it
-                self._stored.append(step._replace(error=None))
-        if rewound:
-            self._delete(rewound)
-
-    def _delete(self, steps: Sequence[Step]) -> None:
-        """Delete steps that must run again. The request to do so goes in the same write as the last of them."""
-        for step in steps:
-            if step.type == "gather":
+    def _discard_from(self, number: int) -> None:
+        """Delete steps that must run again, the last one first, and then the request to do so."""
+        keys = [self.rows.rewind]
+        for key, row in self.rows.scan(self.rows.steps, PAGE_STEPS, self.rows.step(max(number - 1, 0))):
+            keys.append(key)
+            if (step := decode_step(row)).type == "gather":
                 if step.ended_at is None:
-                    cancel_children(self.queue, self.job.record, step)
-                self._delete_rows(key for key, _ in self.rows.scan(self.rows.results(step.number)))
-        first, *others = [
-            self.rows.open_step if step.ended_at is None else self.rows.step(step.number) for step in steps
-        ]
-        self._delete_rows(reversed(others))
-        self._delete_rows([first, self.rows.rewind])
-        self._has_open_row = False
+                    cancel_children(self.queue, self.job.scope, self.job.job_id, step)
+                for prefix in self.rows.results(step.number), self.rows.digests(step.number, step.generation):
+                    self._delete_rows(key for key, _ in self.rows.scan(prefix))
+        self._delete_rows(reversed(keys[2:]))
+        self._delete_rows(keys[:2])  # together, because release 0.2.0 would leave a request that matches no step
 
     def _delete_rows(self, keys: Iterable[bytes]) -> None:
         for batch in batches(keys):
@@ -99,23 +126,37 @@ class Replay:
                 for key in batch:
                     tx.delete(STEPS_FAMILY, key)
 
-    @property
-    def next_name(self) -> str | None:
-        """The name of the next stored step, or None if all have been replayed."""
-        return self._stored[0].name if self._stored else None
+    # Matching calls to the stored steps
 
-    def skip(self) -> None:
-        """Pass over the next stored step."""
-        self._last_number = max(self._last_number, self._stored.popleft().number)  # a waiting gather may own rows
+    def added(self, name: str) -> bool:
+        """See `Flow.added`."""
+        return self._declarations.added(name, self._last_number, self._ahead[0] if self._ahead else None)
 
-    def begin(self, step_type: str, name: str) -> Step:
-        """Return the stored or waiting step, or else a new one. Raises the error of a step that was stored with one.
+    def removed(self, name: str) -> None:
+        """See `Flow.removed`."""
+        if self._declarations.removed(name, self._last_number, self._ahead[0] if self._ahead else None):
+            with self.halting():
+                if (step := self._pop()).ended_at is None:
+                    self._skipped = step
 
-        Unless the step has `ended_at`, the caller must run it.
+    def take(self, step_type: str, name: str, digest: str = "") -> Step | None:
+        """Like `begin`, for a step that is in memory, has completed and matches. Otherwise return None."""
+        ahead = self._ahead
+        if len(ahead) > 1 and self._halt is None:
+            step = ahead[0]
+            if step.name == name and step.type == step_type and step.input in (digest, "") and step.exception is None:
+                self._last_number = step.number
+                return ahead.popleft()
+        return None
+
+    def begin(self, step_type: str, name: str, digest: str = "") -> Step:
+        """Return the stored or waiting step, or else a new one. `digest` identifies its input.
+
+        If it has `ended_at`, the caller must pass it to `value_of` or `raise_stored`, and otherwise run it.
         """
-        with self.halting():
+        with self._beginning, self.halting():
             if self._halt is not None:
-                raise self._halt
+                raise Suspended
             check.name("a step's name", name, MAX_NAME_BYTES)
             if self._active is not None:
                 raise InvalidStep(
@@ -124,46 +165,185 @@ class Replay:
                 )
             if self.job.lost:
                 raise Released("the lease has ended")
-            if self._failed is not None:
-                self._pass_failure(*self._failed)
-            step = self._next(step_type, name)
+            step = self._match(step_type, name, digest) if self._ahead else self._create(step_type, name, digest)
             if step.ended_at is None:
                 self._active = name
-            if step.exception is None:
-                return step
-            error = rebuild_error(step.exception)
-        error.add_note(f"in step {step.name!r}")
-        self._handled.append((step, error))
-        raise error
+                self._restore_progress()
+                self.job._flush_progress()  # the step may run for long
+            return step
 
-    def _pass_failure(self, step: Step, error: Exception) -> None:
-        """Let the workflow go on after a step's error, unless another attempt at that step may succeed."""
-        has_attempts = self.job.attempt < (self.job.record.max_attempts or self.queue.config.max_attempts)
-        if isinstance(error, Released) or (has_attempts and _KNOWN_TRANSIENT.passes(error)):
-            raise error
-        self._handled.append((self.end(step._replace(exception=describe_error(error))), error))
-
-    def _next(self, step_type: str, name: str) -> Step:
-        if not self._stored:
-            return Step(self._last_number + 1, step_type, name, self.queue.now_us())
-        if (self._stored[0].type, self._stored[0].name) != (step_type, name):
+    def _match(self, step_type: str, name: str, digest: str) -> Step:
+        step = self._ahead[0]
+        if (step.type, step.name) != (step_type, name):
             raise self._mismatch(f"reached {step_type} {name!r}")
-        return self._stored.popleft()
+        if step.input not in (digest, ""):
+            self._displaced[name, step.input] = step.number
+            self._strays.add((name, digest))
+            self._reject_reordering(name, step.input if (name, step.input) in self._strays else digest)
+            self._warn(f"{step_type} {name!r} has another input than when it was stored as step {step.number}")
+        return self._pop()
+
+    def _pop(self) -> Step:
+        step = self._history.pop()
+        if step.ended_at is not None:
+            self._last_number = step.number
+        if not self._ahead:
+            self._progress, self._is_progress_due = step.progress or self._progress, True
+        return step
+
+    def _create(self, step_type: str, name: str, digest: str) -> Step:
+        self._reject_reordering(name, digest)
+        self._store_failure()
+        self._check_replay(f"reached {step_type} {name!r}" + (digest and f" with input {digest}"))
+        if self.job._task.limits.is_stopping:
+            self._release()
+        number, declared = self._last_number + 1, tuple(self._declarations.since(self._last_number))
+        if self._skipped is not None:
+            cancel_children(self.queue, self.job.scope, self.job.job_id, self._skipped)
+            number, self._skipped = self._skipped.number + 1, None  # a waiting gather may own rows
+        excludes = self._has_ordered_sets or contradict_name(declared, name)
+        return Step(
+            number, step_type, name, self.queue.now_us(), input=digest, declared=declared, excludes_0_2=excludes
+        )
+
+    def _reject_reordering(self, name: str, digest: str) -> None:
+        if (number := self._displaced.get((name, digest))) is not None:
+            raise StepMismatch(
+                f"the calls of step {name!r} are in another order than before, so the value of step {number} would go "
+                f"to another input; sort the items of the loop, and {DETERMINISM_HINT}"
+            )
 
     def _mismatch(self, action: str) -> StepMismatch:
-        step = self._stored[0]
+        step = self._ahead[0]
         return StepMismatch(
             f"the workflow {action}, but its stored step {step.number} is {step.type} {step.name!r}; "
             "restore the earlier code, or declare the change with flow.added or flow.removed"
         )
 
+    def _warn(self, difference: str) -> None:
+        if self._expected is not None:
+            raise ReplayDiffers(f"{difference}; {DETERMINISM_HINT}")
+        if not self._has_warned:
+            self._has_warned = True
+            log.warning("workflow %s (%s): %s; %s", self.job.job_id, self.job.kind, difference, DETERMINISM_HINT)
+
+    def _check_replay(self, action: str) -> None:
+        """In a test, compare the function's next action with that of the last run, and interrupt it after a step."""
+        if self._expected is not None:
+            if (expected := self._expected.pop(self.job.job_id, action)) != action:
+                self._warn(f"after step {self._last_number}, the workflow {expected}, but once resumed it {action}")
+            if self._has_stored:
+                self._expected[self.job.job_id] = action
+                self._release()
+
+    def value_of(self, step: Step, value_format: TypedFormat) -> Any:
+        """Decode the value of a stored step, or raise its error. Does not block."""
+        if step.exception is not None:
+            self.raise_stored(step)
+        try:
+            value = value_format.decode_stored(step.value)
+        except Exception as error:  # noqa: BLE001  # validators are user code
+            reason = explain(error) if isinstance(error, ValueError) else summarize(error)
+            self.halt(StepMismatch(f"the stored value of step {step.name!r} does not match its annotation: {reason}"))
+        return self.ordered(value) if value_format.has_sets else value
+
+    def ordered(self, value: T) -> T:
+        """Order the sets in a decoded value, unless release 0.2.0 has gone on from here with built-in sets."""
+        if self._ahead and not self._ahead[0].excludes_0_2:
+            return value
+        orderer = SetOrderer()
+        value = orderer.apply(value)
+        self._has_ordered_sets |= orderer.has_found
+        return value
+
+    # Progress
+
+    def _filter_progress(self, update: tuple[float, str | None]) -> bool:
+        """Hold back the reports that a replay repeats."""
+        self._progress, self._is_progress_due = update, False
+        return not self._ahead
+
+    def _restore_progress(self) -> None:
+        """Report the stored progress, which the new lease has cleared."""
+        if self._is_progress_due and self._progress is not None:
+            self.job.progress(*self._progress)
+
+    # Errors of steps
+
+    def fail(self, step: Step, error: Exception, consumed_key: bytes | None = None) -> None:
+        """Record a step's error for operators, and halt if the step is to be retried. Otherwise the caller raises it.
+
+        The step is stored with its error only if the workflow goes on to another.
+        """
+        with self.halting():
+            _add_note(error, f"in step {step.name!r}")
+            step = step._replace(error=error_message(error)[:_MAX_ERROR_CHARACTERS])
+            try:
+                with self.writing() as tx:
+                    self.put_open(tx, step)
+                    if consumed_key is not None:
+                        tx.delete(STEPS_FAMILY, consumed_key)
+            except JobError as write_error:  # the step's own error matters more
+                if isinstance(write_error, LeaseConflict) or consumed_key is not None:
+                    raise
+            if self._is_retried(error):
+                self.halt(error)
+            description = describe_error(error, min(MAX_ERROR_BYTES, self.queue.config.max_payload_bytes // 4))
+            for name, value in stored_attributes(description).items():
+                self._order_attribute(error, name, value)
+            self._active, self._failed = None, (step._replace(exception=description), error)
+            self._last_number = step.number
+
+    def _order_attribute(self, error: Exception, name: str, stored: object) -> None:
+        """Replace an attribute that has sets with its stored form. Any other already equals that."""
+        orderer = SetOrderer()
+        ordered = orderer.apply(stored)
+        if orderer.has_found:
+            self._has_ordered_sets = True
+            with suppress(AttributeError):
+                object.__setattr__(error, name, ordered)
+
+    def _is_retried(self, error: Exception) -> bool:
+        """Whether the worker's rules name the error as transient, and the job would get another attempt."""
+        limits = self.job._task.limits
+        rules = copy(limits.rules)
+        object.__setattr__(rules, "unknown", "dead")
+        outcome = classify_exception(error, rules)
+        max_attempts = self.job.record.max_attempts or limits.default_max_attempts or self.queue.config.max_attempts
+        return not isinstance(outcome, Failed) or (outcome.retryable and self.job.attempt < max_attempts)
+
+    def _store_failure(self) -> None:
+        if self._failed is not None:
+            step, error = self._failed
+            self._handled.append((self.end(step), error))
+
+    def raise_stored(self, step: Step) -> None:
+        """Raise the error with which a step was stored, if any. Does not block."""
+        if step.exception is None:
+            return
+        with self.halting():
+            try:
+                error = rebuild_error(step.exception)
+            except MissingClass as missing:
+                raise StepMismatch(
+                    f"step {step.name!r} raised {missing}, which this process does not define; "
+                    "keep the class available under that name, and import its module"
+                ) from None
+            for name, value in stored_attributes(step.exception).items():
+                self._order_attribute(error, name, value)
+        _add_note(error, f"in step {step.name!r}")
+        self._handled.append((step, error))
+        raise error
+
+    # Writing under the lease
+
     def end(self, step: Step, consumed_key: bytes | None = None) -> Step:
         """Store a step, which also resets the job's attempts, and delete the row of the signal that it consumed."""
-        step = step._replace(ended_at=self.queue.now_us())
+        step, row = self._encode(step._replace(ended_at=self.queue.now_us()))
         try:
             with self.writing(is_progress=True) as tx:
-                tx.put(STEPS_FAMILY, self.rows.step(step.number), encode_step(step))
-                if self._has_open_row:
+                tx.put(STEPS_FAMILY, self.rows.step(step.number), row)
+                if self._history.has_open_row:
                     tx.delete(STEPS_FAMILY, self.rows.open_step)
                 if consumed_key is not None:
                     tx.delete(STEPS_FAMILY, consumed_key)
@@ -171,18 +351,21 @@ class Replay:
             raise InvalidStep(
                 f"the value of step {step.name!r} cannot be stored: {error}; store it elsewhere and return a reference"
             ) from None
-        self._last_number, self._has_open_row, self._active, self._failed = step.number, False, None, None
+        self._history.remember(step, len(row))
+        self._history.has_open_row = False
+        self._last_number, self._has_stored, self._active, self._failed = step.number, True, None, None
         return step
 
-    def fail(self, step: Step, error: Exception, consumed_key: bytes | None = None) -> None:
-        """Record a step's error for operators. The step is stored with it only if the workflow goes on to another."""
-        error.add_note(f"in step {step.name!r}")
-        step = step._replace(error=error_message(error)[:_MAX_ERROR_CHARACTERS])
-        self._active, self._failed = None, (step, error)
-        with suppress(JobError), self.writing() as tx:  # the step's own error matters more
-            self.put_open(tx, step)
-            if consumed_key is not None:
-                tx.delete(STEPS_FAMILY, consumed_key)
+    def fits(self, step: Step) -> bool:
+        """Whether `end` can store a step of this size."""
+        return len(self._encode(step._replace(ended_at=self.queue.now_us()))[1]) <= self.queue.config.max_payload_bytes
+
+    def _encode(self, step: Step) -> tuple[Step, bytes]:
+        """Complete and encode a step. The optional fields must not make a value too large."""
+        step = step._replace(progress=self._progress, lease=self.job.record.lease_generation)
+        if len(row := encode_step(step)) > self.queue.config.max_payload_bytes:
+            row = encode_step(step := step._replace(progress=None, lease=0, input=""))
+        return step, row
 
     def suspend(self, step: Step, delay_secs: float, control_jobs: Sequence[JobSpec] = ()) -> NoReturn:
         """Release the job for at most `delay_secs`, and in the same write enqueue the jobs that can wake it earlier."""
@@ -199,10 +382,15 @@ class Replay:
             self.suspend(step, min(delay_secs, POLL_SECS))
         raise Suspended
 
+    def _release(self) -> NoReturn:
+        with self.job.releasing():
+            self._restore_progress()
+        raise Suspended
+
     def put_open(self, tx: Transaction, step: Step) -> None:
         """Add the row of a step that has not ended to a transaction."""
-        self._has_open_row = True
-        tx.put(STEPS_FAMILY, self.rows.open_step, encode_step(step))
+        self._history.has_open_row = True
+        tx.put(STEPS_FAMILY, self.rows.open_step, self._encode(step)[1])
 
     @contextmanager
     def writing(self, *, is_progress: bool = False) -> Iterator[Transaction]:
@@ -215,6 +403,14 @@ class Replay:
             job.record = tx.jobs[0]
         job.progress()
 
+    # Ending the run
+
+    def halt(self, reason: BaseException) -> NoReturn:
+        """Unwind the function. The first reason becomes the outcome of the attempt."""
+        if self._halt is None:
+            self._halt = reason
+        raise Suspended().with_traceback(self._halt.__traceback__) from None
+
     @contextmanager
     def halting(self) -> Iterator[None]:
         """Halt the run if the block raises. An invalid argument is not worth a retry."""
@@ -224,24 +420,51 @@ class Replay:
             except InvalidArgument as error:
                 where = "" if self._active is None else f"step {self._active!r}: "
                 raise InvalidStep(f"{where}{error}") from error
-        except BaseException as error:
-            self._halt = self._halt or error
-            raise
+        except BaseException as error:  # noqa: BLE001  # `conclude` raises it
+            self.halt(error)
 
-    def conclude(self, error: BaseException | None) -> bool:
-        """Raise if the run must not end as its function did. Returns True if the job has been released."""
-        halt, self._halt = self._halt, None  # its traceback refers to this object
-        if isinstance(halt, Suspended):
-            return True
-        if halt is not None and halt is not error:
-            raise halt
-        handled, self._handled, self._failed = self._handled, [], None
-        for step, stored_error in handled:
-            if stored_error is error:  # every further attempt would end the same way
+    def conclude(self, value: Any, error: BaseException | None) -> Any:
+        """Given what the function returned or raised, return or raise the job's outcome; None if it is released."""
+        if self._halt is None:
+            with suppress(Suspended), self.halting():
+                self._check_ending(value, error)
+        reason = error if self._halt is None else self._halt
+        self._history.close(may_resume=reason is not None)
+        self._halt, self._handled, self._failed = Suspended(), [], None  # their tracebacks refer to this object
+        self.job._progress_filter = None
+        if reason is None or isinstance(reason, Suspended):
+            return value if reason is None else None
+        if isinstance(reason, StepMismatch) and self._expected is not None:
+            reason = ReplayDiffers(str(reason))
+        if isinstance(error, Suspended):  # its traceback leads through the function, and on to the reason's origin
+            reason.with_traceback(error.__traceback__)
+        try:
+            raise reason
+        finally:
+            del reason, error
+
+    def _check_ending(self, value: Any, error: BaseException | None) -> None:
+        if error is None and self._ahead:
+            raise self._mismatch("returned")
+        for step, handled in self._handled:
+            if isinstance(error, AttributeError) and error.obj is handled:
+                _add_note(error, f"that attribute could not be stored; catch the error inside step {step.name!r}")
+        self._restore_progress()
+        if self._expected is not None and not (self.job.is_completed or self.job._released):
+            if error is None:
+                self._store_failure()
+            self._check_replay(
+                f"returned value {value_digest(value)}" if error is None else f"raised {summarize(error)}"
+            )
+        for step, handled in self._handled:
+            if handled is error:  # every further attempt would end the same way
                 raise Permanent(
-                    f"{summarize(stored_error)}; later steps have handled this error, so to run step {step.name!r} "
+                    f"{summarize(handled)}; later steps have handled this error, so to run step {step.name!r} "
                     f"again, retry from step {step.number}"
                 ) from error
-        if error is None and self._stored:
-            raise self._mismatch("returned")
-        return False
+
+
+def _add_note(error: BaseException, note: str) -> None:
+    """Unlike `add_note`, this works on a frozen dataclass."""
+    with suppress(AttributeError):
+        vars(error).setdefault("__notes__", []).append(note)

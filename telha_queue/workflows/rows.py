@@ -47,6 +47,10 @@ class Rows:
         """Return the key of the result of one child."""
         return self.results(number) + position.to_bytes(4)
 
+    def digests(self, number: int, generation: int) -> bytes:
+        """Return the prefix of the digests of a step's children. A key adds the position of its first child."""
+        return self._job + b"d" + number.to_bytes(4) + generation.to_bytes(8)
+
     def signals(self, name: str) -> bytes:
         """Return the prefix of the signals of this name, which sort oldest first."""
         return self.mailbox + name.encode() + b"\0"
@@ -65,8 +69,10 @@ class Rows:
     ) -> Iterator[tuple[bytes, bytes]]:
         """Yield the rows with this prefix in key order, reading a page at a time."""
         while page := self._data.scan(prefix, after=after, limit=page_rows):
-            yield from page
             after = page[-1][0]
+            page.reverse()
+            while page:
+                yield page.pop()
 
 
 def batches(items: Iterable[T], size_bytes: Callable[[T], int] = lambda item: 0) -> Iterator[list[T]]:

@@ -3,16 +3,29 @@
 from __future__ import annotations
 
 import json
+from collections import deque
+from collections.abc import Mapping
 from contextlib import suppress
+from pathlib import Path
 from typing import TYPE_CHECKING, Any
 from uuid import UUID
 
-from telha_queue.errors import InvalidArgument, InvalidTransition, InvalidType, PermissionDenied, UnsupportedByEngine
+from telha_queue.config import MAX_IDEMPOTENCY_KEY_BYTES
+from telha_queue.errors import (
+    IdempotencyConflict,
+    InvalidArgument,
+    InvalidTransition,
+    InvalidType,
+    JobNotFound,
+    PermissionDenied,
+    UnsupportedByEngine,
+)
 from telha_queue.facade import arguments as check
-from telha_queue.job import JobRecord, JobState
+from telha_queue.job import JobRecord, JobSpec, JobState
 from telha_queue.scope import Scope
 from telha_queue.worker import JSON
-from telha_queue.workflows.control import deliver
+from telha_queue.workflows.control import deliver, is_signal_to, signal_key
+from telha_queue.workflows.ordered_sets import sort_key
 from telha_queue.workflows.rows import MAX_NAME_BYTES
 from telha_queue.workflows.values import explain, format_of
 
@@ -25,27 +38,56 @@ def send_signal(
 ) -> JobRecord:
     """Send a value to a workflow's next `wait` for this name, and return the job that delivers it.
 
-    The value is JSON data, or an object that the TYPED codec supports. It must not be None, which `wait` returns on a
-    timeout. `idempotency_key` works as in `Queue.enqueue`. If the caller may read the workflow, raises JobNotFound, or
-    InvalidTransition if it has completed; otherwise the returned job dies with that error.
+    The value is anything that the TYPED codec supports, except None, which `wait` returns on a timeout. One sender's
+    signals arrive in order. `idempotency_key` works as in `Queue.enqueue`, among the signals to this workflow. If the
+    caller may read the workflow, raises JobNotFound, or InvalidTransition if it has completed; otherwise the returned
+    job dies with that error.
     """
     check.uuid_bytes(job_id)
     check.name("a signal's name", name, MAX_NAME_BYTES)
     if value is None:
         raise InvalidArgument(f"the value of signal {name!r} is None, which means a timeout; send another value")
-    spec = deliver.options(idempotency_key=idempotency_key).spec(str(job_id), name, _as_json_data(name, value))
+    try:
+        spec = deliver.spec(str(job_id), name, _as_json_data(value))
+    except (ValueError, TypeError, RecursionError) as error:
+        reason = explain(error) if isinstance(error, ValueError) else str(error)
+        raise InvalidType(f"the value of signal {name!r} cannot be stored: {reason}") from None
+    key = None
+    if idempotency_key is not None:
+        key = signal_key(job_id, check.name("idempotency_key", idempotency_key, MAX_IDEMPOTENCY_KEY_BYTES))
+        if earlier := _sent_by_0_2(queue, scope, job_id, spec._replace(idempotency_key=idempotency_key)):
+            return earlier
     with suppress(PermissionDenied, UnsupportedByEngine):
-        is_repeated = idempotency_key is not None and queue.get_by_idempotency_key(scope, idempotency_key) is not None
+        is_repeated = key is not None and queue.get_by_idempotency_key(scope, key) is not None
         if not is_repeated and queue.get(scope, job_id).state is JobState.COMPLETED:
             raise InvalidTransition(job_id, verb="signal", state=JobState.COMPLETED)
-    return queue.enqueue(scope, **spec._asdict())
+    return queue.enqueue(scope, **spec._replace(idempotency_key=key)._asdict())
 
 
-def _as_json_data(name: str, value: Any) -> Any:
+def _sent_by_0_2(queue: Source, scope: Scope, job_id: UUID, spec: JobSpec) -> JobRecord | None:
+    """Return the same signal if it has the sender's own key, as in release 0.2.0.
+
+    A sender may lack the permission to read, so this attempts an enqueue that can only return a duplicate.
+    """
+    try:
+        return queue.enqueue(scope, **spec._replace(depends_on=[UUID(int=0)])._asdict())
+    except IdempotencyConflict as conflict:
+        with suppress(PermissionDenied, UnsupportedByEngine, JobNotFound):
+            if is_signal_to(queue.get(scope, conflict.job_id), job_id):
+                raise
+    except JobNotFound:
+        pass
+    return None
+
+
+def _as_json_data(value: Any) -> Any:
     with suppress(InvalidArgument):  # JSON data needs no pydantic
         JSON.encode_result(value)
         return value
-    try:
-        return json.loads(format_of(type(value)).encode(value))  # type: ignore[arg-type]
-    except ValueError as error:
-        raise InvalidType(f"the value of signal {name!r} cannot be stored: {explain(error)}") from None
+    if isinstance(value, Mapping):
+        return {_as_json_data(key): _as_json_data(member) for key, member in value.items()}
+    if isinstance(value, (set, frozenset)):  # a repeated send must have the same payload
+        value = sorted(value, key=sort_key)
+    if isinstance(value, (list, tuple, deque)):
+        return [*map(_as_json_data, value)]
+    return json.loads(format_of(Path if isinstance(value, Path) else type(value)).encode(value))

@@ -30,6 +30,7 @@ from telha_queue.render.workflows import (
     wait_phrase,
 )
 from telha_queue.workflows.children import child_of
+from telha_queue.workflows.control import is_released
 from telha_queue.workflows.rows import MAX_NAME_BYTES, Rows
 from telha_queue.workflows.steps import Step, decode_step
 from telha_queue.workflows.waits import MAX_SIGNALS
@@ -43,7 +44,6 @@ _VALUE_BYTES = 65 * 1024
 _ERROR_CHARS = 1000
 _FAILURE_EVENTS = ("failed", "dead", "completed")
 """The ends of an attempt in which a step may have raised."""
-_DELAY_EVENTS = ("released", "failed", "reaped", "retried")
 
 
 def read_status(
@@ -92,7 +92,8 @@ class _Reader:
         if open_step is not None and open_step.number >= first and len(steps) < limit:
             steps.append(open_step)
         next_step = steps[-1].number + 1 if steps and steps[-1].number < last_step else None
-        is_suspended = open_step is not None and open_step.state == "waiting" and self._is_released()
+        is_delayed = (self._job.not_before or 0) > self._now_us and is_released(self._job)
+        is_suspended = open_step is not None and open_step.state == "waiting" and is_delayed
         if open_step is not None and is_suspended:
             activity = wait_phrase(open_step, self._now_us) if children is None else _gather_phrase(children, collected)
         else:
@@ -177,12 +178,6 @@ class _Reader:
             return ends[0 if step.type == "step" else -1]  # only a plain step starts anew with each attempt
         end: int = self._job.ended_at or self._now_us
         return end
-
-    def _is_released(self) -> bool:
-        """Whether the job is delayed at its own request, and not by a backoff."""
-        causes = [event.transition for event in self._job.events if event.transition in _DELAY_EVENTS]
-        is_delayed = self._job.state is JobState.PENDING and (self._job.not_before or 0) > self._now_us
-        return is_delayed and causes[-1:] == ["released"]
 
     def _progress(self, open_step: StepStatus | None, last_stored: int) -> str:
         """Say where a workflow that is not suspended is running, will resume, or has died."""

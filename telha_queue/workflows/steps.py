@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any, NamedTuple
 from uuid import UUID
 
+from telha_queue._internal.named_tuples import attribute_only, field_names
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import CorruptRecord, InvalidArgument, InvalidTransition, InvalidType, short_repr
 from telha_queue.job import JobRecord, JobState
@@ -17,6 +18,11 @@ if TYPE_CHECKING:
     from telha_queue.render.source import Source
 
 
+_EXCLUSION = "\nneeds telha-queue 0.3"
+"""Ends a stored name, so that release 0.2.0 finds a mismatch and shows why. No valid name has a line break."""
+
+
+@attribute_only(after="value")
 class Step(NamedTuple):
     """One call of a `Flow` method. Timestamps are microseconds since the Unix epoch."""
 
@@ -41,7 +47,7 @@ class Step(NamedTuple):
     completed: int = 0
     """How many of them had completed when the workflow last ran."""
     generation: int = 0
-    """The lease that began a gather. It distinguishes its children from those of a run that was rewound."""
+    """A random number in the keys of a gather's children, which no other producer or earlier run has used."""
     retry_event: int = 0
     """The position in the job's trail of the latest operator's retry that a gather has applied to its children."""
     error: str | None = None
@@ -50,12 +56,27 @@ class Step(NamedTuple):
     """What later runs need to raise it again, once the workflow has handled it."""
     value: bytes = b""
     """The JSON of a step's return value, or of the signal that a wait received."""
+    input: str = ""
+    """A digest of the step's arguments or children, if known. Unpacking omits this field and the following ones."""
+    declared: tuple[str, ...] = ()
+    """The calls of `added` and `removed` since the previous step, with their answers."""
+    progress: tuple[float, str | None] | None = None
+    """What the workflow had last reported."""
+    lease: int = 0
+    """The generation of the lease that stored the step, if known."""
+    excludes_0_2: bool = False
+    """Whether release 0.2.0 would replay the workflow differently, and so must not pass this step."""
+
+
+_FIELDS = frozenset(field_names(Step)) - {"value"}
 
 
 def encode_step(step: Step) -> bytes:
     """Encode a step as a line of JSON without the default fields, followed by its value."""
     defaults = Step._field_defaults
-    fields = {name: value for name, value in zip(Step._fields[:-1], step, strict=False) if value != defaults.get(name)}
+    fields = {name: value for name, value in step._asdict().items() if name != "value" and value != defaults.get(name)}
+    if fields.pop("excludes_0_2", False):
+        fields["name"] += _EXCLUSION
     return json.dumps(fields, separators=(",", ":")).encode() + b"\n" + step.value
 
 
@@ -63,8 +84,12 @@ def decode_step(row: bytes) -> Step:
     """Decode a row, ignoring the fields of later releases. Raises CorruptRecord."""
     header, _, value = row.partition(b"\n")
     try:
-        fields = {name: each for name, each in json.loads(header).items() if name in Step._fields}
-        step = Step(**{**fields, "signals": tuple(fields.get("signals", ())), "value": value})
+        fields = {name: each for name, each in json.loads(header).items() if name in _FIELDS}
+        for field in fields.keys() & ("signals", "declared", "progress"):
+            fields[field] = tuple(fields[field])
+        if fields.get("name", "").endswith(_EXCLUSION):
+            fields.update(name=fields["name"].removesuffix(_EXCLUSION), excludes_0_2=True)
+        step = Step(**fields, value=value)
     except (ValueError, TypeError, AttributeError, RecursionError):
         step = None
     if step is None or not _is_valid(step):
@@ -76,24 +101,13 @@ def _is_valid(step: Step) -> bool:
     """Any program can write to the family, and operators' views must not fail on what it wrote."""
     counts = step.number, step.children, step.enqueued, step.completed, step.retry_event
     large = step.started_at, step.ended_at or 0, step.until or 0, step.generation
-    texts = step.type, step.name, step.received or "", step.error or "", *step.signals
+    texts = step.type, step.name, step.received or "", step.error or "", step.input, *step.signals
     return (
         all(type(each) is int and 0 <= each < 2**32 for each in counts)
         and all(type(each) is int and 0 <= each < 2**64 for each in large)
         and all(type(each) is str for each in texts)
         and isinstance(step.exception, dict | None)
     )
-
-
-def load_steps(rows: Rows) -> Iterator[tuple[Step, bool]]:
-    """Yield each step in order, and whether an operator has asked to run it again."""
-    rewind_to = None
-    for key, row in rows.scan(rows.steps):
-        if key == rows.rewind:
-            rewind_to = int.from_bytes(row)
-        else:
-            step = decode_step(row)
-            yield step, rewind_to is not None and step.number >= rewind_to
 
 
 def read_open_step(rows: Rows) -> Step | None:
@@ -107,7 +121,12 @@ def read_steps(queue: Source, scope: Scope, job_id: UUID) -> Iterator[Step]:
 
     Yields nothing for an unknown job, or one that is not a workflow.
     """
-    return (step for step, is_rewound in load_steps(Rows(queue, scope, job_id)) if not is_rewound)
+    rows, rewind_to = Rows(queue, scope, job_id), 2**32
+    for key, row in rows.scan(rows.steps):
+        if key == rows.rewind:
+            rewind_to = int.from_bytes(row)
+        elif (step := decode_step(row)).number < rewind_to:
+            yield step
 
 
 def retry_from(queue: Source, scope: Scope, job_id: UUID, step: int | str, *, actor: str = "") -> JobRecord:

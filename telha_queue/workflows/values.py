@@ -2,12 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from functools import lru_cache, partial
-from typing import TYPE_CHECKING, Any
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from functools import cache, lru_cache, partial
+from types import FunctionType, MethodType
+from typing import TYPE_CHECKING, Any, TypeVar, get_args, get_origin
+from weakref import WeakKeyDictionary
 
 from telha_queue._internal.extras import import_extra
-from telha_queue.worker.codecs.signatures import defining_function
+from telha_queue.errors import ConfigError, short_repr
+from telha_queue.worker.codecs.signatures import defining_function, evaluate, signature_of
 from telha_queue.worker.typed import TYPED, raw_annotations
 
 if TYPE_CHECKING:
@@ -15,16 +19,35 @@ if TYPE_CHECKING:
 
 _MAX_FORMATS = 4096
 
+_formats_by_function: WeakKeyDictionary[object, TypedFormat] = WeakKeyDictionary()
 _formats_by_code: dict[object, tuple[object, TypedFormat]] = {}
 """With the annotation of each. A function that a workflow defines is a new object in each run, with the same code."""
 
 
-def format_of_return(function: Callable[..., Any]) -> TypedFormat:
-    """Return the format for a function's return annotation. Raises ConfigError if that is unusable."""
-    while isinstance(function, partial):
-        function = function.func
-    if isinstance(function, type):
-        return format_of(function)
+def format_of_call(function: Callable[..., Any], args: tuple[Any, ...], kwargs: Mapping[str, Any]) -> TypedFormat:
+    """Return the format of a call's return value. Raises ConfigError if no value of that type can be stored."""
+    plain = function.__func__ if type(function) is MethodType else function
+    if type(plain) is FunctionType:
+        if plain.__name__ == "<lambda>":
+            return _cached_format(Any)
+        if (known := _formats_by_function.get(plain)) is not None:
+            return known
+    if isinstance(function, partial):
+        return format_of_call(function.func, function.args + args, {**function.keywords, **kwargs})
+    found = format_of(function) if isinstance(function, type) else _format_of_return(function)
+    if variables := _type_variables(found.annotation):
+        with suppress(ConfigError, TypeError, ValueError):  # the variables then stand for their bounds
+            given = _given_types(function, args, kwargs)
+            types = tuple(given.get(each, each) for each in variables)
+            found = format_of(types[0] if isinstance(found.annotation, TypeVar) else found.annotation[types])
+    if found.is_never_storable:
+        raise ConfigError(f"JSON cannot restore a {short_repr(found.annotation)}; annotate a concrete type of data")
+    if type(plain) is FunctionType and not variables:
+        _formats_by_function[plain] = found
+    return found
+
+
+def _format_of_return(function: Callable[..., Any]) -> TypedFormat:
     function = defining_function(function)
     if not hasattr(function, "__code__"):  # built in
         return format_of(Any)
@@ -37,10 +60,32 @@ def format_of_return(function: Callable[..., Any]) -> TypedFormat:
     return cached[1]
 
 
-@lru_cache(_MAX_FORMATS)
+def _type_variables(annotation: Any) -> tuple[Any, ...]:
+    return (annotation,) if isinstance(annotation, TypeVar) else getattr(annotation, "__parameters__", ())
+
+
+def _given_types(function: Callable[..., Any], args: tuple[Any, ...], kwargs: Mapping[str, Any]) -> dict[Any, Any]:
+    """Return the argument of each parameter that is annotated as `type[T]`, by its type variable."""
+    call, given = signature_of(function).bind(*args, **kwargs), {}
+    call.apply_defaults()
+    for name, value in call.arguments.items():
+        with suppress(NameError, AttributeError):  # imported only for type checkers
+            hint = evaluate(function, {name: call.signature.parameters[name].annotation})[name]
+            if get_origin(hint) is type:
+                given.update(dict.fromkeys(get_args(hint), value))
+    return given
+
+
 def format_of(annotation: Any) -> TypedFormat:
     """Return the format for a type. Raises ConfigError if that is unusable."""
+    try:
+        return _cached_format(annotation)
+    except TypeError:  # the metadata of an Annotated need not be hashable
+        return _cached_format.__wrapped__(annotation)
 
+
+@lru_cache(_MAX_FORMATS)
+def _cached_format(annotation: Any) -> TypedFormat:
     def value() -> None: ...
 
     value.__qualname__, value.__annotations__ = "the value", {"return": annotation}
@@ -49,7 +94,19 @@ def format_of(annotation: Any) -> TypedFormat:
 
 def explain(error: ValueError) -> str:
     """Summarize why a format rejected a value."""
-    import_extra("pydantic", "typed")
-    from telha_queue.worker.codecs import typed_format
+    summary: str = _typed_modules().typed_format.explain(error)
+    return summary
 
-    return typed_format.explain(error)
+
+def fields_of(value: object) -> dict[str, Any] | None:
+    """Return the declared fields of a model, a dataclass or a named tuple, or None for any other value."""
+    return None if isinstance(value, type) else _typed_modules().typed_equality.fields_of(value)
+
+
+@cache
+def _typed_modules() -> Any:
+    """Import pydantic on first use, since operators' commands read workflows without it."""
+    import_extra("pydantic", "typed")
+    import telha_queue.worker.codecs.typed_format
+
+    return telha_queue.worker.codecs

@@ -2,19 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
 from telha_queue.config import SIGNAL_KIND
 from telha_queue.errors import ConfigError, InvalidArgument
 from telha_queue.facade import arguments as check
-from telha_queue.job import Exact, JobRecord, JobState
-from telha_queue.queue import MAX_LIST
+from telha_queue.job import Exact, JobRecord, JobState, position_at
 from telha_queue.worker import BadPayload, Job
-from telha_queue.workflows.control import RECHECK_SECS, oldest_signal, wake_after
-from telha_queue.workflows.replay import Replay, StepMismatch
+from telha_queue.workflows.control import RECHECK_SECS, is_signal_to, oldest_signal, wake_after
+from telha_queue.workflows.inputs import value_digest
+from telha_queue.workflows.replay import InvalidStep, Replay
 from telha_queue.workflows.rows import MAX_NAME_BYTES
-from telha_queue.workflows.steps import Step, encode_step
+from telha_queue.workflows.steps import Step
 from telha_queue.workflows.values import explain, format_of
 
 if TYPE_CHECKING:
@@ -22,8 +23,9 @@ if TYPE_CHECKING:
 
 MAX_SIGNALS = 32
 """In one wait."""
-_END_BYTES = 32
-"""What `ended_at` adds to a step's row."""
+_PAGE_JOBS = 100
+_CLOCK_MARGIN_US = 60_000_000
+"""On PostgreSQL, each producer estimates the time of its jobs."""
 
 
 def sleep(replay: Replay, name: str, secs: float) -> None:
@@ -31,40 +33,65 @@ def sleep(replay: Replay, name: str, secs: float) -> None:
     step = replay.begin("sleep", name)
     if step.ended_at is None:
         with replay.halting():
-            until = step.until or step.started_at + check.duration_us("secs", secs)
+            until = step.until or deadline_of(step, "secs", secs)
             step = step._replace(until=until)
             if (remaining_us := until - replay.queue.now_us()) > 0:
                 replay.suspend(step, remaining_us / 1_000_000)
             replay.end(step)
 
 
-def wait(
-    replay: Replay, name: str, signals: Sequence[str], value_type: Any, timeout_secs: float | None
-) -> tuple[str, Any] | None:
-    """See `Flow.wait_any`."""
-    step = replay.begin("wait", name)
-    is_replayed = step.ended_at is not None
+def deadline_of(step: Step, parameter: str, secs: float) -> int:
+    """Return the time that is `secs` after the start of a step. A time that has passed means now."""
+    return step.started_at + (0 if isinstance(secs, int | float) and secs < 0 else check.duration_us(parameter, secs))
+
+
+def digest_of(name: str, signals: Sequence[str]) -> str:
+    """Return the digest of a wait's input."""
+    return "" if signals == [name] else value_digest(signals)
+
+
+def wait(replay: Replay, name: str, signals: Sequence[str], value_type: Any, timeout_secs: float | None) -> Step:
+    """Return the stored step of `Flow.wait_any`."""
+    step = replay.begin("wait", name, digest_of(name, signals))
+    if step.ended_at is not None:
+        return step
     with replay.halting():
-        value_format, key = _signal_format(value_type), None
-        if not is_replayed:
-            if not step.signals and timeout_secs is not None:
-                step = step._replace(until=step.started_at + check.duration_us("timeout_secs", timeout_secs))
-            step, key = _receive(replay, step._replace(signals=_check_signals(signals)))
+        value_format = _signal_format(value_type)
+        if not step.signals and timeout_secs is not None:
+            step = step._replace(until=deadline_of(step, "timeout_secs", timeout_secs))
+        step, key = _receive(replay, step._replace(signals=_check_signals(signals)))
         try:
-            if key is not None and len(encode_step(step)) + _END_BYTES > replay.queue.config.max_payload_bytes:
-                raise ValueError("it is too large to store")
-            received = None if step.received is None else (step.received, value_format.decode(step.value))
+            step = step if key is None else _with_defaults(replay, step, value_format)
         except ValueError as error:
             problem = f"the value of signal {step.received!r} is invalid: {explain(error)}"
-            if is_replayed:
-                raise StepMismatch(problem) from None
         else:
-            if not is_replayed:
-                replay.end(step, key)
-            return received
+            return replay.end(step, key)
     failure = BadPayload(f"{problem}; send another, and retry the workflow")
     replay.fail(step._replace(received=None, value=b""), failure, key)
     raise failure
+
+
+def _with_defaults(replay: Replay, step: Step, value_format: TypedFormat) -> Step:
+    """Validate a signal, and add the defaults that could differ between runs. Raises ValueError."""
+    value = value_format.decode(step.value)
+    with suppress(Exception):  # a type that can only be decoded, such as a secret, is stored as it was sent
+        if replay.fits(completed := step._replace(value=value_format.encode(value))):
+            return completed
+    if not replay.fits(step):
+        raise ValueError("it is too large to store")
+    return step
+
+
+def received(replay: Replay, step: Step, value_type: Any) -> tuple[str, Any] | None:
+    """Return the name and value of the signal that ended a stored wait, or None after a timeout."""
+    if step.received is None:
+        replay.raise_stored(step)
+        return None
+    try:
+        value_format = _signal_format(value_type)
+    except InvalidArgument as error:
+        replay.halt(InvalidStep(f"step {step.name!r}: {error}"))
+    return step.received, replay.value_of(step, value_format)
 
 
 def _signal_format(value_type: Any) -> TypedFormat:
@@ -85,29 +112,41 @@ def _check_signals(signals: Sequence[str]) -> tuple[str, ...]:
 def _receive(replay: Replay, step: Step) -> tuple[Step, bytes | None]:
     """Return the step with its signal and that signal's key, or without one after a timeout. Otherwise suspend."""
     workflow, now_us = replay.job.record, replay.queue.now_us()
-    # First, because a signal's job ends after it has stored the signal.
-    undelivered = _undelivered(replay.job, step.until) if step.until is not None and step.until <= now_us else None
-    if (signal := oldest_signal(replay.rows, step)) is not None:
-        name, key, value = signal
-        return step._replace(received=name, value=value), key
+    signal, undelivered = oldest_signal(replay.rows, step), None
+    sent_by_us = step.until if signal is None else signal.sent_at
+    if sent_by_us is not None and (signal is not None or sent_by_us <= now_us):
+        undelivered = next(_undelivered(replay.job, sent_by_us), None)
+        signal = oldest_signal(replay.rows, step)  # an earlier one may have been delivered meanwhile
     if undelivered is not None:
         replay.suspend(step, RECHECK_SECS, [wake_after(workflow, [undelivered.job_id])])
+    if signal is not None:
+        return step._replace(received=signal.name, value=signal.value), signal.key
     remaining_secs = RECHECK_SECS if step.until is None else (step.until - now_us) / 1_000_000
     if remaining_secs > 0:
         replay.suspend(step, min(remaining_secs, RECHECK_SECS), [wake_after(workflow)])
     return step, None
 
 
-def _undelivered(job: Job, until: int) -> JobRecord | None:
-    """Return an unfinished job that may carry a signal sent to this workflow by the deadline."""
-    kind, job_id = Exact(SIGNAL_KIND), str(job.job_id).encode()
-    counts = job.queue.counts(job.scope, kind)
-    for state in (JobState.PENDING, JobState.LEASED):
-        limit = min(counts[state], MAX_LIST)  # a longer page would scan the whole backlog
-        oldest = job.queue.list(job.scope, state=state, kinds=kind, limit=limit) if limit else []
-        in_time = [sender for sender in oldest if sender.created_at <= until]
-        if len(in_time) == MAX_LIST:
-            return in_time[-1]
-        if own := next((sender for sender in in_time if job_id in sender.payload.lower()), None):
-            return own
-    return None
+def _undelivered(job: Job, sent_by_us: int) -> Iterator[JobRecord]:
+    """Yield the jobs that have yet to store a signal that was sent to this workflow by a time."""
+    for state in (JobState.LEASED, JobState.PENDING, JobState.LEASED):  # a job can move either way between two reads
+        counts = job.queue.counts(job.scope, Exact(SIGNAL_KIND))
+        if not counts[JobState.PENDING] + counts[JobState.LEASED]:
+            return
+        for sender in _urgent_jobs(job, state, sent_by_us) if counts[state] else ():
+            is_postponed = sender.not_before is not None and not sender.lease_generation  # by its producer
+            if sender.durable_continuation is None and not is_postponed and is_signal_to(sender, job.job_id):
+                yield sender
+
+
+def _urgent_jobs(job: Job, state: JobState, until_us: int) -> Iterator[JobRecord]:
+    """Yield the jobs of priority 0 from the workflow's lifetime. With a kind filter, this could scan the backlog."""
+    since_us = max(job.record.created_at - _CLOCK_MARGIN_US, 0)
+    after = job.scope.key + bytes([state, 0]) + position_at(since_us)
+    while True:
+        page = job.queue.list(job.scope, state=state, limit=_PAGE_JOBS, after=after)
+        jobs = [each for each in page if each.priority == 0 and each.created_at <= until_us]
+        yield from jobs
+        if len(jobs) < _PAGE_JOBS:
+            return
+        after = jobs[-1].key

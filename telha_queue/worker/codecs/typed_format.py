@@ -8,10 +8,10 @@ from functools import cached_property, partial
 from types import NoneType, UnionType
 from typing import Any, Literal, Union, get_args, get_origin
 
-from pydantic import ConfigDict, TypeAdapter, ValidationError
+from pydantic import BaseModel, ConfigDict, TypeAdapter, ValidationError
 from typing_extensions import TypeAliasType, TypedDict
 
-from telha_queue.worker.codecs.typed_equality import Difference, find_difference
+from telha_queue.worker.codecs.typed_equality import SECRETS, Difference, find_difference
 from telha_queue.worker.codecs.typed_models import encode_models, find_withheld
 
 _CONFIG = ConfigDict(extra="forbid", ser_json_bytes="base64", val_json_bytes="base64", ser_json_inf_nan="strings")
@@ -43,9 +43,10 @@ class TypedFormat:
         # A class needs the alias, because its own adapter would accept no configuration.
         alias: Any = TypeAliasType("Value", annotation)
         self._alias = alias
+        self.annotation = annotation
         adapter: TypeAdapter[Any] = TypeAdapter(alias, config=_CONFIG)
         adapter.rebuild()  # raises for an undefined name in a field's annotation
-        self.decode: Callable[[bytes], Any] = adapter.validator.validate_json
+        self.decode: Callable[..., Any] = adapter.validator.validate_json
         self._validate = adapter.validator.validate_python
         self._dump = adapter.serializer.to_json
         self._always_survives = always_survives
@@ -55,6 +56,8 @@ class TypedFormat:
         self._has_models = any(hasattr(node.get("cls"), "__pydantic_fields__") for node in nodes)
         self._has_unions = any(node.get("type") in ("union", "tagged-union") for node in nodes)
         self._copies_models = any("revalidate_instances" in node or "generic_origin" in node for node in nodes)
+        self.has_sets = any(node.get("type") in ("set", "frozenset") for node in nodes)
+        self.is_never_storable = annotation in SECRETS or _is_never_storable(adapter.core_schema)
 
     @classmethod
     def of_value(cls, annotation: Any) -> TypedFormat:
@@ -67,6 +70,13 @@ class TypedFormat:
         arguments = TypedDict("Arguments", annotations, total=False)  # type: ignore[misc]
         plain_names = {name for name, annotation in annotations.items() if _always_survives(annotation)}
         return cls(arguments, always_survives=len(plain_names) == len(annotations), plain_names=plain_names)
+
+    def decode_stored(self, encoded: bytes) -> Any:
+        """Like `decode`, for a value that was once valid: ignore the fields that have since been removed."""
+        try:
+            return self.decode(encoded)
+        except ValidationError:
+            return self.decode(encoded, extra="ignore")
 
     def encode(self, value: Any) -> bytes:
         """Validate and encode a value. Raises Changed if `decode` would not return it."""
@@ -145,6 +155,18 @@ def _always_survives(annotation: Any) -> bool:
     if origin is dict:
         return len(members) == 2 and members[0] is str and _always_survives(members[1])
     return annotation in _JSON_SCALARS or annotation in _STRING_SCALARS
+
+
+def _is_never_storable(schema: Mapping[str, Any]) -> bool:
+    """Whether every value has a function, a class, an arbitrary object, or a model of an unspecified class."""
+    if schema["type"] in ("callable", "is-subclass", "is-instance") or schema.get("cls") is BaseModel:
+        return True
+    if schema["type"] in ("model", "dataclass", "definitions") and not schema.get("custom_init"):
+        return _is_never_storable(schema["schema"])
+    if schema["type"] not in ("model-fields", "dataclass-args"):
+        return False
+    fields = schema["fields"].values() if isinstance(schema["fields"], dict) else schema["fields"]
+    return any(field.get("init", True) and _is_never_storable(field["schema"]) for field in fields)
 
 
 def _is_intact(encoded: bytes) -> bool:

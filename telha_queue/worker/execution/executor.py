@@ -89,7 +89,7 @@ class Executor:
         self._batch_of: dict[RunningJob, RunningBatch] = {}
         """The batch of each job whose timers may be running. An attribute of the job would form a cycle."""
         self._threads: ThreadPool[RunningJob] = ThreadPool(
-            "telha-task", concurrency, self._run_in_thread, self._on_idle
+            "telha-task", concurrency + (slots.spare is not None), self._run_in_thread, self._on_idle
         )
         self._loop = EventLoop(
             concurrency, self._call_async, self._finish_on_loop, self._abandon_coroutine, self._after_coroutines

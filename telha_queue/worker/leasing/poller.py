@@ -13,7 +13,7 @@ import time
 from collections.abc import Callable, Sequence
 from typing import Any, NamedTuple
 
-from telha_queue.config import MAX_KINDS
+from telha_queue.config import MAX_KINDS, WAKE_KIND
 from telha_queue.errors import (
     InvalidArgument,
     JobError,
@@ -44,6 +44,7 @@ POLL_INTERVAL_SECS = 30.0
 """Longest sleep between polls. An occasional poll is cheap and recovers from a missed wakeup."""
 _ERROR_RETRY_SECS = 1.0
 _LIMITS_REFRESH_SECS = 1.0
+_SPARE_POLL_SECS = 0.5
 _REFILL_WAIT_SECS = 0.05
 """The longest that outcomes wait for the poller's own lease, before they are written without a refill."""
 
@@ -93,6 +94,7 @@ class Poller:
         self._reaps = reaps
         self._scheduler = scheduler
         self._scheduled_at = self._limits_read_at = float("-inf")
+        self._spare_due_at = math.inf
         self._start_jobs = start
         self._leasing = threading.Lock()
         """Held from reading a share's capacity until the leased jobs have their slots."""
@@ -265,9 +267,24 @@ class Poller:
                 # Short jobs must not starve other shares or the scheduler. The next poll follows at once.
                 if not 0 < limit == count or (leased >= share.total and self._slots.version != version):
                     break
+        found_jobs |= self._fill_spare(unfilled)
         if self._batches is not None and (open_kinds := self._batches.open_kinds):
             unfilled.append(open_kinds)
         return found_jobs, self._union(unfilled) if unfilled else ()
+
+    def _fill_spare(self, unfilled: list[Sequence[Exact]]) -> bool:
+        """Look for wake jobs from time to time while no other share can lease them. Returns whether one was leased."""
+        spare, now = self._slots.spare, time.monotonic()
+        if spare is None or any(WAKE_KIND in kinds for kinds in unfilled):
+            self._spare_due_at = math.inf
+            return False
+        if now < self._spare_due_at:
+            self._spare_due_at = min(self._spare_due_at, now + _SPARE_POLL_SECS)
+            return False
+        limit, _, count = self._fill(spare)
+        if count < limit:
+            self._spare_due_at = now + _SPARE_POLL_SECS
+        return count > 0
 
     def _union(self, filters: list[Sequence[Exact]]) -> tuple[Exact, ...]:
         """Return the same tuple while the filters stay the same, so that the queue validates it once."""
@@ -297,15 +314,17 @@ class Poller:
         return {kind for limit in metered for kind in kinds_under(limit, self._scope, self._tasks)}
 
     def _sleep(self, unfilled_kinds: tuple[Exact, ...], ticket: int | None, version: int) -> None:
+        wait_secs = self._interval_secs() if self._spare_due_at == math.inf else _SPARE_POLL_SECS
         if not unfilled_kinds:
             if not self._must_stay_awake():
-                self._slots.wait_for_capacity(version, self._interval_secs())
+                self._slots.wait_for_capacity(version, wait_secs)
             return
         if ticket is None:
             return  # the next poll gets one
         # With lanes, a freed slot may also be due to another share's prefetched job.
         self._wakes_on_capacity = len(unfilled_kinds) < len(self._tasks) or len(self._slots.shares) > 1
-        wait_secs = self._interval_secs() if self._batches is None else self._batches.limit_wait(self._interval_secs())
+        if self._batches is not None:
+            wait_secs = self._batches.limit_wait(wait_secs)
         if self._recovery is not None:
             wait_secs = self._recovery.limit_wait(wait_secs)
         self._is_asleep = True

@@ -1,0 +1,116 @@
+"""Reads the stored steps of a resumed workflow a page at a time, and caches them for its next resumption."""
+
+from __future__ import annotations
+
+import os
+import threading
+from collections import OrderedDict, deque
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from itertools import islice
+
+from telha_queue.workflows.rows import Rows
+from telha_queue.workflows.steps import Step, decode_step
+
+PAGE_STEPS = 100
+MAX_CACHE_BYTES = 32 * 2**20
+"""Of all suspended workflows in a process."""
+MAX_WORKFLOW_BYTES = MAX_CACHE_BYTES // 4
+_STEP_BYTES = 500
+"""The memory of a decoded step, beyond the size of its row."""
+
+
+@dataclass
+class _Prefix:
+    """The first steps of a workflow. Their values stay encoded, so each run gets objects of its own."""
+
+    steps: list[Step] = field(default_factory=list)
+    size_bytes: int = _STEP_BYTES
+
+
+class _Cache:
+    """The least recently used prefix is evicted. A run takes its prefix out, so no two share one. Thread-safe."""
+
+    def __init__(self) -> None:
+        self.reset()
+
+    def reset(self) -> None:
+        self._lock = threading.Lock()
+        self._prefixes: OrderedDict[bytes, _Prefix] = OrderedDict()
+        self.size_bytes = 0
+
+    def take(self, key: bytes) -> _Prefix | None:
+        with self._lock:
+            if (prefix := self._prefixes.pop(key, None)) is not None:
+                self.size_bytes -= prefix.size_bytes
+            return prefix
+
+    def put(self, key: bytes, prefix: _Prefix) -> None:
+        with self._lock:
+            if self._prefixes.setdefault(key, prefix) is prefix:
+                self.size_bytes += prefix.size_bytes
+            while self.size_bytes > MAX_CACHE_BYTES:
+                self.size_bytes -= self._prefixes.popitem(last=False)[1].size_bytes
+
+
+cache = _Cache()
+os.register_at_fork(after_in_child=cache.reset)
+
+
+class History:
+    """The steps that one run has yet to replay."""
+
+    def __init__(self, rows: Rows) -> None:
+        self.ahead: deque[Step] = deque()
+        """The next steps; empty only if none is left. The last may be waiting. Only `pop` may remove the last."""
+        self.has_open_row = False
+        self._rows = rows
+        self._unread: Iterator[Step] = iter(())
+        self._prefix = _Prefix()
+        self._is_caching = True
+
+    def load(self) -> None:
+        """Read the first page. The cached steps are valid if the last is unchanged, since it names its lease."""
+        if (prefix := cache.take(self._rows.steps)) is not None:
+            row = self._rows.get(self._rows.step(prefix.steps[-1].number))
+            if row is not None and decode_step(row) == prefix.steps[-1]:
+                self._prefix = prefix
+                self.ahead.extend(prefix.steps)
+        self._unread = self._read(self.ahead[-1].number if self.ahead else 0)
+        self.ahead.extend(islice(self._unread, 1))
+
+    def pop(self) -> Step:
+        """Remove and return the next step. May block to read a page."""
+        step = self.ahead.popleft()
+        if not self.ahead:
+            size_bytes = 0
+            for each in islice(self._unread, PAGE_STEPS):
+                self.ahead.append(each)
+                if (size_bytes := size_bytes + len(each.value)) > MAX_WORKFLOW_BYTES:
+                    break
+        return step
+
+    def _read(self, after: int) -> Iterator[Step]:
+        for _, row in self._rows.scan(self._rows.steps, PAGE_STEPS, self._rows.step(after)):
+            step = decode_step(row)
+            if step.ended_at is None:
+                self.has_open_row = True
+                if step.type != "step":  # nothing of a failed step is stored, so a corrected deploy may replace it
+                    yield step._replace(error=None)
+                return
+            self.remember(step, len(row))
+            yield step
+
+    def remember(self, step: Step, row_bytes: int) -> None:
+        """Add the next stored step to those that will be cached, if they all fit."""
+        size_bytes = self._prefix.size_bytes + row_bytes + _STEP_BYTES
+        self._is_caching &= size_bytes <= MAX_WORKFLOW_BYTES
+        if self._is_caching:
+            self._prefix.steps.append(step)
+            self._prefix.size_bytes = size_bytes
+
+    def close(self, *, may_resume: bool) -> None:
+        """End the run. The cache gets a copy, because a thread of a cancelled async workflow may still add a step."""
+        if may_resume and self._prefix.steps:
+            cache.put(self._rows.steps, _Prefix([*self._prefix.steps], self._prefix.size_bytes))
+        self._unread = iter(())  # the generator refers to this object
