@@ -14,12 +14,12 @@ from bench.peers.__main__ import IN_MEMORY, file_system_of, log
 from bench.peers.adapters.postgresql import PostgreSQL
 from bench.peers.protocol import PeerFailed
 from bench.peers.server import stop_on_sigterm
-from bench.workflows import comparison, gather, sleeping
+from bench.workflows import comparison, gather, resumption, sleeping
 from bench.workflows.stores import DIRECTORY, POSTGRES
 from telha_queue import build_info
 
 PAGE = report.PAGE.with_name("workflows.md")
-BENCHMARKS = {"dbos": comparison.run, "sleeping": sleeping.run, "gather": gather.run}
+BENCHMARKS = {"dbos": comparison.run, "sleeping": sleeping.run, "gather": gather.run, "resumption": resumption.run}
 
 
 def main() -> int:
@@ -59,7 +59,7 @@ def _parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m bench.workflows", description=__doc__)
     parser.add_argument("--only", choices=BENCHMARKS, help="run one benchmark; do not update the docs")
     parser.add_argument("--quick", action="store_true", help="only check that the benchmarks run")
-    parser.add_argument("--postgres", action="store_true", help="also run sleeping and gather on PostgreSQL (slow)")
+    parser.add_argument("--postgres", action="store_true", help="also run the others on PostgreSQL (slow)")
     arguments = parse_with_folder(parser, "directory for the queues, on the disk to measure")
     if not arguments.quick and file_system_of(arguments.folder) in IN_MEMORY:
         parser.error(f"--folder {arguments.folder} is in memory, where fsync is a no-op; choose a directory on disk")

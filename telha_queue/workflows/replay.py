@@ -7,6 +7,7 @@ import threading
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from copy import copy
+from types import TracebackType
 from typing import TYPE_CHECKING, Any, NoReturn, TypeVar
 from uuid import UUID
 
@@ -46,6 +47,7 @@ POLL_SECS = 10
 """How often a workflow runs while a full backlog rejects its children, or the job that would wake it."""
 _EXPIRY_MARGIN_SECS = 1
 _MAX_ERROR_CHARACTERS = 1000
+_RUNTIME_MODULES = ("telha_queue.", "asyncio.", "concurrent.", "contextlib")
 DETERMINISM_HINT = "compute inputs only from the workflow's arguments and the values of its steps"
 
 
@@ -409,7 +411,7 @@ class Replay:
         """Unwind the function. The first reason becomes the outcome of the attempt."""
         if self._halt is None:
             self._halt = reason
-        raise Suspended().with_traceback(self._halt.__traceback__) from None
+        raise Suspended from None
 
     @contextmanager
     def halting(self) -> Iterator[None]:
@@ -436,8 +438,8 @@ class Replay:
             return value if reason is None else None
         if isinstance(reason, StepMismatch) and self._expected is not None:
             reason = ReplayDiffers(str(reason))
-        if isinstance(error, Suspended):  # its traceback leads through the function, and on to the reason's origin
-            reason.with_traceback(error.__traceback__)
+        if isinstance(error, Suspended):
+            _add_callers(reason, error)
         try:
             raise reason
         finally:
@@ -468,3 +470,14 @@ def _add_note(error: BaseException, note: str) -> None:
     """Unlike `add_note`, this works on a frozen dataclass."""
     with suppress(AttributeError):
         vars(error).setdefault("__notes__", []).append(note)
+
+
+def _add_callers(reason: BaseException, unwinding: Suspended) -> None:
+    """Start a traceback with the frames of the workflow's function, through which only Suspended has passed."""
+    callers, entry = [], unwinding.__traceback__
+    while entry is not None:
+        if not entry.tb_frame.f_globals.get("__name__", "").startswith(_RUNTIME_MODULES):
+            callers.append(entry)
+        entry = entry.tb_next
+    for each in reversed(callers):
+        reason.with_traceback(TracebackType(reason.__traceback__, each.tb_frame, each.tb_lasti, each.tb_lineno))

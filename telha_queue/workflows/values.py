@@ -40,7 +40,8 @@ def format_of_call(function: Callable[..., Any], args: tuple[Any, ...], kwargs: 
             given = _given_types(function, args, kwargs)
             types = tuple(given.get(each, each) for each in variables)
             found = format_of(types[0] if isinstance(found.annotation, TypeVar) else found.annotation[types])
-    if found.is_never_storable:
+    bound = found.annotation.__bound__ if isinstance(found.annotation, TypeVar) else None
+    if (format_of(bound) if isinstance(bound, type) else found).is_never_storable:
         raise ConfigError(f"JSON cannot restore a {short_repr(found.annotation)}; annotate a concrete type of data")
     if type(plain) is FunctionType and not variables:
         _formats_by_function[plain] = found

@@ -8,7 +8,7 @@ import pytest
 
 from bench.load import Options
 from bench.peers.protocol import PeerFailed
-from bench.workflows import comparison, gather, sleeping, stores, time_workflows
+from bench.workflows import comparison, gather, resumption, sleeping, stores, time_workflows
 from bench.workflows.stores import DIRECTORY, POSTGRES
 
 QUICK = Options(True, Path("/tmp"))  # short enough for a socket's path
@@ -20,7 +20,7 @@ def test_wrong_result_fails_the_run():
 
 
 @pytest.mark.matrix
-@pytest.mark.parametrize(("module", "rows"), [(comparison, 4), (sleeping, 5), (gather, 1)])
+@pytest.mark.parametrize(("module", "rows"), [(comparison, 4), (sleeping, 5), (gather, 1), (resumption, 4)])
 def test_benchmark_runs(module, rows):
     if module is comparison:
         pytest.importorskip("dbos", reason="the peers extra is not installed")

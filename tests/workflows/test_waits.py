@@ -11,7 +11,7 @@ import pytest
 from telha_queue import JobState
 from telha_queue.config import SIGNAL_KIND, WAKE_KIND
 from telha_queue.data import STEPS_FAMILY
-from telha_queue.errors import InvalidArgument, InvalidTransition, JobNotFound
+from telha_queue.errors import IdempotencyConflict, InvalidArgument, InvalidTransition, JobNotFound
 from telha_queue.testing import WorkerLost, run_due
 from telha_queue.worker import Worker
 from telha_queue.workflows import CONTROL_TASKS, send_signal, waits
@@ -246,3 +246,60 @@ def test_signal_survives_the_crashes_that_other_jobs_cause(make_queue, clock):
     queue.reap_expired()
     clock.advance(10)
     assert run.result() == 1
+
+
+@pytest.mark.parametrize("is_reaped", [False, True])
+def test_signal_waits_for_an_earlier_one_whose_worker_has_died(queue, clock, is_reaped):
+    run = Run(queue, lambda flow: [flow.wait("go"), flow.wait("go")])
+    run.run()
+    run.signal("go", 1)
+    lease = queue.lease_next(ACME, SIGNAL_KIND, worker_id="killed")
+    if is_reaped:
+        queue.fail(lease, "crashed")
+    run.signal("go", 2)
+    assert run.run().state is JobState.PENDING
+    if not is_reaped:
+        queue.release(lease)
+    clock.advance(10)
+    assert run.result() == [1, 2]
+
+
+def test_signal_that_its_producer_has_delayed_holds_up_no_other(queue):
+    run = Run(queue, waits_for_go)
+    deliver.options(delay_secs=DAY_SECS).enqueue(queue, ACME, str(run.job_id), "go", 1)
+    run.signal("go", 2)
+    assert run.result() == 2
+
+
+def test_signal_does_not_shorten_a_backoff(queue):
+    run = Run(queue, waits_for_go)
+    run.run()
+    run.function = lambda flow: flow.wait("renamed")
+    for _ in range(3):
+        run.signal("go")
+        assert run.run().attempts == 1
+
+
+@pytest.mark.parametrize("key", ["event", "x" * 255])
+def test_key_is_per_workflow_and_matches_one_of_release_0_2(queue, key):
+    runs = [Run(queue, lambda flow: [flow.wait("go"), flow.wait("go", timeout_secs=-1)]) for _ in range(3)]
+    deliver.options(idempotency_key=key).enqueue(queue, ACME, str(runs[0].job_id), "go", 1)
+    assert [run.signal("go", 1, idempotency_key=key).is_new for run in runs * 2] == [False, True, True] + [False] * 3
+    for run in runs:
+        with pytest.raises(IdempotencyConflict):
+            run.signal("go", 2, idempotency_key=key)
+    assert [run.result() for run in runs] == [[1, None]] * 3
+
+
+def test_release_0_2_can_repeat_a_signal(queue):
+    run = Run(queue, lambda flow: [flow.wait("go"), flow.sleep("late", -0.5), flow.wait("go", timeout_secs=0)])
+    run.signal("go", 1, idempotency_key="event")
+    deliver.options(idempotency_key="event").enqueue(queue, ACME, str(run.job_id), "go", 1)
+    assert run.result() == [1, None, None]
+
+
+def test_signal_has_any_type_of_an_argument(queue):
+    value = {date(2026, 1, 1): ([Review("ops", date(2026, 1, 2))], {b"\xff"}, float("inf"))}
+    run = Run(queue, lambda flow: flow.wait("go", dict[date, tuple[list[Review], set[bytes], float]]) == value)
+    run.signal("go", value)
+    assert run.result()

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import traceback
+from pathlib import Path
 from types import TracebackType
 from typing import NamedTuple
 
@@ -15,9 +16,7 @@ MAX_ERROR_CHARACTERS = 3500
 """Limit on the stored error text. An event in the job's trail holds at most 4 KiB."""
 _SUMMARY_CHARACTERS = 1000
 _MAX_EXCEPTIONS = 8
-_RUNTIME_DIRS = tuple(
-    os.path.join(os.path.dirname(os.path.dirname(__file__)), name, "") for name in ("app", "worker", "workflows")
-)
+_RUNTIME_DIRS = tuple(os.path.join(Path(__file__).parents[2], name, "") for name in ("app", "worker", "workflows"))
 
 
 class Done(NamedTuple):

@@ -1,0 +1,108 @@
+"""No stored value goes to another item: ordered sets, digests of inputs and the matching of children."""
+
+from dataclasses import dataclass
+from functools import partial
+from uuid import UUID
+
+import pytest
+
+from telha_queue import JobState
+from telha_queue.worker import JSON, task
+from telha_queue.workflows.children import child_key
+from telha_queue.workflows.inputs import call_digest, match_children, value_digest
+from telha_queue.workflows.ordered_sets import SetOrderer
+from tests.workflows.harness import ACME, Calls, Run, child
+
+echo = task("echo", codec=JSON, keeps_result=True)(lambda job, name: name)
+
+
+@dataclass(frozen=True)
+class Tagged:
+    tags: frozenset[str]
+
+
+def bills(calls, names):
+    return lambda flow: [flow.step("bill", calls, name) for name in names]
+
+
+@pytest.mark.parametrize("order", ["bac", "cba", "cda", "bcd"])
+def test_reordered_calls_run_nothing(queue, clock, order):
+    calls = Calls(c=[OSError()])
+    run = Run(queue, bills(calls, "abc"))
+    run.run()
+    run.function = bills(calls, order)
+    clock.advance(10)
+    assert "StepMismatch: the calls of step 'bill' are in another order" in run.run().last_error
+    assert calls == ["a", "b", "c"]
+
+
+def test_input_that_only_differs_is_a_warning(queue, clock, caplog):
+    def flow_function(flow):
+        for _ in range(3):
+            flow.step("poll", lambda client, job: None, object(), "same")
+            flow.step("stamp", int, clock())
+            flow.sleep("pause", 1)
+
+    run = Run(queue, flow_function)
+    for _ in range(3):
+        run.run()
+        clock.advance(1)
+    run.result()
+    assert "step 'stamp' has another input" in caplog.text
+    assert "poll" not in caplog.text
+
+
+def test_digest_is_fixed_and_ignores_only_order_and_objects():
+    assert call_digest(print, ("a", 1), {"b": [None]}) == "50d6b4073768b472"
+    assert call_digest(partial(print, "a"), (1,), {}) == call_digest(print, ("a", 1), {})
+    assert value_digest({UUID(int=1): {8, 0}, "b": object()}) == value_digest({"b": print, UUID(int=1): {0, 8}})
+    cycle = []
+    cycle.append(cycle)
+    values = [1, "1", b"1", {1}, {(1,): 1}, {(2,): 1}, Tagged(frozenset("a")), Tagged(frozenset("b")), "\ud800", cycle]
+    assert len({*map(value_digest, values)}) == len(values)
+
+
+def test_nested_and_derived_sets_are_ordered():
+    letters = "abcdefghij"
+    value = SetOrderer().apply({"plain": set(letters), "nested": [(Tagged(frozenset(letters)),)]})
+    plain, tags = value["plain"], value["nested"][0][0].tags
+    for each in plain, tags, plain - {"z"}, {"a"} | plain, tags.copy(), plain & tags:
+        assert "".join(each) == letters
+    assert (plain.pop(), hash(tags), repr(plain & {"c", "b"})) == ("a", hash(frozenset(letters)), "{'b', 'c'}")
+
+
+@pytest.mark.parametrize(
+    ("given", "stored", "indexes"),
+    [
+        ("cab", "abc", [1, 2, 0]),
+        ("aab", "aba", [0, 2, 1]),
+        ("xby", "abc", [0, 1, 2]),
+        ("cba", "a", [2, 0, 1]),
+        ("bx", "ab", None),
+    ],
+)
+def test_children_match_by_digest_and_then_by_position(given, stored, indexes):
+    assert match_children(given, stored) == indexes
+
+
+def test_reordered_children_get_their_own_results(queue, clock):
+    names = [str(number) for number in range(40)]
+    queue.set_limit("few", kinds="echo", waiting=15)
+    run = Run(queue, lambda flow: flow.gather("all", [child(echo, name) for name in names]) == names, echo)
+    while run.run().state is JobState.PENDING:
+        names.reverse()
+        clock.advance(10)
+    assert (run.result(), queue.counts(ACME, "echo")[JobState.COMPLETED]) == (True, 40)
+
+
+@pytest.mark.parametrize("name", ["b", "other"])
+def test_job_with_the_key_of_a_later_child_is_not_adopted(queue, clock, name):
+    queue.set_limit("few", kinds="echo", waiting=1)
+    run = Run(queue, lambda flow: flow.gather("all", [child(echo, "a"), child(echo, "b")]), echo)
+    run.run()
+    queue.set_limit("few", kinds="echo", waiting=9)
+    echo.options(idempotency_key=child_key(run.job_id, run.steps[0], 1), delay_secs=9999).enqueue(queue, ACME, name)
+    clock.advance(10)
+    assert "of another producer" in run.run().last_error
+    run.retry()
+    assert run.result() == ["a", "b"]
