@@ -12,14 +12,14 @@ from uuid import UUID
 
 from telha_queue.config import QueueConfig
 from telha_queue.engines.memory import MemoryEngine
-from telha_queue.errors import JobFailed, NotEnded
+from telha_queue.errors import NotEnded
 from telha_queue.facade import arguments as check
 from telha_queue.job import FINISHED_STATES, JobRecord
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.testing import ManualClock
 from telha_queue.worker.logs import current_job as running_record
-from telha_queue.workflows.replay import ReplayDiffers
+from telha_queue.workflows.replay_check import ReplayCheck
 
 
 class InlineQueue(Queue):
@@ -33,8 +33,7 @@ class InlineQueue(Queue):
         """Moves time without running jobs."""
         self._run = run
         self._run_lock = threading.Lock()
-        self._expected_actions: dict[UUID, str] | None = {} if replay else None
-        """See `Replay`."""
+        self._replay_check = ReplayCheck() if replay else None
 
     def run_due(self) -> list[JobRecord]:
         """Run the due jobs, including those that they enqueue, and return their records in order."""
@@ -68,15 +67,10 @@ class InlineQueue(Queue):
                 ticket = self.ready_ticket(None)
                 if not is_in_handler:  # nothing renews the handler's own lease
                     self.reap_expired()
-                records += [*map(_require_same_replay, self._run(self))]
+                records += (ran := self._run(self))
+                if self._replay_check is not None:
+                    self._replay_check.verify(ran)
                 if is_done() or self.now_us() >= deadline_us:
                     return records
                 due_us = self.next_due(None, None, ticket)
                 self.clock.set_us(deadline_us if due_us is None else min(due_us, deadline_us))
-
-
-def _require_same_replay(job: JobRecord) -> JobRecord:
-    """Fail the test even if it never reads this workflow's result."""
-    if job.dead_reason and (job.last_error or "").startswith(f"{ReplayDiffers.__name__}:"):
-        raise JobFailed(job.job_id, kind=job.kind, dead_reason=job.dead_reason, error=job.last_error)
-    return job

@@ -6,8 +6,9 @@ value without running. To wait, it releases the job; a signal, its children or t
 
 from telha_queue.workflows.children import ChildFailed, TaskSpec, child_of, parent_id
 from telha_queue.workflows.control import CONTROL_TASKS
-from telha_queue.workflows.flow import AsyncFlow, Flow, run_workflow, run_workflow_async
+from telha_queue.workflows.flow import AsyncFlow, Flow
 from telha_queue.workflows.replay import InvalidStep, StepMismatch
+from telha_queue.workflows.running import run_workflow, run_workflow_async
 from telha_queue.workflows.signals import send_signal
 from telha_queue.workflows.steps import Step, read_steps, retry_from
 

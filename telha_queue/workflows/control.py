@@ -73,6 +73,7 @@ def wake(job: Job, job_id: str) -> None:
         if step.error is None:
             cancel_children(job.queue, job.scope, parent, step)
     elif _GATHER_HEADER in job.headers and parent in job.record.depends_on and _find(job, job_id) is None:
+        # Read again above, because the purge may have come between the first two reads.
         cancel_children(job.queue, job.scope, parent, decode_step(job.headers[_GATHER_HEADER].encode()))
 
 

@@ -1,7 +1,7 @@
 """Stores a step's exception, so that a workflow that has handled it takes the same path when it resumes.
 
-An attribute is restored exactly or not at all. Restoring imports nothing and calls no `__init__`, so a row cannot make
-the worker run code of its choice.
+An attribute is restored exactly or not at all, but a member of `args` that is not data becomes its repr. Restoring
+imports nothing and calls no `__init__`, so a row cannot make the worker run code of its choice.
 """
 
 from __future__ import annotations
@@ -22,6 +22,7 @@ from types import BuiltinFunctionType, MemberDescriptorType, NoneType
 from typing import Any, NoReturn
 from uuid import UUID
 
+from telha_queue.errors import short_repr
 from telha_queue.worker.execution.outcome import error_message
 from telha_queue.workflows.values import fields_of, format_of
 
@@ -30,6 +31,7 @@ _MIN_CHARACTERS = 1000
 _MIN_MEMBERS = 8
 _MEMBER_BYTES = 256
 _MAX_ITEMS = 1000
+_MAX_INPUT_BYTES = 1000
 _MAX_DEPTH = 8
 _COLLECTIONS = (tuple, set, frozenset, dict)
 _TEXT_TYPES = (bytes, UUID, Decimal, date, datetime, time, timedelta, type(Path()))
@@ -43,7 +45,8 @@ def describe_error(error: BaseException, room_bytes: int = MAX_ERROR_BYTES, dept
     """Return an exception as JSON data of about `room_bytes` at most. docs/internals/format.md lists the fields."""
     classes = type(error).__mro__[:-2]
     members = error.exceptions if isinstance(error, BaseExceptionGroup) and depth < _MAX_DEPTH else ()
-    members = members[: max(room_bytes // _MEMBER_BYTES, _MIN_MEMBERS)]
+    if len(members) > (most := max(room_bytes // _MEMBER_BYTES, _MIN_MEMBERS)):  # `except*` must find every class
+        members = *members[:most], *{type(member): member for member in members[most:]}.values()
     room_bytes //= len(members) + 1
     description: dict[str, Any] = {
         "classes": [*map(_path_of, classes)],
@@ -53,7 +56,7 @@ def describe_error(error: BaseException, room_bytes: int = MAX_ERROR_BYTES, dept
         **{part: {} for part in ("attributes", "ids", "values")},
     }
     entries: list[tuple[str, str, Any]] = []
-    for name, value in _state_of(error):
+    for name, value in _state_of(error, room_bytes // 2, depth):
         with suppress(Exception):  # it cannot be stored
             if isinstance(value, int | float | str | None):
                 entries.append(("attributes", name, json.loads(json.dumps(value))))
@@ -67,7 +70,7 @@ def describe_error(error: BaseException, room_bytes: int = MAX_ERROR_BYTES, dept
     return description
 
 
-def _state_of(error: Any) -> Iterator[tuple[str, Any]]:
+def _state_of(error: Any, room_bytes: int, depth: int) -> Iterator[tuple[str, Any]]:
     """Yield the attributes, including those in slots, such as the `filename` of an OSError."""
     yield from (item for item in vars(error).copy().items() if not item[0].startswith("__"))
     if error.__cause__ is not None:
@@ -75,9 +78,12 @@ def _state_of(error: Any) -> Iterator[tuple[str, Any]]:
     if isinstance(error, BaseExceptionGroup):
         yield "message", error.message
     elif _is_validation_error(type(error)):
-        yield from [("title", error.title), ("errors", [*map(_storable_part, error.errors(include_url=False))])]
+        details = [*map(_storable_part, error.errors(include_url=False)[:_MAX_ITEMS])]
+        while details and not _fits(details, room_bytes, depth):
+            del details[len(details) // 2 :]
+        yield from [("title", error.title), ("errors", details)]
     else:
-        yield "args", error.args
+        yield "args", tuple(each if _fits(each, room_bytes, depth + 1) else short_repr(each) for each in error.args)
         for owner in type(error).__mro__:
             for name, slot in vars(owner).items():
                 # The `obj` of an AttributeError is unrelated to the error, and may be confidential.
@@ -89,12 +95,14 @@ def _state_of(error: Any) -> Iterator[tuple[str, Any]]:
 
 def _storable_part(detail: dict[str, Any]) -> dict[str, Any]:
     """Drop the input or the context of a validation error if it would keep the rest from being stored."""
-    kept = {"input": None}
-    for name, value in detail.items():
-        with suppress(Exception):
-            if len(json.dumps(_encode(value, _MAX_DEPTH // 2))) <= _MIN_CHARACTERS or name == "msg":
-                kept[name] = value
-    return kept
+    dropped = [name for name in ("input", "ctx") if not _fits(detail.get(name), _MAX_INPUT_BYTES, _MAX_DEPTH // 2)]
+    return {"input": None} | {name: value for name, value in detail.items() if name not in dropped}
+
+
+def _fits(value: object, room_bytes: int, depth: int) -> bool:
+    with suppress(Exception):
+        return len(json.dumps(_encode(value, depth))) <= room_bytes
+    return False
 
 
 def _encode(value: Any, depth: int) -> Any:
@@ -169,7 +177,7 @@ def rebuild_error(description: dict[str, Any]) -> Exception:
                 return _validation_error(cls, state.get("title", message), state.get("errors", []))
             if cls is _find(paths[0]) and not hasattr(cls, "__getattr__"):
                 error = _instantiate(cls, message, state, members)
-                if str(error) == message and repr(error):
+                if str(error)[: len(message) if len(message) >= _MIN_CHARACTERS else None] == message and repr(error):
                     return error
         with suppress(Exception):  # the class may be final
             return _instantiate(_substitute(cls, paths[0]), message, state | {"_stored_message": message}, members)

@@ -1,12 +1,11 @@
-"""`Flow` and `AsyncFlow`, through which a workflow's function runs its steps, and the handlers that call it."""
+"""`Flow` and `AsyncFlow`, through which a workflow's function runs its steps."""
 
 from __future__ import annotations
 
 import asyncio
 import inspect
-from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Sequence
 from typing import TYPE_CHECKING, Any, ParamSpec, TypeVar, overload
-from weakref import ref
 
 from telha_queue.errors import ConfigError
 from telha_queue.job import JobSpec
@@ -99,6 +98,9 @@ class Flow(_BaseFlow):
             except Exception as error:
                 replay.fail(step, error)
                 raise
+            except BaseException as error:
+                replay.abandon(error)
+                raise
             step = self._end_step(step, value_format, value)
         decoded: R = replay.value_of(step, value_format)
         return decoded
@@ -148,7 +150,7 @@ class Flow(_BaseFlow):
 
 
 class AsyncFlow(_BaseFlow):
-    """The `Flow` of an async workflow. Await each method before the next; none blocks the event loop."""
+    """The `Flow` of an async workflow. Await each step before the next; `added` and `removed` are not async."""
 
     @overload
     async def step(self, name: str, function: Callable[P, Awaitable[R]], /, *args: P.args, **kwargs: P.kwargs) -> R: ...
@@ -165,6 +167,10 @@ class AsyncFlow(_BaseFlow):
                 value = await _call(function, args, kwargs)
             except Exception as error:
                 await asyncio.to_thread(replay.fail, step, error)
+                raise
+            except BaseException as error:
+                if (task := asyncio.current_task()) and not task.cancelling():  # a timeout around a step is a mistake
+                    replay.abandon(error)
                 raise
             step = await asyncio.to_thread(self._end_step, step, value_format, value)
         return replay.value_of(step, value_format)
@@ -185,7 +191,7 @@ class AsyncFlow(_BaseFlow):
     async def wait(self, name: str, value_type: Any = Any, *, timeout_secs: float | None = None) -> Any: ...
     async def wait(self, name: str, value_type: Any = Any, *, timeout_secs: float | None = None) -> Any:
         """See `Flow.wait`."""
-        received = await AsyncFlow.wait_any(self, name, [name], value_type, timeout_secs=timeout_secs)
+        received = await self.wait_any(name, [name], value_type, timeout_secs=timeout_secs)
         return None if received is None else received[1]
 
     async def wait_any(
@@ -207,82 +213,21 @@ class AsyncFlow(_BaseFlow):
         return asyncio.to_thread(blocking, *args)
 
 
-def _tracked(method: Any) -> Any:
-    async def run(flow: _TrackedFlow, args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
-        try:
-            return await method(flow, *args, **kwargs)
-        finally:
-            del flow._unfinished[id(kwargs)]
-
-    def call(flow: _TrackedFlow, /, *args: Any, **kwargs: Any) -> Any:
-        coroutine = run(flow, args, kwargs)
-        flow._unfinished[id(kwargs)] = ref(coroutine), args, kwargs
-        return coroutine
-
-    run.__qualname__ = method.__qualname__  # for Python's own warning
-    return call
-
-
-class _TrackedFlow(AsyncFlow):
-    """Notices a call that is never awaited, which a coroutine function cannot do itself."""
-
-    def __init__(self, replay: Replay) -> None:
-        super().__init__(replay)
-        self._unfinished: dict[int, tuple[ref[Any], tuple[Any, ...], dict[str, Any]]] = {}
-
-    step, gather, sleep = map(_tracked, (AsyncFlow.step, AsyncFlow.gather, AsyncFlow.sleep))
-    wait, wait_any = map(_tracked, (AsyncFlow.wait, AsyncFlow.wait_any))
-
-    def _start(self, blocking: Callable[..., R], *args: Any) -> Awaitable[R]:
-        self._require_awaited(has_returned=False)
-        return super()._start(blocking, *args)
-
-    def _require_awaited(self, *, has_returned: bool) -> None:
-        for coroutine, args, kwargs in self._unfinished.values():
-            if has_returned or coroutine() is None:
-                name = args[0] if args else kwargs.get("name")
-                self._replay.halt(InvalidStep(f"step {name!r} was never awaited; put await before each step"))
-
-
 async def _call(function: Callable[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
     if inspect.iscoroutinefunction(function):
         value = function(*args, **kwargs)
     else:  # a future changes some exceptions, and never delivers StopIteration
-        value, error = await asyncio.to_thread(_outcome_of, function, *args, **kwargs)
+        value, error = await asyncio.to_thread(outcome_of, function, *args, **kwargs)
         if error is not None:
             raise error
     with ForkBoundary():
         return await value if inspect.isawaitable(value) else value
 
 
-def _outcome_of(function: Callable[..., Any], /, *args: Any, **kwargs: Any) -> tuple[Any, BaseException | None]:
+def outcome_of(function: Callable[..., Any], /, *args: Any, **kwargs: Any) -> tuple[Any, BaseException | None]:
+    """Return what a function returns and None, or None and what it raises."""
     try:
         with ForkBoundary():
             return function(*args, **kwargs), None
     except BaseException as error:  # noqa: BLE001  # the caller raises it
         return None, error
-
-
-def run_workflow(job: Job, function: Callable[..., R], arguments: Mapping[str, Any]) -> R | None:
-    """Call a workflow's function with a `Flow` and its arguments. Returns None if the job was released to wait."""
-    replay = Replay(job)
-    value: R | None = replay.conclude(*_outcome_of(function, Flow(replay), **replay.ordered(dict(arguments))))
-    return value
-
-
-async def run_workflow_async(job: Job, function: Callable[..., Awaitable[R]], arguments: Mapping[str, Any]) -> R | None:
-    """Like `run_workflow`, for an async function."""
-    replay = await asyncio.to_thread(Replay, job)
-
-    async def outcome() -> tuple[Any, BaseException | None]:
-        flow = _TrackedFlow(replay)
-        try:
-            with ForkBoundary():
-                returned = await function(flow, **replay.ordered(dict(arguments)))
-            flow._require_awaited(has_returned=True)
-        except BaseException as error:  # noqa: BLE001  # `conclude` raises it
-            return None, error
-        return returned, None
-
-    value: R | None = replay.conclude(*await outcome())
-    return value

@@ -152,7 +152,7 @@ class _Gather:
 
     @contextmanager
     def _starting(self, step: Step) -> Iterator[Transaction]:
-        """Open a transaction that starts children, and arranges to cancel them. They follow two other jobs in it."""
+        """Open a transaction that starts children, and arranges to cancel them."""
         with self._replay.writing(is_progress=True) as tx:
             tx.enqueue_many(self._parent.scope, [watch(self._parent, step)])
             self._replay.put_open(tx, step)
@@ -199,10 +199,11 @@ class _Gather:
                     tx.put(STEPS_FAMILY, prefix + members[0].to_bytes(4), b"".join(digests))
         except IdempotencyConflict as conflict:
             self._reject_foreign(conflict.job_id)
-        for child in tx.jobs[2:]:
+        children = tx.jobs[-len(positions) :]
+        for child in children:
             if not child.is_new:
                 self._reject_foreign(child.job_id)
-        return tx.jobs[2:]
+        return children
 
     def _reject_foreign(self, job_id: UUID) -> NoReturn:
         """End the workflow, because a producer that can read its children has taken the key of one."""

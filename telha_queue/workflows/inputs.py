@@ -11,6 +11,7 @@ from enum import Enum
 from functools import partial
 from hashlib import blake2b
 from pathlib import PurePath
+from types import MethodType
 from typing import Any
 from uuid import UUID
 
@@ -24,7 +25,7 @@ _new_hash = blake2b(digest_size=DIGEST_BYTES).copy
 def _plain_form(value: Any) -> Any:
     """Convert plain data that JSON lacks. Anything else, such as a client, becomes null."""
     if isinstance(value, (set, frozenset)):
-        return sorted(map(canonical, value))
+        return sorted(map(_text, value))
     if isinstance(value, (bytes, bytearray)):
         return blake2b(value).hexdigest()
     if isinstance(value, (UUID, Decimal, date, time, timedelta, PurePath, Enum)):
@@ -32,29 +33,36 @@ def _plain_form(value: Any) -> Any:
     return fields_of(value)
 
 
+# `json.dumps` would build this encoder on every call, which takes as long as a replayed step.
 # The arguments after `default` are the string encoder, indent, two separators, sort_keys, skipkeys and allow_nan.
 _encode: Callable[[Any, int], Sequence[str]] = json.encoder.c_make_encoder(  # type: ignore[attr-defined]
     None, _plain_form, json.encoder.encode_basestring_ascii, None, ":", ",", True, False, True
 )
 
 
+def _text(value: Any) -> str:
+    try:
+        return "".join(_encode(value, 0))
+    except TypeError:  # some dict has keys that JSON cannot hold or sort
+        members = fields_of(value) or value
+    parts = sorted(map(_text, members.items())) if isinstance(members, dict) else map(_text, members)
+    return f"[{','.join(parts)}]"
+
+
 def canonical(value: Any) -> str:
     """Return a text that is the same for equal plain data in every process and release."""
     try:
-        try:
-            return "".join(_encode(value, 0))
-        except TypeError:  # some dict has keys that JSON cannot hold or sort
-            members = fields_of(value) or value
-            parts = sorted(map(canonical, members.items())) if isinstance(members, dict) else map(canonical, members)
-            return f"[{','.join(parts)}]"
+        return _text(value)
     except Exception:  # noqa: BLE001  # a cycle, or an object that another thread is changing
         return "null"
 
 
 def call_digest(function: object, args: tuple[Any, ...], kwargs: Mapping[str, Any]) -> str:
-    """Return the digest of a call's plain-data arguments."""
+    """Return the digest of a call's plain-data arguments. The object of a method counts if it is immutable data."""
     if type(function) is partial:
         args, kwargs = function.args + args, {**function.keywords, **kwargs}
+    elif type(function) is MethodType and type(function.__self__).__hash__ not in (None, object.__hash__):
+        args = function.__self__, *args
     digest = _new_hash()
     digest.update(canonical((*args, kwargs) if kwargs else args).encode())
     return digest.hexdigest()

@@ -52,10 +52,15 @@ class OrderedSet(_Ordered, set[Any]):
     """A `set` in a workflow."""
 
     def pop(self) -> Any:
-        if not self:
-            return super().pop()
-        self.remove(member := min(set.__iter__(self), key=sort_key))
-        return member
+        """Remove the lowest member. Members that are added between two calls come after those already present."""
+        waiting = vars(self).setdefault("_waiting", deque())
+        while self:
+            if not waiting:
+                waiting.extend(self)
+            if (member := waiting.popleft()) in self:
+                self.remove(member)
+                return member
+        return super().pop()
 
 
 class OrderedFrozenSet(_Ordered, frozenset[Any]):

@@ -9,7 +9,6 @@ from contextlib import contextmanager, suppress
 from copy import copy
 from types import TracebackType
 from typing import TYPE_CHECKING, Any, NoReturn, TypeVar
-from uuid import UUID
 
 from telha_queue.config import MAX_SECS
 from telha_queue.data import STEPS_FAMILY
@@ -31,10 +30,11 @@ from telha_queue.workflows.failures import (
 from telha_queue.workflows.history import PAGE_STEPS, History
 from telha_queue.workflows.inputs import value_digest
 from telha_queue.workflows.ordered_sets import SetOrderer
+from telha_queue.workflows.replay_check import ReplayCheck
 from telha_queue.workflows.rows import MAX_NAME_BYTES, Rows, batches
 from telha_queue.workflows.steps import Step, decode_step, encode_step
 from telha_queue.workflows.values import explain
-from telha_queue.workflows.versions import Declarations, contradict_name
+from telha_queue.workflows.versions import Declarations, differs_in_0_2
 
 if TYPE_CHECKING:
     from telha_queue.worker.codecs.typed_format import TypedFormat
@@ -62,16 +62,12 @@ class InvalidStep(Permanent):
     """A step cannot run as written, or its value cannot be stored. The workflow dies, and cannot catch this."""
 
 
-class ReplayDiffers(Permanent):
-    """Under `App.testing(replay=True)`, a resumed workflow did not do what it had done before."""
-
-
 class Suspended(BaseException):
     """Unwinds the function of a workflow whose run has halted. `except Exception` does not catch it."""
 
 
 class Replay:
-    """The state of one run. Its methods may block, except `take`.
+    """The state of one run. Its methods may block, unless they say otherwise.
 
     A step is `begin`, and then, unless it is stored, one of `end`, `fail` and `suspend`. Anything but a step's own
     final error *halts* the run: that call and every later one raise Suspended, and `conclude` raises the reason. The
@@ -88,6 +84,7 @@ class Replay:
         self._last_number = 0
         self._beginning = threading.Lock()
         self._active: str | None = None
+        self._abandoned: BaseException | None = None
         self._skipped: Step | None = None
         """A step that was waiting when a deploy removed it."""
         self._failed: tuple[Step, Exception] | None = None
@@ -101,8 +98,7 @@ class Replay:
         self._has_ordered_sets = self._has_stored = self._has_warned = False
         self._progress: tuple[float, str | None] | None = None
         self._is_progress_due = False
-        self._expected: dict[UUID, str] | None = getattr(self.queue, "_expected_actions", None)
-        """Under `App.testing(replay=True)`, what each interrupted workflow was about to do."""
+        self._check: ReplayCheck | None = getattr(self.queue, "_replay_check", None)
         if job.record.lease_generation > 1:
             if (rewind := self.rows.get(self.rows.rewind)) is not None:
                 self._discard_from(int.from_bytes(rewind))
@@ -142,7 +138,7 @@ class Replay:
                     self._skipped = step
 
     def take(self, step_type: str, name: str, digest: str = "") -> Step | None:
-        """Like `begin`, for a step that is in memory, has completed and matches. Otherwise return None."""
+        """Like `begin`, for a step that is in memory, has completed and matches; otherwise None. Does not block."""
         ahead = self._ahead
         if len(ahead) > 1 and self._halt is None:
             step = ahead[0]
@@ -160,10 +156,12 @@ class Replay:
             if self._halt is not None:
                 raise Suspended
             check.name("a step's name", name, MAX_NAME_BYTES)
+            if self._abandoned is not None:
+                raise self._abandoned
             if self._active is not None:
                 raise InvalidStep(
                     f"step {name!r} cannot start, because {self._active!r} has not ended; "
-                    "steps run one at a time, so use gather for parallel work, and put timeouts inside a step"
+                    "steps run one at a time, so use flow.gather for parallel work, and put timeouts inside a step"
                 )
             if self.job.lost:
                 raise Released("the lease has ended")
@@ -182,7 +180,7 @@ class Replay:
             self._displaced[name, step.input] = step.number
             self._strays.add((name, digest))
             self._reject_reordering(name, step.input if (name, step.input) in self._strays else digest)
-            self._warn(f"{step_type} {name!r} has another input than when it was stored as step {step.number}")
+            self._report(f"{step_type} {name!r} has a different input than when it was stored as step {step.number}")
         return self._pop()
 
     def _pop(self) -> Step:
@@ -196,14 +194,14 @@ class Replay:
     def _create(self, step_type: str, name: str, digest: str) -> Step:
         self._reject_reordering(name, digest)
         self._store_failure()
-        self._check_replay(f"reached {step_type} {name!r}" + (digest and f" with input {digest}"))
+        self._check_replay(f"reached {step_type} {name!r}", digest)
         if self.job._task.limits.is_stopping:
             self._release()
         number, declared = self._last_number + 1, tuple(self._declarations.since(self._last_number))
         if self._skipped is not None:
             cancel_children(self.queue, self.job.scope, self.job.job_id, self._skipped)
             number, self._skipped = self._skipped.number + 1, None  # a waiting gather may own rows
-        excludes = self._has_ordered_sets or contradict_name(declared, name)
+        excludes = self._has_ordered_sets or differs_in_0_2(declared, name)
         return Step(
             number, step_type, name, self.queue.now_us(), input=digest, declared=declared, excludes_0_2=excludes
         )
@@ -222,20 +220,19 @@ class Replay:
             "restore the earlier code, or declare the change with flow.added or flow.removed"
         )
 
-    def _warn(self, difference: str) -> None:
-        if self._expected is not None:
-            raise ReplayDiffers(f"{difference}; {DETERMINISM_HINT}")
+    def _report(self, difference: str) -> None:
+        if self._check is not None:
+            raise self._check.failure(self.job.job_id, difference)
         if not self._has_warned:
             self._has_warned = True
             log.warning("workflow %s (%s): %s; %s", self.job.job_id, self.job.kind, difference, DETERMINISM_HINT)
 
-    def _check_replay(self, action: str) -> None:
+    def _check_replay(self, action: str, digest: str = "") -> None:
         """In a test, compare the function's next action with that of the last run, and interrupt it after a step."""
-        if self._expected is not None:
-            if (expected := self._expected.pop(self.job.job_id, action)) != action:
-                self._warn(f"after step {self._last_number}, the workflow {expected}, but once resumed it {action}")
+        if self._check is not None:
+            self._check.compare(self.job.job_id, action, digest)
             if self._has_stored:
-                self._expected[self.job.job_id] = action
+                self._check.expect(self.job.job_id, action, digest)
                 self._release()
 
     def value_of(self, step: Step, value_format: TypedFormat) -> Any:
@@ -291,24 +288,28 @@ class Replay:
             if self._is_retried(error):
                 self.halt(error)
             description = describe_error(error, min(MAX_ERROR_BYTES, self.queue.config.max_payload_bytes // 4))
-            for name, value in stored_attributes(description).items():
-                self._order_attribute(error, name, value)
+            self._order_attributes(error, description)
             self._active, self._failed = None, (step._replace(exception=description), error)
             self._last_number = step.number
 
-    def _order_attribute(self, error: Exception, name: str, stored: object) -> None:
-        """Replace an attribute that has sets with its stored form. Any other already equals that."""
-        orderer = SetOrderer()
-        ordered = orderer.apply(stored)
-        if orderer.has_found:
-            self._has_ordered_sets = True
-            with suppress(AttributeError):
-                object.__setattr__(error, name, ordered)
+    def abandon(self, reason: BaseException) -> None:
+        """Record that the running step has raised SystemExit or the like, which any further step raises again."""
+        self._abandoned = reason
+
+    def _order_attributes(self, error: Exception, description: dict[str, Any]) -> None:
+        """Replace each attribute that has sets with its stored form. The others already equal theirs."""
+        for name, stored in stored_attributes(description).items():
+            orderer = SetOrderer()
+            ordered = orderer.apply(stored)
+            if orderer.has_found:
+                self._has_ordered_sets = True
+                with suppress(AttributeError):
+                    object.__setattr__(error, name, ordered)
 
     def _is_retried(self, error: Exception) -> bool:
         """Whether the worker's rules name the error as transient, and the job would get another attempt."""
         limits = self.job._task.limits
-        rules = copy(limits.rules)
+        rules = copy(limits.rules)  # a subclass may have its own constructor, so `extended` will not do
         object.__setattr__(rules, "unknown", "dead")
         outcome = classify_exception(error, rules)
         max_attempts = self.job.record.max_attempts or limits.default_max_attempts or self.queue.config.max_attempts
@@ -331,8 +332,7 @@ class Replay:
                     f"step {step.name!r} raised {missing}, which this process does not define; "
                     "keep the class available under that name, and import its module"
                 ) from None
-            for name, value in stored_attributes(step.exception).items():
-                self._order_attribute(error, name, value)
+            self._order_attributes(error, step.exception)
         _add_note(error, f"in step {step.name!r}")
         self._handled.append((step, error))
         raise error
@@ -436,8 +436,8 @@ class Replay:
         self.job._progress_filter = None
         if reason is None or isinstance(reason, Suspended):
             return value if reason is None else None
-        if isinstance(reason, StepMismatch) and self._expected is not None:
-            reason = ReplayDiffers(str(reason))
+        if isinstance(reason, StepMismatch) and self._check is not None:
+            reason = self._check.failure(self.job.job_id, str(reason).partition("; ")[0])
         if isinstance(error, Suspended):
             _add_callers(reason, error)
         try:
@@ -452,12 +452,10 @@ class Replay:
             if isinstance(error, AttributeError) and error.obj is handled:
                 _add_note(error, f"that attribute could not be stored; catch the error inside step {step.name!r}")
         self._restore_progress()
-        if self._expected is not None and not (self.job.is_completed or self.job._released):
+        if self._check is not None and not (self.job.is_completed or self.job._released):
             if error is None:
                 self._store_failure()
-            self._check_replay(
-                f"returned value {value_digest(value)}" if error is None else f"raised {summarize(error)}"
-            )
+            self._check_replay("returned" if error is None else f"raised {summarize(error)}", value_digest(value))
         for step, handled in self._handled:
             if handled is error:  # every further attempt would end the same way
                 raise Permanent(

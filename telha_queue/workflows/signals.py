@@ -6,6 +6,7 @@ import json
 from collections import deque
 from collections.abc import Mapping
 from contextlib import suppress
+from dataclasses import is_dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 from uuid import UUID
@@ -27,7 +28,7 @@ from telha_queue.worker import JSON
 from telha_queue.workflows.control import deliver, is_signal_to, signal_key
 from telha_queue.workflows.ordered_sets import sort_key
 from telha_queue.workflows.rows import MAX_NAME_BYTES
-from telha_queue.workflows.values import explain, format_of
+from telha_queue.workflows.values import explain, fields_of, format_of
 
 if TYPE_CHECKING:
     from telha_queue.render.source import Source
@@ -84,6 +85,8 @@ def _as_json_data(value: Any) -> Any:
     with suppress(InvalidArgument):  # JSON data needs no pydantic
         JSON.encode_result(value)
         return value
+    if is_dataclass(value) and getattr(value, "__parameters__", None):  # its class omits the types of its fields
+        value = fields_of(value)
     if isinstance(value, Mapping):
         return {_as_json_data(key): _as_json_data(member) for key, member in value.items()}
     if isinstance(value, (set, frozenset)):  # a repeated send must have the same payload

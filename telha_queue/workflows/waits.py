@@ -74,8 +74,8 @@ def wait(replay: Replay, name: str, signals: Sequence[str], value_type: Any, tim
 def _with_defaults(replay: Replay, step: Step, value_format: TypedFormat) -> Step:
     """Validate a signal, and add the defaults that could differ between runs. Raises ValueError."""
     value = value_format.decode(step.value)
-    with suppress(Exception):  # a type that can only be decoded, such as a secret, is stored as it was sent
-        if replay.fits(completed := step._replace(value=value_format.encode(value))):
+    with suppress(Exception):  # serializers are user code
+        if replay.fits(completed := step._replace(value=value_format.with_defaults(step.value, value))):
             return completed
     if not replay.fits(step):
         raise ValueError("it is too large to store")

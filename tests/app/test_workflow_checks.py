@@ -34,10 +34,16 @@ def app():
 @pytest.mark.parametrize(
     ("body", "message"),
     [
-        (lambda flow, count: flow.step("a", int, count), "step 'a' has another input"),
+        (lambda flow, count: flow.step("a", int, count), "step 'a' has a different input"),
         (lambda flow, count: flow.step(f"a{count}", int), "its stored step 1 is step 'a0'"),
-        (lambda flow, count: flow.step("a", int) + count, "but once resumed it returned"),
-        (lambda flow, count: [flow.step("a", int), flow.step("b", int, min(count, 1))], "reached step 'b' with input"),
+        (
+            lambda flow, count: flow.step("a", int) + count,
+            "returned, but once resumed it did so with a different value",
+        ),
+        (
+            lambda flow, count: [flow.step("a", int), flow.step("b", int, min(count, 1))],
+            "reached step 'b', but once resumed",
+        ),
     ],
 )
 def test_difference_fails_the_test(app, body, message):

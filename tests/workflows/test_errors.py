@@ -11,7 +11,7 @@ from pathlib import Path
 from subprocess import CalledProcessError
 
 import pytest
-from pydantic import BaseModel, ValidationError, field_validator
+from pydantic import BaseModel, TypeAdapter, ValidationError, field_validator
 
 from telha_queue import JobState
 from telha_queue.worker import ErrorRules
@@ -96,7 +96,7 @@ def test_retried_error_has_the_frames_of_the_workflow_and_the_step(queue):
     error = Run(queue, catching(Calls(a=[ConnectionError("reset")]), [], is_async=False)).run().last_error
     assert error.index("in flow_function") < error.index("in __call__")
     assert "Suspended" not in error
-    assert error.splitlines()[2].endswith("in flow_function")
+    assert error.splitlines()[2].endswith("in handler")
 
 
 def test_catching_loop_ends_with_a_cancellation(queue):
@@ -168,3 +168,23 @@ def test_class_is_missing_unless_its_module_is_merely_not_loaded(path, is_missin
             rebuild_error(description)
     else:
         assert (type(rebuild_error(description)).__name__, "tabnanny" in sys.modules) == ("NannyNag", False)
+
+
+def test_what_fits_of_a_large_error_is_kept():
+    with pytest.raises(ValidationError) as caught:
+        TypeAdapter(list[int]).validate_python(["x"] * 600)
+    assert stored(caught.value).errors()[:50] == caught.value.errors()[:50]
+    assert stored(ValueError(42, print)).args == (42, repr(print))
+    assert stored(ExceptionGroup("many", [*map(ValueError, range(300)), KeyError()])).subgroup(KeyError)
+    assert str(stored(ValueError("x" * 9000))) == "x" * 9000
+
+
+def test_exit_in_a_step_is_not_masked_by_the_next_step(queue):
+    def flow_function(flow):
+        try:
+            flow.step("a", sys.exit, 3)
+        finally:
+            flow.step("cleanup", int)
+
+    record = Run(queue, flow_function).run()
+    assert (record.state, record.last_error[:13]) == (JobState.PENDING, "SystemExit: 3")

@@ -48,7 +48,7 @@ def test_input_that_only_differs_is_a_warning(queue, clock, caplog):
         run.run()
         clock.advance(1)
     run.result()
-    assert "step 'stamp' has another input" in caplog.text
+    assert "step 'stamp' has a different input" in caplog.text
     assert "poll" not in caplog.text
 
 
@@ -56,8 +56,9 @@ def test_digest_is_fixed_and_ignores_only_order_and_objects():
     assert call_digest(print, ("a", 1), {"b": [None]}) == "50d6b4073768b472"
     assert call_digest(partial(print, "a"), (1,), {}) == call_digest(print, ("a", 1), {})
     assert value_digest({UUID(int=1): {8, 0}, "b": object()}) == value_digest({"b": print, UUID(int=1): {0, 8}})
-    cycle = []
-    cycle.append(cycle)
+    assert call_digest(Tagged(frozenset("a")).__repr__, (), {}) == value_digest(Tagged(frozenset("a")))
+    cycle = {}
+    cycle.update({UUID(int=1): cycle, UUID(int=2): cycle})
     values = [1, "1", b"1", {1}, {(1,): 1}, {(2,): 1}, Tagged(frozenset("a")), Tagged(frozenset("b")), "\ud800", cycle]
     assert len({*map(value_digest, values)}) == len(values)
 

@@ -395,4 +395,4 @@ def test_concurrent_async_steps_are_rejected(queue):
             await flow.step("b", int)
 
     record = Run(queue, flow_function).run()
-    assert (record.dead_reason, "use gather for parallel work" in record.last_error) == ("not_retryable", True)
+    assert (record.dead_reason, "use flow.gather for parallel work" in record.last_error) == ("not_retryable", True)

@@ -4,9 +4,10 @@ import logging
 from contextlib import nullcontext, suppress
 from dataclasses import dataclass
 from datetime import date
-from uuid import uuid4
+from uuid import UUID, uuid4
 
 import pytest
+from pydantic import BaseModel, Field, SecretStr
 
 from telha_queue import JobState
 from telha_queue.config import SIGNAL_KIND, WAKE_KIND
@@ -303,3 +304,17 @@ def test_signal_has_any_type_of_an_argument(queue):
     run = Run(queue, lambda flow: flow.wait("go", dict[date, tuple[list[Review], set[bytes], float]]) == value)
     run.signal("go", value)
     assert run.result()
+
+
+def test_defaults_beside_a_secret_are_stored(queue, clock):
+    class Login(BaseModel):
+        token: SecretStr
+        id: UUID = Field(default_factory=uuid4)
+
+    seen = []
+    run = Run(queue, lambda flow: [seen.append(flow.wait("go", Login)), flow.sleep("pause", 1)])
+    run.signal("go", {"token": "x"})
+    run.run()
+    clock.advance(1)
+    run.result()
+    assert seen == [Login(token="x", id=seen[0].id)] * 2

@@ -9,6 +9,7 @@ from types import NoneType, UnionType
 from typing import Any, Literal, Union, get_args, get_origin
 
 from pydantic import BaseModel, ConfigDict, TypeAdapter, ValidationError
+from pydantic_core import from_json, to_json
 from typing_extensions import TypeAliasType, TypedDict
 
 from telha_queue.worker.codecs.typed_equality import SECRETS, Difference, find_difference
@@ -95,6 +96,15 @@ class TypedFormat:
                     return self._encode_verified(valid, self._dump_text_bytes)
             raise
 
+    def with_defaults(self, encoded: bytes, value: Any) -> bytes:
+        """Given JSON and its decoded value, return JSON that has the same value without calling a default factory."""
+        try:
+            return self.encode(value)
+        except ValueError:  # part of it can only be decoded, such as a secret
+            dumped = self._dump(value, by_alias=True, round_trip=True, warnings=False)
+            self._verify(value, completed := to_json(_merged(from_json(encoded), from_json(dumped))))
+            return completed
+
     @cached_property
     def _dump_text_bytes(self) -> Callable[..., bytes]:
         """Pydantic applies the outermost `ser_json_bytes` to what a serializer returns, as for `Base64Bytes`."""
@@ -133,6 +143,12 @@ def explain(error: ValueError, skipped_levels: int = 0) -> str:
         actual = "" if detail["type"] in ("missing", "json_invalid") else f" (got {type(detail['input']).__name__})"
         parts.append(_located(detail["loc"][skipped_levels:], detail["msg"] + actual))
     return "; ".join(parts)
+
+
+def _merged(given: Any, defaults: Any) -> Any:
+    if type(given) is type(defaults) is dict:
+        return defaults | {key: _merged(member, defaults.get(key)) for key, member in given.items()}
+    return [*map(_merged, given, defaults)] if type(given) is type(defaults) is list else given
 
 
 def _located(path: tuple[object, ...], message: str) -> str:

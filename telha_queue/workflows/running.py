@@ -1,0 +1,78 @@
+"""The handlers that call a workflow's function."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Awaitable, Callable, Mapping
+from typing import Any, TypeVar
+from weakref import ref
+
+from telha_queue.worker import Job
+from telha_queue.worker.execution.forks import ForkBoundary
+from telha_queue.workflows.flow import AsyncFlow, Flow, outcome_of
+from telha_queue.workflows.replay import InvalidStep, Replay
+
+R = TypeVar("R")
+
+
+def run_workflow(job: Job, function: Callable[..., R], arguments: Mapping[str, Any]) -> R | None:
+    """Call a workflow's function with a `Flow` and its arguments. Returns None if the job was released to wait."""
+    replay = Replay(job)
+    value: R | None = replay.conclude(*outcome_of(function, Flow(replay), **replay.ordered(dict(arguments))))
+    return value
+
+
+async def run_workflow_async(job: Job, function: Callable[..., Awaitable[R]], arguments: Mapping[str, Any]) -> R | None:
+    """Like `run_workflow`, for an async function."""
+    replay = await asyncio.to_thread(Replay, job)
+
+    async def outcome() -> tuple[Any, BaseException | None]:
+        flow = _TrackedFlow(replay)
+        try:
+            with ForkBoundary():
+                returned = await function(flow, **replay.ordered(dict(arguments)))
+            flow._require_awaited(has_returned=True)
+        except BaseException as error:  # noqa: BLE001  # `conclude` raises it
+            return None, error
+        return returned, None
+
+    value: R | None = replay.conclude(*await outcome())
+    return value
+
+
+def _tracked(method: Any) -> Any:
+    async def run(flow: _TrackedFlow, args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
+        try:
+            return await method(flow, *args, **kwargs)
+        finally:
+            del flow._unfinished[id(kwargs)]
+
+    def call(flow: _TrackedFlow, /, *args: Any, **kwargs: Any) -> Any:
+        coroutine = run(flow, args, kwargs)
+        flow._unfinished[id(kwargs)] = ref(coroutine), args, kwargs
+        return coroutine
+
+    run.__qualname__ = method.__qualname__  # for Python's own warning
+    return call
+
+
+class _TrackedFlow(AsyncFlow):
+    """Notices a call that is never awaited, which a coroutine function cannot do itself."""
+
+    def __init__(self, replay: Replay) -> None:
+        super().__init__(replay)
+        self._unfinished: dict[int, tuple[ref[Any], tuple[Any, ...], dict[str, Any]]] = {}
+        """By the id of each call's `kwargs`, which is the one new object that the coroutine can know."""
+
+    step, gather, sleep = map(_tracked, (AsyncFlow.step, AsyncFlow.gather, AsyncFlow.sleep))
+    wait, wait_any = map(_tracked, (AsyncFlow.wait, AsyncFlow.wait_any))
+
+    def _start(self, blocking: Callable[..., R], *args: Any) -> Awaitable[R]:
+        self._require_awaited(has_returned=False)
+        return super()._start(blocking, *args)
+
+    def _require_awaited(self, *, has_returned: bool) -> None:
+        for coroutine, args, kwargs in self._unfinished.values():
+            if has_returned or coroutine() is None:
+                name = args[0] if args else kwargs.get("name")
+                self._replay.halt(InvalidStep(f"step {name!r} was never awaited; put await before each step"))
