@@ -56,7 +56,7 @@ def describe_error(error: BaseException, room_bytes: int = MAX_ERROR_BYTES, dept
         **{part: {} for part in ("attributes", "ids", "values")},
     }
     entries: list[tuple[str, str, Any]] = []
-    for name, value in _state_of(error, room_bytes // 2, depth):
+    for name, value in _state_of(error, room_bytes * 7 // 8, depth):
         with suppress(Exception):  # it cannot be stored
             if isinstance(value, int | float | str | None):
                 entries.append(("attributes", name, json.loads(json.dumps(value))))
@@ -80,10 +80,10 @@ def _state_of(error: Any, room_bytes: int, depth: int) -> Iterator[tuple[str, An
     elif _is_validation_error(type(error)):
         details = [*map(_storable_part, error.errors(include_url=False)[:_MAX_ITEMS])]
         while details and not _fits(details, room_bytes, depth):
-            del details[len(details) // 2 :]
+            del details[len(details) * 3 // 4 :]
         yield from [("title", error.title), ("errors", details)]
     else:
-        yield "args", tuple(each if _fits(each, room_bytes, depth + 1) else short_repr(each) for each in error.args)
+        yield "args", tuple(_storable_argument(each, room_bytes, depth + 1) for each in error.args)
         for owner in type(error).__mro__:
             for name, slot in vars(owner).items():
                 # The `obj` of an AttributeError is unrelated to the error, and may be confidential.
@@ -91,6 +91,12 @@ def _state_of(error: Any, room_bytes: int, depth: int) -> Iterator[tuple[str, An
                     with suppress(AttributeError):
                         if (value := slot.__get__(error)) is not None or owner.__module__ != "builtins":
                             yield name, value
+
+
+def _storable_argument(value: object, room_bytes: int, depth: int) -> object:
+    if _fits(value, room_bytes, depth):
+        return value
+    return value[: max(room_bytes // 7, _MIN_CHARACTERS)] if isinstance(value, str) else short_repr(value)
 
 
 def _storable_part(detail: dict[str, Any]) -> dict[str, Any]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from collections import defaultdict, deque
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 from datetime import date, time, timedelta
 from decimal import Decimal
 from enum import Enum
@@ -62,9 +63,13 @@ def call_digest(function: object, args: tuple[Any, ...], kwargs: Mapping[str, An
     if type(function) is partial:
         args, kwargs = function.args + args, {**function.keywords, **kwargs}
     elif type(function) is MethodType and type(function.__self__).__hash__ not in (None, object.__hash__):
-        args = function.__self__, *args
+        with suppress(Exception):  # it has a mutable member
+            hash(function.__self__)
+            args = function.__self__, *args
+    if (text := canonical(arguments := (*args, kwargs) if kwargs else args)) == "null":
+        text = ",".join(map(canonical, arguments))
     digest = _new_hash()
-    digest.update(canonical((*args, kwargs) if kwargs else args).encode())
+    digest.update(text.encode())
     return digest.hexdigest()
 
 

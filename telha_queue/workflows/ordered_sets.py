@@ -51,6 +51,9 @@ class _Ordered:
 class OrderedSet(_Ordered, set[Any]):
     """A `set` in a workflow."""
 
+    def __reduce__(self) -> tuple[Any, ...]:
+        return type(self), ([*self],)
+
     def pop(self) -> Any:
         """Remove the lowest member. Members that are added between two calls come after those already present."""
         waiting = vars(self).setdefault("_waiting", deque())

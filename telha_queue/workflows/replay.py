@@ -303,6 +303,10 @@ class Replay:
             ordered = orderer.apply(stored)
             if orderer.has_found:
                 self._has_ordered_sets = True
+                if name == "args":  # a stored string may stand for an object
+                    ordered = [
+                        own if type(each) is str else each for own, each in zip(error.args, ordered, strict=False)
+                    ]
                 with suppress(AttributeError):
                     object.__setattr__(error, name, ordered)
 

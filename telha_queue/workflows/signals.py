@@ -85,8 +85,10 @@ def _as_json_data(value: Any) -> Any:
     with suppress(InvalidArgument):  # JSON data needs no pydantic
         JSON.encode_result(value)
         return value
-    if is_dataclass(value) and getattr(value, "__parameters__", None):  # its class omits the types of its fields
-        value = fields_of(value)
+    if is_dataclass(value) and getattr(value, "__parameters__", None):
+        with suppress(ValueError):
+            return json.loads(format_of(type(value)).encode(value))
+        value = fields_of(value)  # a generic class omits the types of its fields
     if isinstance(value, Mapping):
         return {_as_json_data(key): _as_json_data(member) for key, member in value.items()}
     if isinstance(value, (set, frozenset)):  # a repeated send must have the same payload

@@ -176,7 +176,7 @@ def test_what_fits_of_a_large_error_is_kept():
     assert stored(caught.value).errors()[:50] == caught.value.errors()[:50]
     assert stored(ValueError(42, print)).args == (42, repr(print))
     assert stored(ExceptionGroup("many", [*map(ValueError, range(300)), KeyError()])).subgroup(KeyError)
-    assert str(stored(ValueError("x" * 9000))) == "x" * 9000
+    assert str(stored(ValueError("x" * 40_000))) == "x" * 40_000
 
 
 def test_exit_in_a_step_is_not_masked_by_the_next_step(queue):

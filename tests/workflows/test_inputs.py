@@ -59,6 +59,7 @@ def test_digest_is_fixed_and_ignores_only_order_and_objects():
     assert call_digest(Tagged(frozenset("a")).__repr__, (), {}) == value_digest(Tagged(frozenset("a")))
     cycle = {}
     cycle.update({UUID(int=1): cycle, UUID(int=2): cycle})
+    assert call_digest(print, (cycle, 1), {}) != call_digest(print, (cycle, 2), {})
     values = [1, "1", b"1", {1}, {(1,): 1}, {(2,): 1}, Tagged(frozenset("a")), Tagged(frozenset("b")), "\ud800", cycle]
     assert len({*map(value_digest, values)}) == len(values)
 

@@ -309,6 +309,7 @@ def test_signal_has_any_type_of_an_argument(queue):
 def test_defaults_beside_a_secret_are_stored(queue, clock):
     class Login(BaseModel):
         token: SecretStr
+        salt: SecretStr = SecretStr("default")
         id: UUID = Field(default_factory=uuid4)
 
     seen = []

@@ -17,6 +17,8 @@ from telha_queue.worker.codecs.typed_models import encode_models, find_withheld
 
 _CONFIG = ConfigDict(extra="forbid", ser_json_bytes="base64", val_json_bytes="base64", ser_json_inf_nan="strings")
 _MAX_REPORTED_ERRORS = 3
+_MASK = "**********"
+"""What pydantic writes for a secret."""
 
 _JSON_SCALARS = (str, int, bool, NoneType)
 _STRING_SCALARS = (float, bytes)
@@ -147,7 +149,8 @@ def explain(error: ValueError, skipped_levels: int = 0) -> str:
 
 def _merged(given: Any, defaults: Any) -> Any:
     if type(given) is type(defaults) is dict:
-        return defaults | {key: _merged(member, defaults.get(key)) for key, member in given.items()}
+        unmasked = {key: member for key, member in defaults.items() if member != _MASK}
+        return unmasked | {key: _merged(member, defaults.get(key)) for key, member in given.items()}
     return [*map(_merged, given, defaults)] if type(given) is type(defaults) is list else given
 
 
