@@ -22,6 +22,7 @@ EXTRAS = {
     "worker/typed": "typed",
     "worker/codecs/typed": "typed",
     "worker/monitoring/tracing": "otel",
+    "workflows/failures": "typed",
 }
 DISTRIBUTIONS = {
     "django_tasks": "django-tasks",
