@@ -13,6 +13,7 @@ import weakref
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import closing, contextmanager, suppress
 from functools import partial
+from types import NoneType
 from typing import Any, TypeVar
 
 import psycopg
@@ -230,7 +231,7 @@ class Database:
     @property
     def is_borrowed(self) -> bool:
         """Whether that transaction is the application's, which may still roll back after the call returns."""
-        return type(self._thread.session) is Session
+        return not isinstance(self._thread.session, (OwnedSession, NoneType))
 
     def transaction(self, work: Callable[[], T], *, snapshot: bool = False) -> T:
         """Run the statements of `work` in one transaction, or in a savepoint if one is already open.
