@@ -51,23 +51,10 @@ class HotPaths(Leasing):
         return cast("JobRecord", self.enqueue_many(scope, (job,), True, now_us)[0])
 
     def enqueue_many(self, scope: bytes, jobs: Sequence[NewJob], atomic: bool, now_us: int) -> Outcomes:
-        if not jobs or any(job.idempotency_key is not None or job.unique or job.depends_on for job in jobs):
+        if not _are_plain(jobs):
             return self.enqueue_with_rules(scope, jobs, atomic, now_us)
-        first_us = self._next_created_at(now_us, len(jobs))
-        write = Write(min(first_us + len(jobs) - 1, MAX_TIME_US))
-        stored = write.insert_new(scope, jobs, self._random_bits(len(jobs)), first_us, now_us, MAX_INLINE_BYTES, self)
-        write.costs = costs = {}
-        for job, record in zip(jobs, stored, strict=True):
-            if job.cost != 1:
-                costs[record.job_id.bytes] = job.cost
-            if len(job.payload) > MAX_INLINE_BYTES:
-                write.blobs[record.job_id.bytes, False] = job.payload
-        try:
-            self._commit(write)  # it has no conditions, so it cannot lose a race
-        except BacklogNearlyFull:
-            self._return_created_at(first_us, len(jobs))
-        else:
-            return [*stored]
+        if stored := self._insert(((scope, jobs),), len(jobs), now_us):
+            return [*stored[0]]
         return self.enqueue_with_rules(scope, jobs, atomic, now_us, is_nearly_full=True)
 
     def update(self, token: LeaseToken, command: Command, now_us: int) -> JobRecord:
@@ -135,7 +122,34 @@ class HotPaths(Leasing):
             write.data.update(puts)
             if jobs := self._commit_cached(write, tokens, commands, results):
                 return jobs, []
+        elif not changes and not puts and _are_plain(new_jobs := [job for group in groups for job in group.jobs]):
+            if stored := self._insert(groups, len(new_jobs), now_us):
+                return [], stored
         return super().transact(changes, groups, puts, now_us)
+
+    def _insert(
+        self, groups: Iterable[tuple[bytes, Sequence[NewJob]]], count: int, now_us: int
+    ) -> list[JobRecords] | None:
+        """Store `count` plain jobs. Returns None, with nothing written, if they may exceed a `waiting` limit."""
+        first_us = next_us = self._next_created_at(now_us, count)
+        write = Write(min(first_us + count - 1, MAX_TIME_US))
+        write.costs = costs = {}
+        stored = []
+        for scope, jobs in groups:
+            bits = self._random_bits(len(jobs))
+            stored.append(write.insert_new(scope, jobs, bits, next_us, now_us, MAX_INLINE_BYTES, self))
+            next_us += len(jobs)
+            for job, record in zip(jobs, stored[-1], strict=True):
+                if job.cost != 1:
+                    costs[record.job_id.bytes] = job.cost
+                if len(job.payload) > MAX_INLINE_BYTES:
+                    write.blobs[record.job_id.bytes, False] = job.payload
+        try:
+            self._commit(write)  # it has no conditions, so it cannot lose a race
+        except BacklogNearlyFull:
+            self._return_created_at(first_us, count)
+            return None
+        return stored
 
     def _fenced_many(
         self,
@@ -196,3 +210,8 @@ class HotPaths(Leasing):
         if self._id_bits is randbits:
             return memoryview(os.urandom(8 * count)).cast("Q")
         return [self._id_bits(62) for _ in range(count)]
+
+
+def _are_plain(jobs: Sequence[NewJob]) -> bool:
+    """Whether there are jobs, and none has a key or dependencies."""
+    return bool(jobs) and not any(job.idempotency_key is not None or job.unique or job.depends_on for job in jobs)
