@@ -7,12 +7,14 @@
 // Requires the store mutex.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <chrono>
 #include <condition_variable>
 #include <cstdint>
 #include <cstring>
 #include <mutex>
+#include <numeric>
 
 namespace telha {
 
@@ -59,16 +61,18 @@ class WaiterList {
   Waiter* first_ = nullptr;
 };
 
-// Threads waiting for a specific job to become completed or dead.
+// Threads waiting for a specific job to become completed or dead. An id with all bits set stands for any job.
 class FinishWaiters {
  public:
-  uint64_t ticket(const char* job_id) const noexcept { return tickets_[shard(job_id)]; }
+  uint64_t ticket(const char* job_id) const noexcept {
+    return is_any(job_id) ? std::reduce(tickets_.begin(), tickets_.end()) : tickets_[shard(job_id)];
+  }
 
   // Wakes the waiters of a finished job. Without waiters this costs one increment and one null check.
   void notify(const char* job_id) noexcept {
     ++tickets_[shard(job_id)];
     for (Waiter* waiter = waiters_.first(); waiter != nullptr; waiter = waiter->next) {
-      if (std::memcmp(waiter->job_id, job_id, kJobIdBytes) == 0) WaiterList::wake(waiter);
+      if (std::memcmp(waiter->job_id, job_id, kJobIdBytes) == 0 || is_any(waiter->job_id)) WaiterList::wake(waiter);
     }
   }
 
@@ -84,6 +88,10 @@ class FinishWaiters {
 
  private:
   static constexpr size_t kShards = 64;
+
+  static bool is_any(const char* job_id) noexcept {
+    return std::all_of(job_id, job_id + kJobIdBytes, [](char byte) { return byte == '\xff'; });
+  }
 
   // The last byte of a job id is random.
   static size_t shard(const char* job_id) noexcept { return static_cast<uint8_t>(job_id[kJobIdBytes - 1]) % kShards; }

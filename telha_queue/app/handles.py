@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import asyncio
 from contextlib import suppress
 from typing import Any, Generic, TypeVar
 from uuid import UUID
 
 from telha_queue.app.source import QueueSource
+from telha_queue.config import MAX_INLINE_BYTES
 from telha_queue.errors import InvalidType, JobFailed, NotEnded
 from telha_queue.facade import arguments as check
 from telha_queue.job import JobRecord, JobState, shown_error
@@ -56,14 +56,22 @@ class Handle(Generic[R_co]):
         Raises JobFailed if the job is dead, and NotEnded on timeout, which leaves the job unchanged. Raises
         InvalidArgument if it completed without a result, unless the function may return None.
         """
-        try:
-            return self._result(timeout_secs)
-        except NotEnded as error:
-            self._explain(error)
-            raise
+        check.duration_us("timeout_secs", timeout_secs)
+        if self._source.inline is not None or not timeout_secs:
+            return self._read_result(timeout_secs, timeout_secs)
+        record = self._source.access().waiters.wait(self._enqueued, timeout_secs)
+        return self._read_result(0, timeout_secs) if record is None else self._result_of(record)
 
-    def _result(self, timeout_secs: float) -> R_co:
-        record = self._source.queue().wait(self.scope, self.job_id, timeout_secs)
+    def _read_result(self, timeout_secs: float, waited_secs: float) -> R_co:
+        try:
+            record = self._source.queue().wait(self.scope, self.job_id, timeout_secs)
+        except NotEnded as last:
+            error = NotEnded(last.job_id, state=last.state, waited_secs=waited_secs)
+            self._explain(error)
+            raise error from None
+        return self._result_of(record)
+
+    def _result_of(self, record: JobRecord) -> R_co:
         if record.state is JobState.DEAD:
             raise JobFailed(
                 record.job_id, kind=record.kind, dead_reason=record.dead_reason or "", error=shown_error(record)
@@ -76,12 +84,19 @@ class Handle(Generic[R_co]):
     async def result_async(self, timeout_secs: float) -> R_co:
         """Like `result`. Any number of calls may wait at once. Cancelling one ends its wait, and not the job."""
         check.duration_us("timeout_secs", timeout_secs)
-        if self._source.inline is not None:
-            return await asyncio.to_thread(self.result, timeout_secs)
-        return await self._wait_async(timeout_secs)
-
-    async def _wait_async(self, timeout_secs: float) -> R_co:
-        return await self._source.waiters.wait(self._result, timeout_secs)
+        source = self._source
+        if source.inline is not None or not timeout_secs:
+            return await source.in_thread(self.result, timeout_secs)
+        if self._task.kind not in source.warm_kinds:
+            await source.warm_up(self._task)
+        if (access := source.open_access()) is None:
+            access = await source.in_thread(source.access)
+        record = await access.waiters.wait_async(self._enqueued, timeout_secs)
+        if record is None:
+            return await source.in_thread(self._read_result, 0, timeout_secs)
+        if (record.result_bytes or 0) > MAX_INLINE_BYTES:
+            return await source.in_thread(self._result_of, record)  # it needs another read
+        return self._result_of(record)
 
     def _explain(self, error: NotEnded) -> None:
         """Add a note that says why the job has not ended, if that is known."""
@@ -92,7 +107,7 @@ class Handle(Generic[R_co]):
 
     async def record_async(self) -> JobRecord:
         """Like `record`."""
-        return await asyncio.to_thread(self.record)
+        return await self._source.in_thread(self.record)
 
     def cancel(self, reason: str = "") -> JobRecord:
         """Make the job dead, as `Queue.cancel` does. Raises InvalidTransition if it has finished."""
@@ -100,7 +115,7 @@ class Handle(Generic[R_co]):
 
     async def cancel_async(self, reason: str = "") -> JobRecord:
         """Like `cancel`."""
-        return await asyncio.to_thread(self.cancel, reason)
+        return await self._source.in_thread(self.cancel, reason)
 
     def __repr__(self) -> str:
         return f"<{type(self).__name__} {self.job_id} ({self._task.kind})>"
@@ -117,7 +132,7 @@ class WorkflowHandle(Handle[R_co]):
 
     async def signal_async(self, name: str, value: object = True, *, idempotency_key: str | None = None) -> None:
         """Like `signal`."""
-        await asyncio.to_thread(self.signal, name, value, idempotency_key=idempotency_key)
+        await self._source.in_thread(self.signal, name, value, idempotency_key=idempotency_key)
 
     def steps(self) -> list[Step]:
         """Return the stored steps in order. The last may be waiting or have failed."""
@@ -131,13 +146,6 @@ class WorkflowHandle(Handle[R_co]):
         if from_step is None:
             return self._source.queue().retry(self.scope, self.job_id)
         return retry_from(self._source.queue(), self.scope, self.job_id, from_step)
-
-    async def _wait_async(self, timeout_secs: float) -> R_co:
-        try:
-            return await super()._wait_async(timeout_secs)
-        except NotEnded as error:
-            await asyncio.to_thread(self._explain, error)
-            raise
 
     def _explain(self, error: NotEnded) -> None:
         with suppress(Exception):  # a failed read must not replace the timeout

@@ -2,6 +2,15 @@
 
 from __future__ import annotations
 
+import asyncio
+import os
+import weakref
+from collections.abc import Callable
+from contextvars import copy_context
+from functools import partial
+from typing import Any, TypeVar
+
+from telha_queue.app.combining import Combiner
 from telha_queue.app.inline_queue import InlineQueue
 from telha_queue.app.location import Location
 from telha_queue.app.waiting import Waiters
@@ -9,7 +18,22 @@ from telha_queue.errors import InvalidArgument, InvalidType
 from telha_queue.facade.queue_cache import QueueCache
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
+from telha_queue.worker.execution.event_loop import LoopExecutor
 from telha_queue.worker.logs import current_job as running_record
+from telha_queue.worker.task import AnyTask
+
+T = TypeVar("T")
+
+_CALL_THREADS = 32
+
+
+class Access:
+    """One process's queue, with the threads that its callers share. They end when this object is freed."""
+
+    def __init__(self, queue: Queue) -> None:
+        self.queue = queue
+        self.combiner = Combiner(queue)
+        self.waiters = Waiters(queue)
 
 
 class QueueSource:
@@ -20,18 +44,41 @@ class QueueSource:
         self.scope = scope
         self.inline: InlineQueue | None = None
         """Replaces the queue during `App.testing`."""
-        self.recent: Queue | None = None
-        """The directory's queue that was last returned. It may be closed, or inherited, which shared mode allows."""
-        self.waiters = Waiters()
+        self.warm_kinds: set[str] = set()
+        """The tasks whose codecs are ready for use on an event loop."""
+        self._opened: dict[int, Access] = {}
+        """By process id."""
         self._queues = QueueCache()
+        self._executors: dict[int, LoopExecutor] = {}
 
     def queue(self) -> Queue:
         """Return this process's queue."""
-        if self.inline is not None:
-            return self.inline
-        queue = self._queues.get(None, self.location.open)
-        self.recent = queue if self.location.is_directory else None
-        return queue
+        return self.inline or self.access().queue
+
+    def access(self) -> Access:
+        """Open this process's queue, if necessary. Ignores `inline`."""
+        queue, access = self._queues.get(None, self.location.open), self._opened.get(os.getpid())
+        if access is None or access.queue is not queue:
+            access = self._opened[os.getpid()] = Access(queue)
+        return access
+
+    def open_access(self) -> Access | None:
+        """Like `access`, but return None instead of blocking, and during `App.testing`."""
+        access = self._opened.get(os.getpid())
+        return None if access is None or access.queue._is_closed or self.inline is not None else access
+
+    def in_thread(self, function: Callable[..., T], /, *args: Any, **kwargs: Any) -> asyncio.Future[T]:
+        """Like `asyncio.to_thread`, but leave the loop's default executor to the application."""
+        if (executor := self._executors.get(os.getpid())) is None:
+            executor = self._executors[os.getpid()] = LoopExecutor(_CALL_THREADS)
+            weakref.finalize(executor, executor._pool.stop).atexit = False
+        call = partial(copy_context().run, function, *args, **kwargs)
+        return asyncio.get_running_loop().run_in_executor(executor, call)
+
+    async def warm_up(self, task: AnyTask) -> None:
+        """Keep the first use of a codec, which imports modules and builds validators, off the event loop."""
+        await self.in_thread(task._warm_up)
+        self.warm_kinds.add(task.kind)
 
     def relocate(self, location: Location, queue: Queue | None = None) -> None:
         """Replace the location. `queue` is one that the caller has opened there."""
@@ -43,7 +90,8 @@ class QueueSource:
 
     def close(self) -> None:
         """Close this process's queue, if it is open."""
-        self.recent = None
+        self._opened.pop(os.getpid(), None)
+        self._executors.pop(os.getpid(), None)
         self._queues.close()
 
     def default_scope(self, kind: str) -> Scope:

@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-import asyncio
 from collections.abc import Callable
-from copy import copy
-from functools import update_wrapper
+from functools import partial, update_wrapper
 from typing import Any, Generic, ParamSpec, Self, TypeVar, Unpack, cast
 from uuid import UUID
 
@@ -14,10 +12,10 @@ from telha_queue.app.location import Location
 from telha_queue.app.options import JobOptions
 from telha_queue.app.source import QueueSource, as_scope
 from telha_queue.errors import InvalidArgument, JobNotFound, short_repr
-from telha_queue.job import JobSpec, Unique
+from telha_queue.job import JobRecord, JobSpec, Unique
+from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.worker.codecs import ResultCodec
-from telha_queue.worker.logs import current_job as running_record
 from telha_queue.worker.monitoring import tracing
 from telha_queue.worker.task import Task, TaskWrapper
 from telha_queue.workflows import AsyncFlow, Flow, TaskSpec
@@ -25,6 +23,14 @@ from telha_queue.workflows import AsyncFlow, Flow, TaskSpec
 P = ParamSpec("P")
 R = TypeVar("R")
 H = TypeVar("H")
+
+_Job = tuple[Scope, str, bytes, dict[str, Any]]
+"""The arguments of `Queue.enqueue`: scope, kind, payload and options."""
+_NO_OPTIONS: dict[str, Any] = {}
+
+
+def _enqueue(job: _Job, queue: Queue) -> JobRecord:
+    return queue.enqueue(*job[:3], **job[3])
 
 
 class BoundTask(TaskWrapper, Generic[P, R, H]):
@@ -51,41 +57,61 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
         return self.task.kind
 
     def enqueue(self, /, *args: P.args, **kwargs: P.kwargs) -> H:
-        """Enqueue a job and return its handle. Raises TypeError if the arguments do not match the function."""
-        source, task = self._source, self.task
-        try:
-            arguments = task._binder.bind(args, kwargs)
-        except TypeError as error:
-            raise self._named(error) from None
-        payload = task.codec.encode(arguments)
-        if self._has_options or source.scope is None or running_record.get() is not None or tracing.is_enabled():
-            scope, queue = self._scope or source.default_scope(task.kind), source.queue()
+        """Enqueue a job and return its handle. Raises TypeError if the arguments do not match the function.
+
+        Concurrent calls may share a write. Each still has its own job or error, and returns once the job is durable.
+        """
+        source, job = self._source, self._job(args, kwargs)
+        if self._transaction is None and (access := source.open_access()) is not None:
+            record = access.combiner.enqueue(*job)
+        else:
+            queue = source.queue()
             if self._transaction is not None and source.inline is None:
                 queue = queue.using(self._transaction[0], notify=self._transaction[1])
-            record = task._enqueue(queue, scope, payload)
-        else:  # the same with fewer calls, which would add over 5% to the cost on a directory
-            recent = source.inline or source.recent
-            queue = source.queue() if recent is None or recent._is_closed else recent
-            record = queue.enqueue(source.scope, task.kind, payload)
-        handle: H = self._handle_class(source, task, record)
+            record = _enqueue(job, queue)
+        handle: H = self._handle_class(source, self.task, record)
         return handle
 
     async def enqueue_async(self, /, *args: P.args, **kwargs: P.kwargs) -> H:
         """Like `enqueue`. If the call is cancelled, the job may still be enqueued."""
-        return await asyncio.to_thread(lambda: self.enqueue(*args, **kwargs))
+        source = self._source
+        if self.task.kind not in source.warm_kinds:
+            await source.warm_up(self.task)
+        job, access = self._job(args, kwargs), source.open_access()
+        if access is not None and self._transaction is None and access.combiner.accepts(job[2], job[3]):
+            record = await access.combiner.enqueue_async(*job)
+        else:
+            queue: Any = await source.in_thread(source.queue) if access is None else access.queue
+            if self._transaction is None or source.inline is not None:
+                record = await source.in_thread(_enqueue, job, queue)
+            else:
+                queue.using(self._transaction[0], notify=self._transaction[1])  # raises for another engine
+                record = await queue._run_using(*self._transaction, partial(_enqueue, job), source.in_thread)
+        handle: H = self._handle_class(source, self.task, record)
+        return handle
+
+    def _job(self, args: tuple[Any, ...], kwargs: dict[str, Any]) -> _Job:
+        """Describe a job in its caller's context, which has its default scope and its trace."""
+        task, payload = self.task, self._payload(args, kwargs)
+        options = task.defaults if self._has_options else _NO_OPTIONS
+        if (context := tracing.current_headers()) is not None:
+            options = {**options, "headers": {**(options.get("headers") or {}), **context}}
+        return self._scope or self._source.default_scope(task.kind), task.kind, payload, options
+
+    def _payload(self, args: tuple[Any, ...], kwargs: dict[str, Any]) -> bytes:
+        try:
+            arguments = self.task._binder.bind(args, kwargs)
+        except TypeError as error:
+            raise TypeError(f"{self.kind}({', '.join(self.task._signature.parameters)}): {error}") from None
+        return self.task.codec.encode(arguments)
 
     def spec(self, /, *args: P.args, **kwargs: P.kwargs) -> TaskSpec[R]:
         """Describe a job for `Flow.gather` or `Queue.enqueue_many`, without enqueuing it."""
-        task = self.task
-        try:
-            arguments = task._binder.bind(args, kwargs)
-        except TypeError as error:
-            raise self._named(error) from None
-        return TaskSpec.of(task._spec(task.codec.encode(arguments)), self._decode_result, self._scope)
+        return TaskSpec.of(self.task._spec(self._payload(args, kwargs)), self._decode_result, self._scope)
 
     def options(self, **options: Unpack[JobOptions]) -> Self:
         """Return a copy that uses these options. `depends_on` also takes handles."""
-        changed, overrides = copy(self), cast("dict[str, Any]", options)
+        changed, overrides = self._copy(), cast("dict[str, Any]", options)
         unique = overrides.get("unique")
         action = unique.on_conflict if isinstance(unique, Unique) else None
         if self._handle_class is WorkflowHandle and action in ("coalesce", "debounce"):
@@ -97,16 +123,17 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
             changed._scope = as_scope(overrides.pop("scope"))
         if parents := overrides.get("depends_on"):
             overrides["depends_on"] = [each.job_id if isinstance(each, Handle) else each for each in parents]
-        changed.task, changed._has_options = self.task.options(**overrides), True
+        if overrides:
+            changed.task, changed._has_options = self.task.options(**overrides), True
         return changed
 
     def using(self, connection: object, *, notify: bool = False) -> Self:
-        """Return a copy that enqueues in the PostgreSQL transaction of a blocking connection; see `Queue.using`.
+        """Return a copy that enqueues in the PostgreSQL transaction of a connection or session; see `Queue.using`.
 
-        During `App.testing` the connection is ignored.
+        `enqueue_async` also accepts an async one, on psycopg or asyncpg. During `App.testing` it is ignored.
         """
-        changed = copy(self)
-        changed._transaction, changed._has_options = (connection, notify), True
+        changed = self._copy()
+        changed._transaction = connection, notify
         return changed
 
     def handle(self, job_id: UUID | str) -> H:
@@ -129,10 +156,13 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
 
     async def handle_async(self, job_id: UUID | str) -> H:
         """Like `handle`."""
-        return await asyncio.to_thread(self.handle, job_id)
+        return await self._source.in_thread(self.handle, job_id)
 
-    def _named(self, error: TypeError) -> TypeError:
-        return TypeError(f"{self.kind}({', '.join(self.task._signature.parameters)}): {error}")
+    def _copy(self) -> Self:
+        """`copy.copy` would cost a quarter of a combined enqueue."""
+        changed = object.__new__(type(self))
+        changed.__dict__ = vars(self).copy()
+        return changed
 
     def _decode_result(self, result: bytes) -> R:
         if not result and may_return_none(self.task):  # a gather stores a missing result as an empty one

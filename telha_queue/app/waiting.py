@@ -1,65 +1,140 @@
-"""Waits for results from asyncio, with a fixed number of threads however many callers wait."""
+"""Waits for any number of jobs with two threads, each of which reads all its jobs in one call.
+
+One polls briefly for new waits, because most awaited jobs end sooner than PostgreSQL would announce it. The other takes
+the remaining waits over, and reads when the engine reports that some job has finished.
+"""
 
 from __future__ import annotations
 
 import asyncio
-import os
-import random
-import threading
 import time
-from collections.abc import Callable
-from concurrent.futures import ThreadPoolExecutor
-from typing import TypeVar
+from contextlib import suppress
+from functools import partial
+from itertools import repeat
 
-from telha_queue.errors import NotEnded
+from telha_queue._internal.green import green_library
+from telha_queue.app.background import Background, Inbox, Request, answer, wake
+from telha_queue.engines.optional import ANY_JOB, reads_finished_jobs
+from telha_queue.errors import NotEnded, UnsupportedByEngine
+from telha_queue.facade.waiting import finished_among, read_again
+from telha_queue.job import ID_BYTES, JobRecord
+from telha_queue.queue import Queue
 
-R = TypeVar("R")
-
-_BLOCKING_THREADS, _POLLING_THREADS = 8, 2
-_BLOCK_SECS = 0.5
+DIRECT_CALLS = 4
+"""How many threads wait for themselves."""
+_MIN_POLL_SECS = 0.0005
+_NEW_SECS = 0.025
+_WATCH_SECS = 1.0
 """A blocking call cannot be interrupted, so this bounds how long it outlives a cancelled wait."""
-_MIN_POLL_SECS = 0.05
-_POLLS_PER_SEC = 1000
+_UNWATCHED_SECS = 0.05
+"""How often the other jobs are read if the engine can watch only one."""
+_REST_FACTOR = 4
+"""After a read, the watching thread rests this many times as long, which bounds its load on a busy queue."""
+_READ_JOBS = 250
+
+
+class _Wait(Request):
+    __slots__ = ("key", "started_at")
+
+    def __init__(self, loop: asyncio.AbstractEventLoop | None, job: JobRecord) -> None:
+        super().__init__(loop)
+        self.key, self.started_at = job.key, time.monotonic()
 
 
 class Waiters:
-    """The first few waiters block a thread each and see a result at once. The others poll, at a bounded total rate.
+    """The waits of one process on one queue. Thread-safe.
 
-    The threads are separate from the event loop's default executor, and each process has its own.
+    Each method returns the finished record, or None if the caller must read the job itself: its time is up, or the job
+    is missing or unreadable.
     """
 
-    def __init__(self) -> None:
-        self._pools: dict[int, _Pool] = {}
+    def __init__(self, queue: Queue) -> None:
+        self._queue = queue
+        self._direct_calls: list[None] = []
+        watcher = Background("telha-result-watch", _Reader(queue).watch)
+        self._poller: Background[_Wait] = Background("telha-result-poll", partial(_Reader(queue).poll, watcher=watcher))
 
-    async def wait(self, result: Callable[[float], R], timeout_secs: float) -> R:
-        """Call `result` with short timeouts until it does not raise NotEnded, or `timeout_secs` have passed."""
-        pool = self._pools.get(os.getpid()) or self._pools.setdefault(os.getpid(), _Pool())
-        deadline, waiter = time.monotonic() + timeout_secs, object()
-        pool.waiters.add(waiter)
+    def wait(self, job: JobRecord, timeout_secs: float) -> JobRecord | None:
+        """Wait in this thread."""
+        # Only PostgreSQL wakes every waiting thread whenever any job finishes.
+        if len(self._direct_calls) < DIRECT_CALLS or self._queue._engine.capabilities.remote or green_library():
+            try:
+                self._direct_calls.append(None)
+                with suppress(NotEnded):
+                    return self._queue.wait(job.scope, job.job_id, timeout_secs)
+                return None
+            finally:
+                del self._direct_calls[-1:]
+        wait = _Wait(None, job)
         try:
-            while True:
-                remaining_secs = max(deadline - time.monotonic(), 0)
-                blocks = pool.blocking.acquire(blocking=False)
-                call = pool.threads.submit(result, min(remaining_secs, _BLOCK_SECS) if blocks else 0)
-                if blocks:
-                    call.add_done_callback(lambda _: pool.blocking.release())
-                try:
-                    return await asyncio.wrap_future(call)
-                except NotEnded as error:
-                    if remaining_secs == 0:
-                        raise NotEnded(error.job_id, state=error.state, waited_secs=timeout_secs) from None
-                if not blocks:
-                    await asyncio.sleep(min(pool.poll_interval_secs(), deadline - time.monotonic()))
+            self._poller.submit(wait)
+            wait.block(timeout_secs)
         finally:
-            pool.waiters.discard(waiter)
+            wait.is_open = False
+        record: JobRecord | None = wait.result()
+        return record
+
+    async def wait_async(self, job: JobRecord, timeout_secs: float) -> JobRecord | None:
+        """Wait on the event loop."""
+        loop = asyncio.get_running_loop()
+        wait = _Wait(loop, job)
+        timer = loop.call_later(timeout_secs, wake, wait.future)
+        try:
+            self._poller.submit(wait)
+            await wait.future
+        finally:
+            wait.is_open = False
+            timer.cancel()
+        record: JobRecord | None = wait.result()
+        return record
 
 
-class _Pool:
-    def __init__(self) -> None:
-        self.threads = ThreadPoolExecutor(_BLOCKING_THREADS + _POLLING_THREADS, "telha-result")
-        self.blocking = threading.Semaphore(_BLOCKING_THREADS)
-        self.waiters: set[object] = set()
+class _Reader:
+    def __init__(self, queue: Queue) -> None:
+        self._engine = queue._engine
+        self._is_bulk = reads_finished_jobs(self._engine)
 
-    def poll_interval_secs(self) -> float:
-        """Random, to spread the polls of waiters that started together."""
-        return max(_MIN_POLL_SECS, len(self.waiters) / _POLLS_PER_SEC) * random.uniform(0.5, 1.5)
+    def poll(self, inbox: Inbox[_Wait], watcher: Background[_Wait]) -> None:
+        waits: list[_Wait] = []
+        try:
+            while waits := [each for each in (*waits, *inbox.take()) if each.is_open]:
+                started_at = time.monotonic()
+                old_at = started_at - (_NEW_SECS if self._is_bulk else 0)
+                for wait in waits:  # before its last read here, so that the watcher is woken for any later end
+                    if wait.started_at <= old_at:
+                        watcher.submit(wait)
+                self._read(waits)
+                if waits := [each for each in waits if each.is_open and each.started_at > old_at]:
+                    time.sleep(_MIN_POLL_SECS)
+                    inbox.wait((time.monotonic() - waits[-1].started_at) / 2)
+        except BaseException as error:  # noqa: BLE001  # the callers raise it
+            answer(waits, repeat(error))
+
+    def watch(self, inbox: Inbox[_Wait]) -> None:
+        waits: list[_Wait] = []
+        try:
+            while waits := [each for each in (*waits, *inbox.take()) if each.is_open]:
+                watched = ANY_JOB if self._is_bulk else waits[0].key[-ID_BYTES:]
+                started_at, ticket = time.monotonic(), read_again(self._engine.finished_ticket, watched)
+                waits += inbox.take()  # the ticket would not cover one that came before it
+                self._read(waits)
+                time.sleep(min((time.monotonic() - started_at) * _REST_FACTOR, _WATCH_SECS))
+                if any(each.is_open for each in waits):
+                    wait_secs = _WATCH_SECS if watched == ANY_JOB and self._is_bulk else _UNWATCHED_SECS
+                    self._engine.wait_finished(watched, ticket, round(wait_secs * 1_000_000))
+        except BaseException as error:  # noqa: BLE001  # the callers raise it
+            answer(waits, repeat(error))
+
+    def _read(self, waits: list[_Wait]) -> None:
+        for start in range(0, len(waits), _READ_JOBS):
+            page = waits[start : start + _READ_JOBS]
+            found = read_again(self._finished_among, [each.key for each in page])
+            answer([page[index] for index in found], found.values())
+
+    def _finished_among(self, keys: list[bytes]) -> dict[int, JobRecord | None]:
+        if reads_finished_jobs(engine := self._engine):
+            with suppress(UnsupportedByEngine):  # the owner is an older release
+                found, self._is_bulk = engine.finished_among(keys), True
+                return found
+        self._is_bulk = False
+        return finished_among(self._engine, keys)

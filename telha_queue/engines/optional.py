@@ -6,7 +6,12 @@ through one, even for a runtime-checkable protocol since Python 3.12.
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Any, Protocol, TypeGuard
+
+from telha_queue.job import LAST_ID, JobRecord
+
+ANY_JOB = LAST_ID
 
 
 class DirectoryEngine(Protocol):
@@ -32,6 +37,13 @@ class DatabaseEngine(Protocol):
 
     def size_bytes(self) -> int: ...
     def xmin_age(self) -> int: ...
+
+
+class FinishedReader(Protocol):
+    """Serves many waits for results at once. Its `finished_ticket` and `wait_finished` also accept `ANY_JOB`."""
+
+    def finished_among(self, keys: Sequence[bytes]) -> dict[int, JobRecord | None]:
+        """Given any earlier key of each job, return the finished ones by index, and None for those it cannot read."""
 
 
 class ClockFollower(Protocol):
@@ -69,3 +81,8 @@ def follows_clock(engine: object) -> TypeGuard[ClockFollower]:
 def stores_clock(engine: object) -> TypeGuard[ClockStore]:
     """True for a directory, exclusive or shared."""
     return hasattr(engine, "save_clock")
+
+
+def reads_finished_jobs(engine: object) -> TypeGuard[FinishedReader]:
+    """Whether the engine is a `FinishedReader`."""
+    return hasattr(engine, "finished_among")

@@ -8,13 +8,14 @@ do not wake them when a delayed job becomes due, so this module shortens the sle
 from __future__ import annotations
 
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import NamedTuple, TypeVar
 
 from telha_queue._internal.clock import Clock
 from telha_queue.engines.interface import Engine, Kinds
-from telha_queue.errors import NotEnded, StorageError
-from telha_queue.job import FINISHED_STATES, JobRecord, JobRecords
+from telha_queue.errors import CorruptRecord, JobNotFound, NotEnded, PermissionDenied, StorageError
+from telha_queue.job import FINISHED_STATES, ID_BYTES, JobRecord, JobRecords
+from telha_queue.scope import SCOPE_BYTES
 
 T = TypeVar("T")
 
@@ -72,7 +73,7 @@ def wait_ready(scope: bytes | None, kinds: Kinds, ticket: int, wait_us: int, eng
     engine.ready_ticket(scope)  # raises StoreClosed if close() ended the sleep
 
 
-def _read(read: Callable[..., T], *arguments: bytes) -> T:
+def read_again(read: Callable[..., T], *arguments: object) -> T:
     """Repeat a read that shared an fsync with another caller's failed write, which need not end a wait."""
     try:
         return read(*arguments)
@@ -86,8 +87,8 @@ def wait_until_finished(wait_us: int, scope: bytes, job_id: bytes, engine: Engin
     """Return the job once it is completed or dead. Raises NotEnded on timeout, JobNotFound or StoreClosed."""
     deadline_ns = time.monotonic_ns() + 1000 * wait_us
     while True:
-        ticket = _read(engine.finished_ticket, job_id)
-        record = _read(engine.get, scope, job_id)
+        ticket = read_again(engine.finished_ticket, job_id)
+        record = read_again(engine.get, scope, job_id)
         if record.state in FINISHED_STATES:
             return record
         remaining_us = (deadline_ns - time.monotonic_ns()) // 1000
@@ -96,10 +97,22 @@ def wait_until_finished(wait_us: int, scope: bytes, job_id: bytes, engine: Engin
         engine.wait_finished(job_id, ticket, remaining_us)
 
 
+def finished_among(engine: Engine, keys: Sequence[bytes]) -> dict[int, JobRecord | None]:
+    """Implement `FinishedReader.finished_among` with one read for each job."""
+    found: dict[int, JobRecord | None] = {}
+    for index, key in enumerate(keys):
+        try:
+            if (record := engine.get(key[:SCOPE_BYTES], key[-ID_BYTES:])).state in FINISHED_STATES:
+                found[index] = record
+        except (JobNotFound, CorruptRecord, PermissionDenied):
+            found[index] = None
+    return found
+
+
 def sleep_until(at_us: int, engine: Engine, now_us: Clock) -> None:
     """Sleep until the queue's clock reaches `at_us`. Raises StoreClosed if the queue is closed meanwhile."""
     while True:
-        ticket = _read(engine.finished_ticket, _NO_JOB)
+        ticket = read_again(engine.finished_ticket, _NO_JOB)
         remaining_us = at_us - now_us()
         if remaining_us <= 0:
             return

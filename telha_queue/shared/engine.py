@@ -140,6 +140,9 @@ class SharedEngine(BridgedCalls):
     def wait_finished(self, job_id: bytes, ticket: int, timeout_us: int) -> None:
         self._pool.wait("wait_finished", (job_id,), ticket, timeout_us)
 
+    def finished_among(self, keys: Sequence[bytes]) -> dict[int, JobRecord | None]:
+        return dict(self._pool.call("finished_among", (keys,), source=self))
+
     def wake(self) -> None:
         with suppress(JobError):  # closing, or losing the owner, has already ended every wait
             self._pool.call("wake")

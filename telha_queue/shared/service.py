@@ -35,6 +35,7 @@ from telha_queue.engines.rocks.snapshots import take_snapshot
 from telha_queue.errors import InvalidPath, JobError, PermissionDenied, StorageError, TooBusy, short_repr
 from telha_queue.facade.arguments import blob
 from telha_queue.facade.tickets import COUNTER_MASK, TICKET_BITS, pack_ticket, unpack_time_us
+from telha_queue.facade.waiting import finished_among
 from telha_queue.facade.wakeup_queue import Waiter, WakeupQueue
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
@@ -44,7 +45,7 @@ from telha_queue.shared.inheritance import allowances
 from telha_queue.shared.older_releases import older_functions
 from telha_queue.shared.protocol import METHODS, NEW_JOBS, PROPERTIES, PROTOCOL, REVISION, SOCKET_NAME, Greeting, encode
 from telha_queue.shared.settings import to_settings
-from telha_queue.shared.validation import CALL_CHECKS, check_time, checks_by_method
+from telha_queue.shared.validation import CALL_CHECKS, check_keys, check_time, checks_by_method
 
 STALL_SECS = 60.0
 """A client that stops in the middle of a frame for this long is disconnected, which frees the frame's memory."""
@@ -298,6 +299,8 @@ class Service:
         routes["describe"] = Route("describe", (), lambda: describe_process(self._queue, self._addresses()), True)
         check_request = partial(blob, "the request", limit_bytes=MAX_BATCH_BYTES)
         routes["renew"] = Route("renew", (check_request,), partial(_renew, self._queue), True)
+        read_finished = partial(_finished_among, self._queue)
+        routes["finished_among"] = Route("finished_among", (check_keys,), read_finished, True, True)
         routes["advance_clock"] = Route("advance_clock", (check_time,), self._queue._advance_clock, False)
         routes["advance_to_lead"] = Route("advance_to_lead", (check_time,), self._queue._now_us.advance_to_lead, True)
         return routes
@@ -336,6 +339,10 @@ def _snapshot(queue: Queue, directory: str) -> object:
     if owns_directory(engine):  # a server wraps it in a proxy
         return take_snapshot(cast(RocksEngine, engine), directory, is_final=False)
     return engine.snapshot(directory)
+
+
+def _finished_among(queue: Queue, keys: list[bytes]) -> object:
+    return [*finished_among(queue._engine, keys).items()]
 
 
 def _renew(queue: Queue, request: bytes) -> object:

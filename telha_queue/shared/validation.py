@@ -50,6 +50,7 @@ from telha_queue.job import (
     DEBOUNCE,
     FINISHED_STATES,
     ID_BYTES,
+    KEY_BYTES,
     LAST_ID,
     MAX_DEPENDENCIES,
     POLICIES,
@@ -180,6 +181,13 @@ def _checks(queue: Queue) -> dict[str, Check | None]:
         "values": validate_settings,
         "is_worker": partial(check.flag, "is_worker"),
     }
+
+
+def check_keys(keys: list[bytes]) -> list[bytes]:
+    """Validate a batch of job keys."""
+    if any(type(key) is not bytes or len(key) != KEY_BYTES for key in check.bounded_list("keys", keys)):
+        raise InvalidType(f"each job key must be {KEY_BYTES} bytes")
+    return keys
 
 
 def _cached(function: Check) -> Check:

@@ -3,16 +3,21 @@
 from __future__ import annotations
 
 import asyncio
+import gc
 import threading
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
 from telha_queue import App, AsyncFlow, JobState
-from telha_queue.app import waiting
 from telha_queue.app.source import QueueSource
 from telha_queue.errors import InvalidArgument, JobFailed, NotEnded
 from tests.polling import TIMEOUT_SECS, wait_until
+
+
+class _Unusable(ThreadPoolExecutor):
+    def submit(self, *args, **kwargs):
+        raise AssertionError("the default executor belongs to the application")
 
 
 def echo(number: int) -> int:
@@ -54,22 +59,22 @@ def test_waiters_share_a_few_threads_and_starve_nothing(live_app: App, count: in
     handles = [task.enqueue(number) for number in range(count)]
 
     async def main() -> None:
-        asyncio.get_running_loop().set_default_executor(ThreadPoolExecutor(1))
+        asyncio.get_running_loop().set_default_executor(_Unusable())
         before = set(threading.enumerate())
         waits = asyncio.gather(*(handle.result_async(3600) for handle in handles))
         async with asyncio.timeout(3 * TIMEOUT_SECS):
             late = await task.enqueue_async(-1)
             with pytest.raises(NotEnded):
                 await late.result_async(0)
-            assert sum(each.name.startswith("telha-result") for each in set(threading.enumerate()) - before) <= 10
+            assert sum(each.name.startswith("telha-result") for each in set(threading.enumerate()) - before) <= 2
             with live_app.worker():
                 assert await waits == [*range(count)]
 
     asyncio.run(main())
 
 
-def test_cancelling_ends_the_wait_and_frees_its_thread(live_app: App, monkeypatch) -> None:
-    monkeypatch.setattr(waiting, "_BLOCK_SECS", 0.01)
+def test_cancelling_ends_the_wait_and_frees_its_thread(live_app: App) -> None:
+    before = set(threading.enumerate())
     handle = live_app.task()(echo).enqueue(1)
 
     async def main() -> None:
@@ -81,7 +86,7 @@ def test_cancelling_ends_the_wait_and_frees_its_thread(live_app: App, monkeypatc
         assert all(wait.cancelled() for wait in waits)
 
     asyncio.run(main())
-    [pool] = live_app._source.waiters._pools.values()
-    assert pool.waiters == set()
-    wait_until(lambda: pool.blocking._value == waiting._BLOCKING_THREADS)
+    live_app.close()
+    gc.collect()
+    wait_until(lambda: not any(each.name.startswith("telha-result") for each in set(threading.enumerate()) - before))
     assert handle.record().state is JobState.PENDING

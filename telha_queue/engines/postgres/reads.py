@@ -5,7 +5,7 @@ from __future__ import annotations
 import builtins
 import math
 import time
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from functools import cached_property, partial
 from typing import Any
@@ -23,6 +23,10 @@ from telha_queue.scope import SCOPE_BYTES, Scope, scope_as_stored, warn_if_looka
 
 _AFTER_ALL_PLACES = b"\xff" * 26
 _BY_ID = f"SELECT {ROW_COLUMNS} FROM {{schema}}.job WHERE id = $1 AND scope = coalesce($2, scope)"
+_FINISHED_AMONG = f"""
+    SELECT n - 1, job.* FROM unnest($1::bytea[]) WITH ORDINALITY AS wanted (job_id, n) LEFT JOIN LATERAL (
+        SELECT state AS stage, {ROW_COLUMNS} FROM {{schema}}.job WHERE id = job_id LIMIT 1
+    ) job ON true WHERE stage IS NULL OR stage >= 2"""
 _DEPENDENTS = f"""
     SELECT dependent, job.* FROM {{schema}}.link,
         LATERAL (SELECT {ROW_COLUMNS} FROM {{schema}}.job WHERE id = dependent LIMIT 1) job
@@ -67,6 +71,11 @@ class Reads(EngineBase):
 
     def find(self, job_id: bytes) -> JobRecord:
         return self.get(None, job_id)
+
+    def finished_among(self, keys: Sequence[bytes]) -> dict[int, JobRecord | None]:
+        """See `FinishedReader`."""
+        rows = self.database.read(_FINISHED_AMONG, ([key[-ID_BYTES:] for key in keys],), prepare=True)
+        return {row[0]: row[1] and next(self._intact_jobs([row[2:]]), None) for row in rows}
 
     def list(
         self,
