@@ -140,6 +140,13 @@ bench-postgres: build .venv/.peers ## Benchmark the PostgreSQL engine (3 minutes
 	@$(SYSTEM) $(TELHA_ROCKSDB) postgresql
 	@$(PY) -m bench.postgres $(ARGS)
 
+.PHONY: bench-web
+bench-web: export TELHA_ROCKSDB = bundled
+bench-web: rocksdb build .venv/.peers ## Compare a web server's calls with taskiq and pgqueuer (3 minutes): make bench-web [ARGS=--quick]
+	@$(SYSTEM) bundled postgresql
+	@bench/peers/servers.sh
+	@$(PY) -m bench.web $(ARGS)
+
 .PHONY: bench-celery
 bench-celery: export TELHA_ROCKSDB = bundled
 bench-celery: rocksdb build .venv/.peers ## Compare with Celery on Redis (3 minutes): make bench-celery [ARGS=--quick]
@@ -167,7 +174,7 @@ bench-dashboard: rocksdb build ## Benchmark the dashboard with a million jobs (6
 bytecode: .venv/.made
 	@$(PY) -m compileall -q telha_queue bench
 
-bench bench-peers bench-tasks bench-workflows bench-postgres bench-celery bench-limits bench-dashboard: bytecode
+bench bench-peers bench-tasks bench-workflows bench-postgres bench-web bench-celery bench-limits bench-dashboard: bytecode
 
 # Benchmarks link the bundled RocksDB.
 .PHONY: bench bench-check bench-options bench-pytest

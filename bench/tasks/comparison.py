@@ -46,17 +46,21 @@ def run(options: Options) -> Iterator[Measurement]:
 
 
 def summarize(name: str, rounds: Rounds) -> Iterator[Measurement]:
-    """Yield the advantage over each peer, and over the best one. A ratio above 1 always favors telha-queue."""
+    """Yield the advantage over each peer, and over the best one."""
     is_delay = bool(COMPARISONS[name].scenario.gap_secs)
-    show = (lambda secs: f"{secs * 1000:,.2f} ms") if is_delay else "{:,.0f}/s".format
     for figure, target in COMPARISONS[name].targets.items():
         values = {system: [each[figure] for each in results] for system, results in rounds.items()}
-        ours, rows = values.pop(SUBJECT), {}
-        for peer, theirs in values.items():
-            ratios = [their / our if is_delay else our / their for our, their in zip(ours, theirs, strict=True)]
-            detail = f"{show(median(ours))} vs {show(median(theirs))} for {peer.name}"
-            detail += f"; rounds {min(ratios):.2f} to {max(ratios):.2f}" if len(ratios) > 1 else ""
-            rows[peer] = Measurement(f"{name}, {figure}, vs {peer.name}", median(ratios), None, True, detail=detail)
+        ours, label = values.pop(SUBJECT), f"{name}, {figure}"
+        rows = {peer: advantage(label, peer.name, ours, theirs, is_delay=is_delay) for peer, theirs in values.items()}
         best = min((row for peer, row in rows.items() if peer.acknowledges), key=lambda row: row.value)
         yield best._replace(label=f"{name}, {figure}, vs the best peer", target=target)
         yield from rows.values()
+
+
+def advantage(label: str, peer: str, ours: list[float], theirs: list[float], *, is_delay: bool) -> Measurement:
+    """Return the median ratio of the rounds' rates or delays. A ratio above 1 always favors telha-queue."""
+    show = (lambda secs: f"{secs * 1000:,.2f} ms") if is_delay else "{:,.0f}/s".format
+    ratios = [their / our if is_delay else our / their for our, their in zip(ours, theirs, strict=True)]
+    detail = f"{show(median(ours))} vs {show(median(theirs))} for {peer}"
+    detail += f"; rounds {min(ratios):.2f} to {max(ratios):.2f}" if len(ratios) > 1 else ""
+    return Measurement(f"{label}, vs {peer}", median(ratios), None, True, detail=detail)
