@@ -23,6 +23,7 @@ from tests.torture.model import sequences
 from tests.torture.native import sanitizers
 from tests.torture.postgres import clock_skew, cuts, partitions, patroni, promotion
 from tests.torture.process import forks_and_exits
+from tests.torture.producers import faults as producer_faults
 from tests.torture.server import malformed_requests, shared_frames
 from tests.torture.suite import reruns
 from tests.torture.workflows import kills as workflow_kills
@@ -62,6 +63,9 @@ HARNESSES: tuple[Harness, ...] = (
     wakeups.HARNESS,
     backlog.DELAYED,
     shared_frames.HARNESS,
+    producer_faults.DISK,
+    producer_faults.KILLS,
+    producer_faults.FAILOVER,
     promotion.HARNESS,
     patroni.HARNESS,
     cuts.DIRECT,

@@ -22,12 +22,12 @@ SETTINGS = FAST_SETTINGS | {
 }
 
 
-def run(request: Request) -> Result:
+def run(request: Request, create_workload: type = Workload) -> Result:
     with Server(SETTINGS) as primary, Server(SETTINGS, standby_of=primary) as standby:
         url = url_of(primary.directory, standby.directory, target_session_attrs="read-write")
-        workload = Workload(url, request)
+        workload = create_workload(url, request)
         failovers = unreplicated = 0
-        with workload.running(url):
+        with workload.running():
             while workload.advance(request.rng(failovers).randint(4, 16)) and failovers < request.cycles:
                 if failovers % 3 == 2:
                     primary.kill()

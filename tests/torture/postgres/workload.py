@@ -45,13 +45,15 @@ class Workload:
             _prepare(queue)
 
     @contextmanager
-    def running(self, url: str, host: Callable[[int], AbstractContextManager[object]] = nullcontext) -> Iterator[None]:
-        """Run the clients against `url`, which may lead through a proxy. Each finishes its last scenario.
+    def running(
+        self, url: str = "", host: Callable[[int], AbstractContextManager[object]] = nullcontext
+    ) -> Iterator[None]:
+        """Run the clients against the queue, or a proxy at `url`. Each finishes its last scenario.
 
         A client's thread runs inside `host(client)`.
         """
         threads = [
-            threading.Thread(target=self._work, args=[url, client, host(client)], daemon=True)
+            threading.Thread(target=self._work, args=[url or self._url, client, host(client)], daemon=True)
             for client in range(CLIENTS)
         ]
         for thread in threads:
