@@ -21,7 +21,11 @@ Runner = Callable[[Callable[[], Any]], Any]
 AnyConnection = psycopg.Connection[Any] | psycopg.AsyncConnection[Any]
 
 START_TRANSACTION = "SELECT"
-"""Any statement makes psycopg begin a transaction with the application's settings."""
+"""Any statement makes psycopg, or SQLAlchemy on asyncpg, begin a transaction with the application's settings."""
+NO_TRANSACTION = (
+    "the connection is in autocommit mode and has no open transaction; "
+    "enqueue inside connection.transaction() or Django's atomic(), or omit using()"
+)
 _SETTINGS = f"SELECT {IDENTITY_COLUMNS}, current_setting('transaction_isolation')"
 _ONLY_WRITES = "using() supports enqueue, enqueue_many, enqueue_chained and transaction; use the queue for other calls"
 
@@ -63,18 +67,20 @@ class _TransactionalEngine:
 
 def run_blocking(database: Database, source: object, notifies: bool, work: Callable[[], T]) -> T:
     """Call `work` in the current transaction of a blocking connection or session."""
-    connection = driver_connection(source, psycopg.Connection)
+    connection = driver_connection(source)
+    if not isinstance(connection, psycopg.Connection):
+        raise wrong_type(connection, "a psycopg 3 Connection")
     if needs_begin(connection):
         try:
             connection.execute(START_TRANSACTION, prepare=False)
         except psycopg.Error as error:
             raise translate(error, database.name) from None
     with connection.lock:
-        return run_locked(database, connection, notifies, work)
+        return run_locked(database, Session(connection.pgconn, database.address), notifies, work)
 
 
-def driver_connection(source: Any, expected: type[T]) -> T:
-    """Return the psycopg connection that carries the current transaction of `source`."""
+def driver_connection(source: Any) -> Any:
+    """Return the driver's connection that carries the current transaction of `source`."""
     if hasattr(source, "ensure_connection"):  # Django
         source.validate_no_broken_transaction()
         source.ensure_connection()
@@ -85,13 +91,16 @@ def driver_connection(source: Any, expected: type[T]) -> T:
         if not source.in_transaction():
             source.begin()  # otherwise its commit() would do nothing
         source = source.connection.driver_connection
-    if not isinstance(source, expected):
-        raise InvalidType(
-            f"connection must be a psycopg 3 {expected.__name__}, or a SQLAlchemy or Django connection or session that "
-            f"uses one, not {type(source).__module__}.{type(source).__name__}; "
-            "blocking connections go with connect, and asynchronous ones with connect_async"
-        )
     return source
+
+
+def wrong_type(connection: object, expected: str) -> InvalidType:
+    """Return the error for a connection that the call cannot use."""
+    return InvalidType(
+        f"connection must be {expected}, or a SQLAlchemy or Django connection or session that uses one, "
+        f"not {type(connection).__module__}.{type(connection).__name__}; blocking connections go with connect, "
+        "and asynchronous ones (not their pools) with connect_async or a task's enqueue_async"
+    )
 
 
 def is_async_session(source: object) -> bool:
@@ -107,17 +116,13 @@ def needs_begin(connection: AnyConnection) -> bool:
         raise InvalidArgument("the connection is in pipeline mode; enqueue outside the pipeline block")
     is_idle = connection.pgconn.transaction_status == TransactionStatus.IDLE
     if is_idle and connection.autocommit:
-        raise InvalidArgument(
-            "the connection is in autocommit mode and has no open transaction; "
-            "enqueue inside connection.transaction() or Django's atomic(), or omit using()"
-        )
+        raise InvalidArgument(NO_TRANSACTION)
     return is_idle
 
 
-def run_locked(database: Database, connection: AnyConnection, notifies: bool, work: Callable[[], T]) -> T:
+def run_locked(database: Database, session: Session, notifies: bool, work: Callable[[], T]) -> T:
     """Call `work` in an open transaction. Requires the connection's lock."""
     database.require_open()
-    session = Session(connection.pgconn, database.address)
     [(name, started_at, isolation)] = session.execute(_SETTINGS)
     if name != (own_name := database.identity[0]):
         raise InvalidArgument(

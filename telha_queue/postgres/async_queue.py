@@ -6,18 +6,15 @@ import asyncio
 import threading
 from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor
-from contextlib import suppress
 from functools import partial
-from typing import Any, TypeVar
-
-import psycopg
+from typing import TypeVar
 
 from telha_queue._internal.clock import Clock
 from telha_queue._internal.extras import install_command
 from telha_queue.config import QueueConfig
-from telha_queue.engines.postgres.failures import translate
+from telha_queue.engines.postgres.session import Session
 from telha_queue.errors import ConfigError
-from telha_queue.postgres import application
+from telha_queue.postgres import application, async_application
 from telha_queue.postgres.queue import PostgresQueue
 from telha_queue.queue import Queue
 
@@ -30,8 +27,6 @@ except ImportError as error:
 
 T = TypeVar("T")
 
-_CANCEL_AFTER_SECS = 0.25
-
 
 class _LoopQueue(PostgresQueue):
     _engine: AsyncEngine
@@ -39,47 +34,12 @@ class _LoopQueue(PostgresQueue):
     extend_many = Queue.extend_many  # the engine selects the reserved connection, in the thread that uses it
 
     def _run_on(self, connection: object, notifies: bool, work: Callable[[], T]) -> T:
-        try:
-            return wait(self._run_async(connection, notifies, partial(self._engine.resolving, work)))
-        except psycopg.Error as error:
-            raise translate(error, self.database.name) from None
-
-    async def _run_async(self, source: Any, notifies: bool, work: Callable[[], T]) -> T:
-        if application.is_async_session(source):
-            source = await source.connection()
-        connection = application.driver_connection(getattr(source, "sync_connection", source), psycopg.AsyncConnection)
-        if application.needs_begin(connection):
-            await connection.execute(application.START_TRANSACTION, prepare=False)
-        async with connection.lock:
+        def start(session: Session) -> asyncio.Future[T]:
             self.database.require_open()
-            call = asyncio.get_running_loop().run_in_executor(
-                self._engine.urgent_executor, application.run_locked, self.database, connection, notifies, work
-            )
-            try:
-                await asyncio.wait([call])
-            except asyncio.CancelledError:
-                await _stop(call, connection)
-                raise
-            return call.result()
+            run = partial(application.run_locked, self.database, session, notifies)
+            return asyncio.wrap_future(self._engine.urgent_executor.submit(run, partial(self._engine.resolving, work)))
 
-
-async def _stop(call: asyncio.Future[Any], connection: psycopg.AsyncConnection[Any]) -> None:
-    """Wait until the thread has left the application's connection, cancelling its statement if that is blocked."""
-    loop = asyncio.get_running_loop()
-    while not call.done():
-        # In a task of its own, because some frameworks cancel the caller again at every await.
-        step = loop.create_task(_cancel_if_slow(call, connection))
-        while not step.done():
-            with suppress(asyncio.CancelledError):
-                await asyncio.wait([step])
-    call.exception()  # marks it as retrieved
-
-
-async def _cancel_if_slow(call: asyncio.Future[Any], connection: psycopg.AsyncConnection[Any]) -> None:
-    await asyncio.wait([call], timeout=_CANCEL_AFTER_SECS)
-    if not call.done():
-        with suppress(psycopg.Error):
-            await connection.cancel_safe()
+        return wait(async_application.lend(self.database, connection, start))
 
 
 def connect_async(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Awaitable, Callable
 from functools import partial
 from typing import Self, TypeVar
 
@@ -11,10 +11,12 @@ from telha_queue.config import QueueConfig
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.engine import ObservingEngine, PostgresEngine
 from telha_queue.engines.postgres.migration import existing_version
+from telha_queue.engines.postgres.session import Session
 from telha_queue.errors import InvalidArgument
 from telha_queue.facade import arguments as check
 from telha_queue.job import Outcomes, ReapReport
-from telha_queue.postgres.application import TransactionalQueue, run_blocking
+from telha_queue.postgres import application, async_application
+from telha_queue.postgres.application import TransactionalQueue
 from telha_queue.queue import Leases, Queue
 from telha_queue.reaper import Reaper
 
@@ -105,4 +107,20 @@ class PostgresQueue(Queue):
         return super().reap_expired(now_us)
 
     def _run_on(self, connection: object, notifies: bool, work: Callable[[], T]) -> T:
-        return run_blocking(self.database, connection, notifies, work)
+        return application.run_blocking(self.database, connection, notifies, work)
+
+    async def _run_using(
+        self, connection: object, notify: bool, work: Callable[[Queue], T], run_blocking: Callable[..., Awaitable[T]]
+    ) -> T:
+        """Call `work` with the result of `using`, for a blocking or an asynchronous connection.
+
+        `run_blocking` runs a call in a thread. It must not queue calls: those ahead may wait for this one's locks.
+        """
+        if not async_application.is_async(connection):
+            return await run_blocking(lambda: work(self.using(connection, notify=notify)))
+        check.flag("notify", notify)
+
+        def run(session: Session) -> T:
+            return work(TransactionalQueue(self, partial(application.run_locked, self.database, session, notify)))
+
+        return await async_application.lend(self.database, connection, partial(run_blocking, run))

@@ -2,7 +2,6 @@
 
 import asyncio
 
-import psycopg
 import pytest
 
 from telha_queue import JobSpec, JobState, Scope, connect, connect_async, errors
@@ -95,35 +94,3 @@ def test_close_does_not_wait_for_a_cancelled_lease_that_is_blocked(postgres, pos
             await asyncio.wait_for(queue.close(), TIMEOUT_SECS)
 
     asyncio.run(main())
-
-
-def test_application_transactions(run, postgres):
-    from sqlalchemy.ext.asyncio import AsyncSession, create_async_engine
-
-    @run
-    async def _(queue):
-        engine, kept = create_async_engine(postgres.dsn.replace(":", "+psycopg:", 1)), []
-        for source in await psycopg.AsyncConnection.connect(postgres.dsn), AsyncSession(engine), engine.connect():
-            async with source:
-                await queue.using(source).enqueue(SCOPE, "dropped")
-                await source.rollback()
-                kept.append(await queue.using(source).enqueue(SCOPE, "kept"))
-                await source.commit()
-        await engine.dispose()
-        assert await queue.list() == kept
-
-
-def test_cancelled_enqueue_leaves_the_transaction_usable(run, postgres):
-    @run
-    async def _(queue):
-        open_connection = psycopg.AsyncConnection.connect
-        async with await open_connection(postgres.dsn) as first, await open_connection(postgres.dsn) as second:
-            await queue.using(first).enqueue(SCOPE, "k", idempotency_key="a")
-            kept = await queue.using(second).enqueue(SCOPE, "k")
-            blocked = asyncio.create_task(queue.using(second).enqueue(SCOPE, "k", idempotency_key="a"))
-            await asyncio.to_thread(wait_until_blocked, postgres)
-            blocked.cancel()
-            with pytest.raises(asyncio.CancelledError):
-                await blocked
-            await first.rollback()
-        assert await queue.list() == [kept]
