@@ -22,6 +22,7 @@ from telha_queue.scope import Scope
 from telha_queue.testing import ManualClock, run_due
 from telha_queue.worker import TYPED, Worker, task
 from telha_queue.worker.execution.backoff import Backoff
+from telha_queue.worker.execution.inline_loop import InlineLoop
 from telha_queue.worker.leasing.permissions import (
     may_enqueue,
     require_workflow_permissions,
@@ -164,14 +165,14 @@ class App:
 
         `Handle.result` then runs the due jobs itself, and moves a manual clock by up to its timeout instead of
         waiting. `clock` defaults to one that starts at the current time, and `config` to the app's. `options` are
-        those of `run_due`, which enforces no timeouts and starts no processes.
+        those of `run_due`, which enforces no timeouts and starts no processes. Async jobs share one event loop.
 
         With `replay`, each workflow is released and resumed after every step. If it then passes another input, reaches
         another step or ends differently, it dies, and the call that ran it raises JobFailed.
         """
 
-        def run(queue: Queue) -> list[JobRecord]:
-            return run_due(queue, **self._worker_options(**options))
+        def run(queue: Queue, loop: InlineLoop | None) -> list[JobRecord]:
+            return run_due(queue, _loop=loop, **self._worker_options(**options))
 
         source, previous = self._source, self._source.inline
         config = config or source.location.config or QueueConfig()

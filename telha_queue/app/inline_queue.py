@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import asyncio
+import os
 import threading
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import nullcontext
-from contextvars import copy_context
+from contextvars import ContextVar, copy_context
+from typing import TypeVar
 from uuid import UUID
 
 from telha_queue.config import QueueConfig
@@ -18,21 +19,34 @@ from telha_queue.job import FINISHED_STATES, JobRecord
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.testing import ManualClock
+from telha_queue.worker.execution.inline_loop import InlineLoop
 from telha_queue.worker.logs import current_job as running_record
 from telha_queue.workflows.replay_check import ReplayCheck
+
+T = TypeVar("T")
+
+_blocks_loop = ContextVar("blocks_loop", default=False)
+"""True during an async handler's blocking wait. The jobs that it runs need another event loop."""
 
 
 class InlineQueue(Queue):
     """A memory queue that runs an app's jobs itself, one at a time. Its time moves only on request."""
 
     def __init__(
-        self, config: QueueConfig, clock: ManualClock, run: Callable[[Queue], list[JobRecord]], replay: bool = False
+        self,
+        config: QueueConfig,
+        clock: ManualClock,
+        run: Callable[[Queue, InlineLoop | None], list[JobRecord]],
+        replay: bool = False,
     ) -> None:
         super().__init__(MemoryEngine(config), config, clock)
         self.clock = clock
         """Moves time without running jobs."""
         self._run = run
+        self._loop, self._loop_pid = InlineLoop(), os.getpid()
         self._run_lock = threading.Lock()
+        self._nested_runs: list[threading.Lock] = []
+        """One lock per wait in a handler, held until it ends. It goes on running jobs if the handler abandons it."""
         self._replay_check = ReplayCheck() if replay else None
 
     def run_due(self) -> list[JobRecord]:
@@ -52,25 +66,43 @@ class InlineQueue(Queue):
             raise NotEnded(job_id, state=record.state, waited_secs=timeout_secs)
         return record
 
-    def _run_until(self, duration_us: int, is_done: Callable[[], bool]) -> list[JobRecord]:
+    def _close(self) -> None:
         try:
-            asyncio.get_running_loop()
-        except RuntimeError:
-            pass
-        else:  # an async handler needs its own event loop, and a thread can run only one
-            with ThreadPoolExecutor(1) as thread:
-                return thread.submit(copy_context().run, self._run_until, duration_us, is_done).result()
+            if os.getpid() == self._loop_pid:
+                _outside_loop(self._loop.stop)
+        finally:
+            super()._close()
+
+    def _run_until(self, duration_us: int, is_done: Callable[[], bool]) -> list[JobRecord]:
+        return _outside_loop(lambda: self._run_jobs(duration_us, is_done))
+
+    def _run_jobs(self, duration_us: int, is_done: Callable[[], bool]) -> list[JobRecord]:
+        loop = None if _blocks_loop.get() or os.getpid() != self._loop_pid else self._loop
         is_in_handler = running_record.get() is not None
         deadline_us, records = self.now_us() + duration_us, []
-        with nullcontext() if is_in_handler else self._run_lock:
+        with (lock := threading.Lock() if is_in_handler else self._run_lock):
+            if is_in_handler:
+                self._nested_runs.append(lock)
             while True:
                 ticket = self.ready_ticket(None)
                 if not is_in_handler:  # nothing renews the handler's own lease
                     self.reap_expired()
-                records += (ran := self._run(self))
+                records += (ran := self._run(self, loop))
+                while self._nested_runs and not is_in_handler:
+                    self._nested_runs.pop().acquire()
                 if self._replay_check is not None:
                     self._replay_check.verify(ran)
                 if is_done() or self.now_us() >= deadline_us:
                     return records
                 due_us = self.next_due(None, None, ticket)
                 self.clock.set_us(deadline_us if due_us is None else min(due_us, deadline_us))
+
+
+def _outside_loop(function: Callable[[], T]) -> T:
+    """Call `function`, in another thread if this one runs an event loop, because a thread can run only one."""
+    if asyncio._get_running_loop() is None:
+        return function()
+    context = copy_context()
+    context.run(_blocks_loop.set, running_record.get() is not None)
+    with ThreadPoolExecutor(1) as thread:
+        return thread.submit(context.run, function).result()

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import asyncio
+import signal
+import threading
 from itertools import pairwise
 
 import pytest
@@ -75,6 +77,93 @@ def test_results_are_available_in_async_tests(app: App) -> None:
             assert await asyncio.gather(*(each.result_async(60) for each in handles)) == [*range(0, 40, 2)]
 
     asyncio.run(main())
+
+
+async def around(*_):
+    yield
+
+
+HOOKS = [{}, {"lifespan": {"resource": around}}, {"middleware": [around]}]
+
+
+@pytest.mark.parametrize("hooks", HOOKS)
+def test_async_jobs_share_one_loop(app: App, hooks) -> None:
+    loops, blocking = set(), app.task()(echo)
+
+    @app.task()
+    async def nest(depth: int) -> int:
+        loops.add(asyncio.get_running_loop())
+        return await (nest if depth else blocking).enqueue(depth - 1).result_async(0)
+
+    with app.testing(**hooks):
+        assert nest.enqueue(10).result(0) == -1
+        assert blocking.enqueue(1).result(0) == 1
+        assert asyncio.run(nest.enqueue(0).result_async(0)) == -1
+    assert len(loops) == 1
+
+
+@pytest.mark.parametrize("hooks", HOOKS)
+def test_async_handler_may_block_on_a_result(app: App, hooks) -> None:
+    @app.task()
+    async def nest(depth: int) -> int:
+        if depth % 2:
+            return nest.enqueue(depth - 1).result(0) + 1
+        return depth and await nest.enqueue(depth - 1).result_async(0) + 1
+
+    with app.testing(**hooks):
+        assert nest.enqueue(4).result(0) == 4
+
+
+def test_loop_runs_in_the_calling_thread_and_ends_with_the_block(app: App) -> None:
+    background = []
+
+    @app.task()
+    async def start() -> int:
+        background.append(asyncio.create_task(asyncio.Event().wait()))
+        return threading.get_ident()
+
+    with app.testing():
+        assert start.enqueue().result(0) == threading.get_ident()
+        assert not background[0].done()
+    assert background[0].cancelled()
+
+
+def test_job_outlives_the_cancelled_wait_that_runs_it(app: App) -> None:
+    started, abandoned = asyncio.Event(), asyncio.Event()
+
+    @app.task()
+    async def child() -> None:
+        started.set()
+        await abandoned.wait()
+        for _ in range(10):
+            await asyncio.to_thread(int)
+
+    @app.task()
+    async def parent() -> None:
+        wait = asyncio.create_task(child.enqueue().result_async(0))
+        await started.wait()
+        wait.cancel()
+        abandoned.set()
+
+    with app.testing() as queue:
+        parent.enqueue().result(0)
+        assert [str(job.state) for job in queue.list()] == ["completed"] * 2
+
+
+def test_loop_survives_ctrl_c(app: App, request: pytest.FixtureRequest) -> None:
+    previous = signal.signal(signal.SIGINT, signal.default_int_handler)
+    request.addfinalizer(lambda: signal.signal(signal.SIGINT, previous))
+
+    @app.task()
+    async def work(hangs: bool) -> None:
+        if hangs:
+            signal.raise_signal(signal.SIGINT)
+            await asyncio.Event().wait()
+
+    with app.testing():
+        with pytest.raises(KeyboardInterrupt):
+            work.enqueue(True).result(0)
+        work.enqueue(False).result(0)
 
 
 def test_options_reach_run_due(app: App) -> None:

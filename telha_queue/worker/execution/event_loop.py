@@ -181,10 +181,14 @@ class LoopThread:
             if self._loop is None:
                 if self._is_stopped:
                     raise RuntimeError("the worker has stopped")
-                self._loop = asyncio.new_event_loop()
-                self._loop.set_default_executor(self._executor)  # closing the loop shuts it down
+                self._loop = self._open_loop()
                 threading.Thread(target=self._run, args=(self._loop,), name="telha-loop", daemon=True).start()
             return self._loop
+
+    def _open_loop(self) -> asyncio.AbstractEventLoop:
+        loop = asyncio.new_event_loop()
+        loop.set_default_executor(self._executor)  # closing the loop shuts it down
+        return loop
 
     def _run(self, loop: asyncio.AbstractEventLoop) -> None:
         self._thread_id = threading.get_ident()

@@ -6,11 +6,8 @@ only for async resources, and for async middleware around a synchronous handler.
 
 from __future__ import annotations
 
-import asyncio
-from collections.abc import Callable, Iterable, Mapping, Sequence
-from concurrent.futures import Future, ThreadPoolExecutor
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import ExitStack
-from typing import Any
 
 from telha_queue.config import SCHEDULE_KIND
 from telha_queue.errors import ConfigError, JobNotFound, LeaseConflict
@@ -19,8 +16,7 @@ from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.worker.execution.backoff import with_backoff
 from telha_queue.worker.execution.batch_collector import batch_size
-from telha_queue.worker.execution.event_loop import LoopThread
-from telha_queue.worker.execution.forks import ForkBoundary
+from telha_queue.worker.execution.inline_loop import InlineLoop
 from telha_queue.worker.execution.invoker import Invoker, job_context, log_ignored_error
 from telha_queue.worker.execution.outcome import (
     REJECTIONS,
@@ -65,6 +61,7 @@ def run_due(
     late: str | None = None,
     preset: str | None = None,
     stored_schedules: bool = False,
+    _loop: InlineLoop | None = None,
 ) -> list[JobRecord]:
     """Run all due jobs of `tasks`, including jobs that the handlers enqueue, until none is left.
 
@@ -72,8 +69,8 @@ def run_due(
     are not enforced. If `lost_at` is "leased", "handled" or "settled", raises WorkerLost at that point once
     `lost_after` jobs have run.
 
-    The other arguments are those of `Worker`. Resources stay open until the call ends. A batch takes the jobs that are
-    due, without waiting for more.
+    The other arguments are those of `Worker`. Resources and the event loop stay open until the call ends. A batch takes
+    the jobs that are due, without waiting for more.
     """
     if lost_at is not None and lost_at not in CRASH_POINTS:
         raise ConfigError(f"lost_at must be one of {', '.join(CRASH_POINTS)}, not {lost_at!r}")
@@ -83,7 +80,7 @@ def run_due(
     by_kind = {task.kind: policy.apply(task) for task in tasks}
     if stored_schedules:
         by_kind[SCHEDULE_KIND] = schedule_task()
-    loop = LoopThread()
+    loop = _loop or InlineLoop()
     invoker = Invoker(validate_hooks(middleware, lifespan), policy.rules, worker_id, loop)
     scheduler = PeriodicScheduler(queue, list(by_kind.values()), scope)
     ttl_secs = policy.lease_ttl_secs(None, queue.config)
@@ -101,7 +98,8 @@ def run_due(
         results.append(_write_outcome(queue, by_kind[record.kind], record, Requeued()))
 
     with ExitStack() as cleanup:
-        cleanup.callback(loop.stop)
+        if _loop is None:
+            cleanup.callback(loop.stop)
         invoker.lifespan.open()
         cleanup.callback(invoker.lifespan.close)
         if policy.recovers_leases:
@@ -131,31 +129,10 @@ def run_due(
     return results
 
 
-def _run_handler(invoker: Invoker, loop: LoopThread, task: AnyTask, jobs: Sequence[Job]) -> list[Outcome]:
+def _run_handler(invoker: Invoker, loop: InlineLoop, task: AnyTask, jobs: Sequence[Job]) -> list[Outcome]:
     if not task.limits.is_async:
         return invoker.call(task, jobs)
-    if loop.is_started:  # async resources are bound to it
-        return job_context().run(loop.schedule, invoker.call_async(task, jobs)).result()
-    return job_context().run(asyncio.run, _call_interruptibly(invoker, task, jobs))
-
-
-class _Executor(ThreadPoolExecutor):
-    """Serves `asyncio.to_thread`. The standard executor would make a forked child wait for more calls forever."""
-
-    def submit(self, fn: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Future[Any]:
-        return super().submit(ForkBoundary()(fn), *args, **kwargs)
-
-
-async def _call_interruptibly(invoker: Invoker, task: AnyTask, jobs: Sequence[Job]) -> list[Outcome]:
-    """`asyncio.run` delivers Ctrl-C as a cancellation, which must end the run rather than only the attempt.
-
-    The handler gets a task of its own, because a failed `TaskGroup` can leave its task marked as cancelling.
-    """
-    asyncio.get_running_loop().set_default_executor(_Executor(thread_name_prefix="asyncio"))
-    outcomes = await asyncio.create_task(invoker.call_async(task, jobs))
-    if (current := asyncio.current_task()) is not None and current.cancelling():
-        raise asyncio.CancelledError
-    return outcomes
+    return job_context().run(loop.run, invoker.call_async(task, jobs))
 
 
 def _settle_handled(queue: Queue, task: AnyTask, job: Job, outcome: Outcome) -> JobRecord:
