@@ -521,7 +521,8 @@ class Queue(QueueBase):
         use the queue's database at READ COMMITTED. The view supports `enqueue`, `enqueue_many`, `enqueue_chained` and
         `transaction`. Their changes appear when the application commits, and a rollback leaves no job. Each call uses a
         savepoint, so a rejected one leaves the transaction usable. Keys and dependencies stay locked until it ends.
-        A returned job's payload over 4 KiB can be read only after the commit.
+        A returned job's payload over 4 KiB can be read only after the commit. For an async connection or session, on
+        psycopg or asyncpg, use `connect_async` or a task's `enqueue_async`.
 
         Idle workers find the jobs within a second. `notify=True` wakes them on commit instead, but PostgreSQL
         serializes the commits that notify. Other engines raise UnsupportedByEngine.

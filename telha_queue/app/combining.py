@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import asyncio
 import math
+import time
 from collections.abc import Mapping, Sequence
+from functools import partial
 from itertools import repeat
 from typing import Any
 
@@ -14,7 +16,8 @@ from telha_queue._internal.named_tuples import field_values
 from telha_queue.app.background import Background, Inbox, Request, answer
 from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.engines.interface import JobGroup
-from telha_queue.errors import CorruptRecord, JobError, StorageError
+from telha_queue.engines.optional import has_database
+from telha_queue.errors import CorruptRecord, JobError, StorageError, TooBusy
 from telha_queue.job import JobRecord, JobSpec, Unique
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
@@ -24,6 +27,8 @@ MAX_PAYLOAD_BYTES = 32 * 1024
 MAX_WRITE_BYTES = 512 * 1024
 DIRECT_CALLS = 4
 """How many threads write for themselves. So few gain less from a shared write than the hand-over costs."""
+_OVERDUE_SECS = 0.1
+"""Later callers do not wait behind a write that has taken this long."""
 _DEFAULTS = field_values(JobSpec(""))[2:]
 
 
@@ -39,51 +44,60 @@ class Combiner:
 
     def __init__(self, queue: Queue) -> None:
         self._queue = queue
-        self._writer = Background("telha-enqueue", _Writer(queue).serve)
+        self._writer = _Writer(queue)
+        self._thread = Background("telha-enqueue", self._writer.serve)
         self._direct_calls: list[None] = []
-
-    def accepts(self, payload: bytes, options: Mapping[str, Any]) -> bool:
-        """Whether a job can share a write without holding up the others.
-
-        Behind anything but a directory, an application's transaction may have locked its keys or dependencies.
-        """
-        if type(payload) is not bytes or len(payload) > MAX_PAYLOAD_BYTES:
-            return False
-        if not options:
-            return True
-        unique = options.get("unique")
-        if self._queue._is_shared:  # validating a debounce asks the owner for the time
-            return not isinstance(unique, Unique) or unique.max_wait_secs is None
-        return unique is None and options.get("idempotency_key") is None and options.get("depends_on") is None
+        self._is_server = not (queue._is_shared or has_database(queue._engine))
+        # An owner on this machine shares its fsyncs among threads, at less cost than a hand-over.
+        self._combines_threads = queue._engine.capabilities.networked
 
     def enqueue(self, scope: Scope, kind: str, payload: bytes, options: Mapping[str, Any]) -> JobRecord:
         """Like `Queue.enqueue`."""
-        direct_calls = self._direct_calls
-        if len(direct_calls) >= DIRECT_CALLS and self.accepts(payload, options) and not green_library():
+        if not self._combines_threads:
+            return self._queue.enqueue(scope, kind, payload, **options)
+        if len(self._direct_calls) >= DIRECT_CALLS and self._accepts(payload, options) and not green_library():
             request = self._request(None, scope, kind, payload, options)
             try:
-                self._writer.submit(request)
+                self._thread.submit(request)
                 request.block(math.inf)
             finally:
                 request.is_open = False
-            record: JobRecord = request.result()
-            return record
+            if isinstance(record := request.result(), JobRecord):
+                return record
         try:
-            direct_calls.append(None)
+            self._direct_calls.append(None)
             return self._queue.enqueue(scope, kind, payload, **options)
         finally:
-            del direct_calls[-1:]
+            del self._direct_calls[-1:]
 
-    async def enqueue_async(self, scope: Scope, kind: str, payload: bytes, options: Mapping[str, Any]) -> JobRecord:
-        """Enqueue a job that `accepts`. If the call is cancelled before its write begins, the job is not stored."""
+    async def try_enqueue(
+        self, scope: Scope, kind: str, payload: bytes, options: Mapping[str, Any]
+    ) -> JobRecord | None:
+        """Like `enqueue`, but return None, with nothing stored, if the job needs a write of its own.
+
+        If the call is cancelled before its write begins, the job is not stored.
+        """
+        if not self._accepts(payload, options):
+            return None
         request = self._request(asyncio.get_running_loop(), scope, kind, payload, options)
         try:
-            self._writer.submit(request)
+            self._thread.submit(request)
             await request.future
         finally:
             request.is_open, request.job = False, None
-        record: JobRecord = request.result()
+        record: JobRecord | None = request.result()
         return record
+
+    def _accepts(self, payload: bytes, options: Mapping[str, Any]) -> bool:
+        """Whether a job can share a write without holding up the others, or being held up."""
+        if type(payload) is not bytes or len(payload) > MAX_PAYLOAD_BYTES or time.monotonic() > self._writer.due_at:
+            return False
+        if not options:
+            return True
+        if self._is_server:  # it may wait for a row that an application's transaction has locked
+            return all(options.get(name) is None for name in ("unique", "idempotency_key", "depends_on"))
+        unique = options.get("unique")  # validating a debounce asks the owner for the time
+        return not isinstance(unique, Unique) or unique.max_wait_secs is None
 
     def _request(
         self,
@@ -106,6 +120,8 @@ _Batch = Sequence[tuple[_Enqueue, Any]]
 class _Writer:
     def __init__(self, queue: Queue) -> None:
         self._queue = queue
+        self._database = queue._engine.database if has_database(queue._engine) else None
+        self.due_at = math.inf
 
     def serve(self, inbox: Inbox[_Enqueue]) -> None:
         by_scope: dict[bytes, list[tuple[_Enqueue, Any]]] = {}
@@ -117,13 +133,19 @@ class _Writer:
                 if (size_bytes := size_bytes + len(job.payload)) >= MAX_WRITE_BYTES:
                     break
         if by_scope:
+            self.due_at = time.monotonic() + _OVERDUE_SECS
             self._write([*by_scope.values()])
+            self.due_at = math.inf
 
     def _write(self, batches: Sequence[_Batch]) -> None:
         """Write one batch for each scope. If the whole call is rejected, halve it until the cause is alone."""
         requests = [request for batch in batches for request, _ in batch]
         try:
-            answer(requests, self._store(batches))
+            store = partial(self._store, batches)
+            answer(requests, store() if self._database is None else self._database.without_waiting(store))
+            return
+        except TooBusy:  # a row may be locked, so each caller must wait for itself
+            answer(requests, repeat(None))
             return
         except BaseException as error:  # noqa: BLE001  # the callers raise it
             if len(requests) == 1 or not _is_rejection(error):

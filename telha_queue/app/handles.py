@@ -85,8 +85,10 @@ class Handle(Generic[R_co]):
         """Like `result`. Any number of calls may wait at once. Cancelling one ends its wait, and not the job."""
         check.duration_us("timeout_secs", timeout_secs)
         source = self._source
-        if source.inline is not None or not timeout_secs:
-            return await source.in_thread(self.result, timeout_secs)
+        if source.inline is not None:  # a job that it runs may wait in turn
+            return await source.in_own_thread(self.result, timeout_secs)
+        if not timeout_secs:
+            return await source.in_thread(self.result, 0)
         if self._task.kind not in source.warm_kinds:
             await source.warm_up(self._task)
         if (access := source.open_access()) is None:

@@ -24,7 +24,7 @@ from telha_queue.worker.task import AnyTask
 
 T = TypeVar("T")
 
-_CALL_THREADS = 32
+_CALL_THREADS, _TRANSACTION_THREADS = 32, 10_000
 
 
 class Access:
@@ -49,7 +49,8 @@ class QueueSource:
         self._opened: dict[int, Access] = {}
         """By process id."""
         self._queues = QueueCache()
-        self._executors: dict[int, LoopExecutor] = {}
+        self._executors: dict[int, dict[int, LoopExecutor]] = {}
+        """By process id and size. Their threads start on demand."""
 
     def queue(self) -> Queue:
         """Return this process's queue."""
@@ -69,11 +70,18 @@ class QueueSource:
 
     def in_thread(self, function: Callable[..., T], /, *args: Any, **kwargs: Any) -> asyncio.Future[T]:
         """Like `asyncio.to_thread`, but leave the loop's default executor to the application."""
-        if (executor := self._executors.get(os.getpid())) is None:
-            executor = self._executors[os.getpid()] = LoopExecutor(_CALL_THREADS)
+        return self._submit(_CALL_THREADS, partial(function, *args, **kwargs))
+
+    def in_own_thread(self, function: Callable[..., T], /, *args: Any) -> asyncio.Future[T]:
+        """Like `in_thread`, but never queue the call behind others, which may be waiting for it."""
+        return self._submit(_TRANSACTION_THREADS, partial(function, *args))
+
+    def _submit(self, max_threads: int, call: Callable[[], T]) -> asyncio.Future[T]:
+        executors = self._executors.setdefault(os.getpid(), {})
+        if (executor := executors.get(max_threads)) is None:
+            executor = executors[max_threads] = LoopExecutor(max_threads)
             weakref.finalize(executor, executor._pool.stop).atexit = False
-        call = partial(copy_context().run, function, *args, **kwargs)
-        return asyncio.get_running_loop().run_in_executor(executor, call)
+        return asyncio.get_running_loop().run_in_executor(executor, copy_context().run, call)
 
     async def warm_up(self, task: AnyTask) -> None:
         """Keep the first use of a codec, which imports modules and builds validators, off the event loop."""

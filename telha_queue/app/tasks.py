@@ -78,15 +78,14 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
         if self.task.kind not in source.warm_kinds:
             await source.warm_up(self.task)
         job, access = self._job(args, kwargs), source.open_access()
-        if access is not None and self._transaction is None and access.combiner.accepts(job[2], job[3]):
-            record = await access.combiner.enqueue_async(*job)
-        else:
+        record = await access.combiner.try_enqueue(*job) if access is not None and self._transaction is None else None
+        if record is None:
             queue: Any = await source.in_thread(source.queue) if access is None else access.queue
             if self._transaction is None or source.inline is not None:
                 record = await source.in_thread(_enqueue, job, queue)
             else:
                 queue.using(self._transaction[0], notify=self._transaction[1])  # raises for another engine
-                record = await queue._run_using(*self._transaction, partial(_enqueue, job), source.in_thread)
+                record = await queue._run_using(*self._transaction, partial(_enqueue, job), source.in_own_thread)
         handle: H = self._handle_class(source, self.task, record)
         return handle
 

@@ -98,15 +98,15 @@ class _Reader:
         waits: list[_Wait] = []
         try:
             while waits := [each for each in (*waits, *inbox.take()) if each.is_open]:
-                started_at = time.monotonic()
-                old_at = started_at - (_NEW_SECS if self._is_bulk else 0)
+                time.sleep(_MIN_POLL_SECS)  # a job that has just been enqueued cannot have ended
+                waits += inbox.take()
+                old_at = time.monotonic() - (_NEW_SECS if self._is_bulk else 0)
                 for wait in waits:  # before its last read here, so that the watcher is woken for any later end
                     if wait.started_at <= old_at:
                         watcher.submit(wait)
                 self._read(waits)
                 if waits := [each for each in waits if each.is_open and each.started_at > old_at]:
-                    time.sleep(_MIN_POLL_SECS)
-                    inbox.wait((time.monotonic() - waits[-1].started_at) / 2)
+                    inbox.wait((time.monotonic() - waits[-1].started_at) / 4)
         except BaseException as error:  # noqa: BLE001  # the callers raise it
             answer(waits, repeat(error))
 

@@ -243,7 +243,8 @@ class Task(_Task[R], Generic[P, R]):
         if isinstance(codec, CodecFactory):
             codec = codec.for_handler(self._annotated_function(), self._signature.parameters.keys())
         self.codec = codec
-        if keeps_result and not isinstance(codec, ResultCodec):
+        self._result_codec = codec if isinstance(codec, ResultCodec) else None  # this check takes 30 µs
+        if keeps_result and self._result_codec is None:
             raise ConfigError(f"codec {codec.name} must define encode_result and decode_result to use keeps_result")
 
     def __call__(self, job: Job, *args: P.args, **kwargs: P.kwargs) -> R:
@@ -279,9 +280,9 @@ class Task(_Task[R], Generic[P, R]):
 
         Raises InvalidArgument if the job has no result.
         """
-        if record.result is None or not isinstance(self.codec, ResultCodec):
+        if record.result is None or self._result_codec is None:
             raise InvalidArgument(f"job {record.job_id} is {record.state.name.lower()} and has no result for {self!r}")
-        return self.codec.decode_result(record.result)
+        return self._result_codec.decode_result(record.result)
 
     def spec(self, *args: P.args, **kwargs: P.kwargs) -> JobSpec:
         """Build a `JobSpec` for `Queue.enqueue_many`. Raises TypeError if the arguments do not match the handler."""

@@ -1,0 +1,169 @@
+"""Concurrent enqueues share a write, and each caller keeps its own guarantees."""
+
+import asyncio
+import os
+import threading
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+from opentelemetry.sdk.trace import TracerProvider
+
+from telha_queue import App
+from telha_queue.app import combining, waiting
+from telha_queue.errors import BacklogFull, InvalidArgument, JobNotFound, StorageFull
+from tests.polling import TIMEOUT_SECS, wait_until
+
+
+def echo(text: str) -> str:
+    return text
+
+
+@pytest.fixture
+def writes(monkeypatch):
+    """The number of jobs in each shared write. The first write waits for `writes.may_start`."""
+
+    class Writes(list):
+        may_start = threading.Event()
+
+    writes, store = Writes(), combining._Writer._store
+
+    def record(self, batches):
+        writes.append(sum(map(len, batches)))
+        assert writes.may_start.wait(TIMEOUT_SECS)
+        return store(self, batches)
+
+    monkeypatch.setattr(combining._Writer, "_store", record)
+    monkeypatch.setattr(combining, "_OVERDUE_SECS", 3600)
+    return writes
+
+
+def during_a_write(task, writes, calls, before_write=lambda started: None):
+    """Start the calls while another is being written, and return their outcomes."""
+
+    async def main():
+        task._source.queue()
+        first = asyncio.create_task(task.enqueue_async("first"))
+        await asyncio.to_thread(wait_until, lambda: writes)
+        started = [*map(asyncio.create_task, calls)]
+        await asyncio.to_thread(int)
+        before_write(started)
+        await asyncio.to_thread(int)
+        writes.may_start.set()
+        return (await asyncio.gather(first, *started, return_exceptions=True))[1:]
+
+    return asyncio.run(main())
+
+
+@pytest.mark.parametrize("scopes", [1, 20])
+def test_callers_share_a_write_and_keep_their_jobs_and_traces(live_app, writes, scopes):
+    task, tracer = live_app.task()(echo), TracerProvider().get_tracer("test")
+
+    async def call(number):
+        with tracer.start_as_current_span("request") as span:
+            handle = await task.options(scope=f"tenant{number % scopes}").enqueue_async(str(number))
+        return handle, f"{span.get_span_context().trace_id:032x}"
+
+    outcomes = during_a_write(task, writes, map(call, range(20)))
+    assert writes == [1, 20]
+    for number, (handle, trace_id) in enumerate(outcomes):
+        job = handle.record()
+        assert (job.payload, job.scope.name) == (task.spec(str(number)).payload, f"tenant{number % scopes}")
+        assert trace_id in job.headers["traceparent"]
+    assert [handle.job_id for handle, _ in outcomes] == sorted(handle.job_id for handle, _ in outcomes)
+
+
+@pytest.mark.parametrize("other_scope", ["app", "other"])
+def test_rejected_cancelled_and_large_calls_affect_no_other(live_app, writes, other_scope):
+    task = live_app.task()(echo)
+    live_app.queue.set_limit("one", by="group", waiting=1)
+    full, keyed = task.options(group="full"), task.options(idempotency_key="key")
+    calls = [each.enqueue_async("") for each in (task, full, full, task.options(priority=-1), keyed, keyed)]
+    calls += [task.options(scope=other_scope).enqueue_async(text) for text in ("", "x" * 100_000)]
+    outcomes = during_a_write(task, writes, calls, lambda started: started[0].cancel())
+    assert [type(outcomes[index]) for index in (0, 2, 3)] == [asyncio.CancelledError, BacklogFull, InvalidArgument]
+    assert outcomes[4].job_id == outcomes[5].job_id
+    assert len(live_app.queue.list()) == 5
+
+
+def test_each_caller_gets_its_own_copy_of_a_storage_error(live_app, writes, monkeypatch):
+    def fail(*args):
+        raise StorageFull("full", outcome="unknown")
+
+    task = live_app.task()(echo)
+    monkeypatch.setattr(live_app.queue._engine, "enqueue_many", fail)
+    first, second = during_a_write(task, writes, [task.enqueue_async(text) for text in "ab"])
+    assert (writes, first.outcome, type(second), first is second) == ([1, 2], "unknown", StorageFull, False)
+
+
+def test_later_callers_pass_an_overdue_write(live_app, writes, monkeypatch):
+    task = live_app.task()(echo)
+    monkeypatch.setattr(combining, "_OVERDUE_SECS", 0)
+    during_a_write(task, writes, [task.enqueue_async("")], lambda _: wait_until(live_app.queue.list))
+    assert writes == [1]
+
+
+@pytest.mark.parametrize("options", [{"idempotency_key": "key"}, {"group": "limited"}])
+def test_locked_row_holds_up_only_its_caller(postgres, postgres_url, writes, options):
+    app = App(postgres_url)
+    task = app.task()(echo)
+    with app.queue, postgres.connect(autocommit=False) as connection:
+        app.queue.set_limit("few", by="group", waiting=5)
+        task.options(**options).using(connection).enqueue("")
+
+        async def other():
+            await task.enqueue_async("")
+            connection.rollback()
+
+        held, _ = during_a_write(task, writes, [task.options(**options).enqueue_async(""), other()])
+        assert (writes, held.record().kind, len(app.queue.list())) == ([1, 2], "echo", 3)
+
+
+def test_threads_keep_their_order_and_get_their_results(live_app, monkeypatch):
+    for module in combining, waiting:
+        monkeypatch.setattr(module, "DIRECT_CALLS", 1)
+    task = live_app.task()(echo)
+
+    def produce(thread):
+        texts = [f"{thread} {number}" * (2000 if number == 3 else 1) for number in range(5)]
+        handles = [*map(task.enqueue, texts)]
+        ids = [handle.job_id for handle in handles]
+        return ids == sorted(ids) and [handle.result(TIMEOUT_SECS) for handle in handles] == texts
+
+    with live_app.worker(), ThreadPoolExecutor(8) as threads:
+        assert all(threads.map(produce, range(8)))
+
+
+def test_long_waits_are_woken_and_a_purged_job_fails_only_its_own(live_app, monkeypatch):
+    monkeypatch.setattr(waiting, "_NEW_SECS", 0)
+    monkeypatch.setattr(waiting, "_WATCH_SECS", 3600)
+    task = live_app.task()(echo)
+    never, purged, later = task.options(delay_secs=3600).enqueue(""), task.enqueue(""), task.enqueue("x" * 5000)
+    purged.cancel()
+    live_app.queue.purge(purged.scope, [purged.job_id])
+
+    async def main():
+        waits = [asyncio.create_task(each.result_async(3600)) for each in (never, purged, later)]
+        with pytest.raises(JobNotFound):
+            await waits[1]
+        with live_app.worker():
+            assert await asyncio.wait_for(waits[2], TIMEOUT_SECS) == "x" * 5000
+
+    asyncio.run(main())
+
+
+@pytest.mark.filterwarnings("ignore:.*fork.*:DeprecationWarning")
+@pytest.mark.parametrize("live_app", ["directory", "postgresql"], indirect=True)
+def test_forked_child_has_its_own_threads(live_app):
+    task = live_app.task()(echo)
+
+    async def call():
+        return await (await task.enqueue_async("a")).result_async(TIMEOUT_SECS)
+
+    with live_app.worker():
+        assert asyncio.run(call()) == "a"
+        if not (pid := os.fork()):
+            try:
+                os._exit(asyncio.run(call()) + asyncio.run(call()) != "aa")
+            finally:
+                os._exit(2)
+        assert os.waitpid(pid, 0)[1] == 0
