@@ -1,74 +1,69 @@
-"""Combines the enqueues that arrive during one write into the next. Nothing ever waits for a batch to fill."""
+"""Combines the enqueues and workflow steps that arrive during one write into the next. No batch waits to be filled."""
 
 from __future__ import annotations
 
 import asyncio
 import math
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from functools import partial
-from itertools import repeat
-from typing import Any
+from itertools import chain, groupby, repeat
+from typing import Any, TypeVar, cast
 
 from telha_queue._internal._facade import new_job
 from telha_queue._internal.green import green_library
 from telha_queue._internal.named_tuples import field_values
 from telha_queue.app.background import Background, Inbox, Request, answer
 from telha_queue.config import MAX_BATCH_JOBS
-from telha_queue.engines.interface import JobGroup
+from telha_queue.engines.interface import JobGroup, TransactionResult
 from telha_queue.engines.optional import has_database
 from telha_queue.errors import CorruptRecord, JobError, StorageError, TooBusy
 from telha_queue.job import JobRecord, JobSpec, Unique
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
+from telha_queue.transaction import Transaction, WriteSet
 
-MAX_PAYLOAD_BYTES = 32 * 1024
-"""A larger job is written alone, so that it delays no other."""
+T = TypeVar("T")
+
+MAX_ITEM_BYTES = 32 * 1024
+"""A larger payload or step is written alone, so that it delays no other."""
 MAX_WRITE_BYTES = 512 * 1024
-DIRECT_CALLS = 4
+DIRECT_CALLS = 2
 """How many threads write for themselves. So few gain less from a shared write than the hand-over costs."""
 _OVERDUE_SECS = 0.1
 """Later callers do not wait behind a write that has taken this long."""
 _DEFAULTS = field_values(JobSpec(""))[2:]
 
 
-class _Enqueue(Request):
-    __slots__ = ("job", "scope")
+class _Write(Request):
+    """Its outcome is None if nothing was stored, and the caller must write for itself."""
 
-    job: Any
-    scope: Scope
+    __slots__ = ("item", "scope", "size_bytes")
+
+    def __init__(self, loop: asyncio.AbstractEventLoop | None, scope: Scope | None, item: Any, size_bytes: int) -> None:
+        """`item` is a new job or, without a scope, the `WriteSet` of a step."""
+        Request.__init__(self, loop)
+        self.scope, self.item, self.size_bytes = scope, item, size_bytes
 
 
 class Combiner:
-    """The shared writes of one process to one queue. Thread-safe."""
+    """The shared writes of one process to one queue. Thread-safe.
+
+    Threads share a write only across a network. An owner on this machine shares its fsyncs among them at less cost.
+    """
 
     def __init__(self, queue: Queue) -> None:
         self._queue = queue
         self._writer = _Writer(queue)
-        self._thread = Background("telha-enqueue", self._writer.serve)
+        self._thread = Background("telha-write", self._writer.serve)
         self._direct_calls: list[None] = []
         self._is_server = not (queue._is_shared or has_database(queue._engine))
-        # An owner on this machine shares its fsyncs among threads, at less cost than a hand-over.
         self._combines_threads = queue._engine.capabilities.networked
 
     def enqueue(self, scope: Scope, kind: str, payload: bytes, options: Mapping[str, Any]) -> JobRecord:
         """Like `Queue.enqueue`."""
-        if not self._combines_threads:
-            return self._queue.enqueue(scope, kind, payload, **options)
-        if len(self._direct_calls) >= DIRECT_CALLS and self._accepts(payload, options) and not green_library():
-            request = self._request(None, scope, kind, payload, options)
-            try:
-                self._thread.submit(request)
-                request.block(math.inf)
-            finally:
-                request.is_open = False
-            if isinstance(record := request.result(), JobRecord):
-                return record
-        try:
-            self._direct_calls.append(None)
-            return self._queue.enqueue(scope, kind, payload, **options)
-        finally:
-            del self._direct_calls[-1:]
+        request = self._request(None, scope, kind, payload, options) if self._is_crowded() else None
+        return self._write(request, partial(self._queue.enqueue, scope, kind, payload, **options))
 
     async def try_enqueue(
         self, scope: Scope, kind: str, payload: bytes, options: Mapping[str, Any]
@@ -77,27 +72,44 @@ class Combiner:
 
         If the call is cancelled before its write begins, the job is not stored.
         """
-        if not self._accepts(payload, options):
+        if (request := self._request(asyncio.get_running_loop(), scope, kind, payload, options)) is None:
             return None
-        request = self._request(asyncio.get_running_loop(), scope, kind, payload, options)
         try:
             self._thread.submit(request)
             await request.future
         finally:
-            request.is_open, request.job = False, None
+            request.is_open, request.item = False, None
         record: JobRecord | None = request.result()
         return record
 
-    def _accepts(self, payload: bytes, options: Mapping[str, Any]) -> bool:
-        """Whether a job can share a write without holding up the others, or being held up."""
-        if type(payload) is not bytes or len(payload) > MAX_PAYLOAD_BYTES or time.monotonic() > self._writer.due_at:
-            return False
-        if not options:
-            return True
-        if self._is_server:  # it may wait for a row that an application's transaction has locked
-            return all(options.get(name) is None for name in ("unique", "idempotency_key", "depends_on"))
-        unique = options.get("unique")  # validating a debounce asks the owner for the time
-        return not isinstance(unique, Unique) or unique.max_wait_secs is None
+    def transaction(self) -> Transaction:
+        """Like `Queue.transaction`. One that updates a single job and writes data, as a step does, may be combined."""
+        return Transaction(self._commit, self._queue._now_us, self._queue._max_payload_bytes)
+
+    def _commit(self, work: WriteSet) -> TransactionResult:
+        request = None
+        if self._is_crowded() and len(work.changes) == 1 and not (work.groups or self._is_server):
+            size_bytes = sum(len(key) + len(value or b"") for key, value in work.puts)
+            request = _Write(None, None, work, size_bytes) if self._writer.admits(size_bytes) else None
+        return self._write(request, partial(self._queue._commit, work, False))
+
+    def _is_crowded(self) -> bool:
+        return len(self._direct_calls) >= DIRECT_CALLS and self._combines_threads and not green_library()
+
+    def _write(self, request: _Write | None, write_alone: Callable[[], T]) -> T:
+        if request is not None:
+            try:
+                self._thread.submit(request)
+                request.block(math.inf)
+            finally:
+                request.is_open = False
+            if request.outcome is not None:
+                return cast(T, request.result())
+        try:
+            self._direct_calls.append(None)
+            return write_alone()
+        finally:
+            del self._direct_calls[-1:]
 
     def _request(
         self,
@@ -106,75 +118,81 @@ class Combiner:
         kind: str,
         payload: bytes,
         options: Mapping[str, Any],
-    ) -> _Enqueue:
+    ) -> _Write | None:
+        """Validate a job in its caller, or return None if it could hold up the others."""
+        if type(payload) is not bytes or not self._writer.admits(len(payload)) or (options and self._blocks(options)):
+            return None
         fields = field_values(JobSpec(kind, payload, **options))[2:] if options else _DEFAULTS
-        request = _Enqueue(loop)
-        request.scope = scope
-        request.job = new_job(kind, payload, *fields, self._queue._max_payload_bytes, self._queue._now_us())
-        return request
+        job = new_job(kind, payload, *fields, self._queue._max_payload_bytes, self._queue._now_us())
+        return _Write(loop, scope, job, len(payload))
+
+    def _blocks(self, options: Mapping[str, Any]) -> bool:
+        if self._is_server:  # it may wait for a row that an application's transaction has locked
+            return any(options.get(name) is not None for name in ("unique", "idempotency_key", "depends_on"))
+        unique = options.get("unique")  # validating a debounce asks the owner for the time
+        return isinstance(unique, Unique) and unique.max_wait_secs is not None
 
 
-_Batch = Sequence[tuple[_Enqueue, Any]]
+_Batch = Sequence[tuple[_Write, Any]]
+"""Requests and their items, which a cancellation detaches. All are steps, or all are jobs, grouped by scope."""
 
 
 class _Writer:
     def __init__(self, queue: Queue) -> None:
         self._queue = queue
         self._database = queue._engine.database if has_database(queue._engine) else None
-        self.due_at = math.inf
+        self._due_at = math.inf
 
-    def serve(self, inbox: Inbox[_Enqueue]) -> None:
-        by_scope: dict[bytes, list[tuple[_Enqueue, Any]]] = {}
+    def admits(self, size_bytes: int) -> bool:
+        return size_bytes <= MAX_ITEM_BYTES and time.monotonic() <= self._due_at
+
+    def serve(self, inbox: Inbox[_Write]) -> None:
+        by_scope: dict[bytes | None, list[tuple[_Write, Any]]] = {None: []}
         size_bytes = 0
         for _ in range(min(len(inbox.requests), MAX_BATCH_JOBS)):
             request = inbox.requests.popleft()
-            if (job := request.job) is not None and request.is_open:
-                by_scope.setdefault(request.scope.key, []).append((request, job))
-                if (size_bytes := size_bytes + len(job.payload)) >= MAX_WRITE_BYTES:
+            if (item := request.item) is not None and request.is_open:
+                by_scope.setdefault(None if request.scope is None else request.scope.key, []).append((request, item))
+                if (size_bytes := size_bytes + request.size_bytes) >= MAX_WRITE_BYTES:
                     break
-        if by_scope:
-            self.due_at = time.monotonic() + _OVERDUE_SECS
-            self._write([*by_scope.values()])
-            self.due_at = math.inf
+        self._due_at = time.monotonic() + _OVERDUE_SECS
+        for batch in filter(None, (by_scope.pop(None), [*chain.from_iterable(by_scope.values())])):
+            self._write(batch)
+        self._due_at = math.inf
 
-    def _write(self, batches: Sequence[_Batch]) -> None:
-        """Write one batch for each scope. If the whole call is rejected, halve it until the cause is alone."""
-        requests = [request for batch in batches for request, _ in batch]
+    def _write(self, batch: _Batch) -> None:
+        """If the whole write is rejected, halve it until the cause is alone."""
+        requests, store = [request for request, _ in batch], partial(self._store, batch)
         try:
-            store = partial(self._store, batches)
             answer(requests, store() if self._database is None else self._database.without_waiting(store))
             return
-        except TooBusy:  # a row may be locked, so each caller must wait for itself
-            answer(requests, repeat(None))
-            return
         except BaseException as error:  # noqa: BLE001  # the callers raise it
-            if len(requests) == 1 or not _is_rejection(error):
-                answer(requests, repeat(error))
+            is_locked = isinstance(error, TooBusy)
+            if is_locked or len(batch) == 1 or not _is_rejection(error):
+                answer(requests, repeat(None if is_locked else error))
                 return
-        if len(batches) == 1:
-            batches = _halves(batches[0])
-        for half in _halves(batches):
-            self._write(half)
+        self._write(batch[: len(batch) // 2])
+        self._write(batch[len(batch) // 2 :])
 
-    def _store(self, batches: Sequence[_Batch]) -> Sequence[object]:
-        queue, groups = self._queue, []
-        for batch in batches:
-            queue._ensure_scope_name(scope := batch[0][0].scope)
-            groups.append(JobGroup(scope.key, [job for _, job in batch]))
+    def _store(self, batch: _Batch) -> Sequence[object]:
+        queue, engine, groups = self._queue, self._queue._engine, []
+        for scope, members in groupby(batch, lambda member: member[0].scope):
+            items = [item for _, item in members]
+            if scope is None:
+                changes, puts = [work.changes[0] for work in items], [put for work in items for put in work.puts]
+                return [([job], []) for job in engine.transact(changes, [], puts, queue._now_us())[0]]
+            queue._ensure_scope_name(scope)
+            groups.append(JobGroup(scope.key, items))
         if len(groups) > 1:
-            return [job for stored in queue._engine.transact([], groups, [], queue._now_us())[1] for job in stored]
+            return [*chain.from_iterable(engine.transact([], groups, [], queue._now_us())[1])]
         [(key, jobs)] = groups
         if len(jobs) == 1:
-            return [queue._engine.enqueue(key, jobs[0], queue._now_us())]
-        return queue._engine.enqueue_many(key, jobs, False, queue._now_us())
-
-
-def _halves(items: Sequence[Any]) -> list[Sequence[Any]]:
-    return [items[: len(items) // 2], items[len(items) // 2 :]]
+            return [engine.enqueue(key, jobs[0], queue._now_us())]
+        return engine.enqueue_many(key, jobs, False, queue._now_us())
 
 
 def _is_rejection(error: BaseException) -> bool:
-    """Whether nothing was written, possibly because of one job."""
+    """Whether nothing was written, possibly because of one item."""
     if isinstance(error, StorageError):
         return isinstance(error, CorruptRecord) and error.outcome == "none"
     return isinstance(error, JobError)

@@ -34,6 +34,7 @@ class Access:
         self.queue = queue
         self.combiner = Combiner(queue)
         self.waiters = Waiters(queue)
+        vars(queue)["_combiner"] = weakref.ref(self.combiner)  # for the steps of workflows
 
 
 class QueueSource:
@@ -44,6 +45,8 @@ class QueueSource:
         self.scope = scope
         self.inline: InlineQueue | None = None
         """Replaces the queue during `App.testing`."""
+        self.recent: Queue | None = None
+        """The directory's queue that was last returned. It may be closed, or inherited, which shared mode allows."""
         self.warm_kinds: set[str] = set()
         """The tasks whose codecs are ready for use on an event loop."""
         self._opened: dict[int, Access] = {}
@@ -61,6 +64,7 @@ class QueueSource:
         queue, access = self._queues.get(None, self.location.open), self._opened.get(os.getpid())
         if access is None or access.queue is not queue:
             access = self._opened[os.getpid()] = Access(queue)
+        self.recent = queue if self.location.is_directory else None
         return access
 
     def open_access(self) -> Access | None:
@@ -98,6 +102,7 @@ class QueueSource:
 
     def close(self) -> None:
         """Close this process's queue, if it is open."""
+        self.recent = None
         self._opened.pop(os.getpid(), None)
         self._executors.pop(os.getpid(), None)
         self._queues.close()

@@ -61,14 +61,19 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
 
         Concurrent calls may share a write. Each still has its own job or error, and returns once the job is durable.
         """
-        source, job = self._source, self._job(args, kwargs)
-        if self._transaction is None and (access := source.open_access()) is not None:
-            record = access.combiner.enqueue(*job)
+        source, queue = self._source, self._source.inline or self._source.recent
+        is_plain = not (self._has_options or self._transaction or tracing.is_enabled())
+        if is_plain and queue is not None and not queue._is_closed:  # more calls would add 5% on a directory
+            payload, kind = self._payload(args, kwargs), self.task.kind
+            record = queue.enqueue(self._scope or source.default_scope(kind), kind, payload)
         else:
-            queue = source.queue()
-            if self._transaction is not None and source.inline is None:
-                queue = queue.using(self._transaction[0], notify=self._transaction[1])
-            record = _enqueue(job, queue)
+            job = self._job(args, kwargs)
+            if source.inline is not None:
+                record = _enqueue(job, source.inline)
+            elif self._transaction is not None:
+                record = _enqueue(job, source.queue().using(self._transaction[0], notify=self._transaction[1]))
+            else:
+                record = source.access().combiner.enqueue(*job)
         handle: H = self._handle_class(source, self.task, record)
         return handle
 

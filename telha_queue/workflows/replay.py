@@ -401,8 +401,8 @@ class Replay:
     @contextmanager
     def writing(self, *, is_progress: bool = False) -> Iterator[Transaction]:
         """Open a transaction that commits only while this run holds the lease."""
-        job = self.job
-        with self.queue.transaction() as tx:
+        job, combiner = self.job, getattr(self.queue, "_combiner", lambda: None)()  # the queue of an App has one
+        with (combiner or self.queue).transaction() as tx:
             tx.extend(job.record, resets_attempts=is_progress)
             yield tx
         if is_progress and job.record.attempts:

@@ -27,10 +27,10 @@ def writes(monkeypatch):
 
     writes, store = Writes(), combining._Writer._store
 
-    def record(self, batches):
-        writes.append(sum(map(len, batches)))
+    def record(self, batch):
+        writes.append(len(batch))
         assert writes.may_start.wait(TIMEOUT_SECS)
-        return store(self, batches)
+        return store(self, batch)
 
     monkeypatch.setattr(combining._Writer, "_store", record)
     monkeypatch.setattr(combining, "_OVERDUE_SECS", 3600)
@@ -167,3 +167,19 @@ def test_forked_child_has_its_own_threads(live_app):
             finally:
                 os._exit(2)
         assert os.waitpid(pid, 0)[1] == 0
+
+
+@pytest.mark.parametrize("live_app", ["postgresql"], indirect=True)
+def test_steps_share_a_write_and_a_lost_lease_fails_only_its_own(live_app, writes, monkeypatch):
+    monkeypatch.setattr(combining, "DIRECT_CALLS", 0)
+    workflow = live_app.workflow("flow")(lambda flow, text: flow.step("a", echo, text))
+    runs = [
+        workflow.handle(job.job_id) for job in live_app.queue.enqueue_many(live_app.scope, map(workflow.spec, "abcd"))
+    ]
+    with live_app.worker():
+        waiting = live_app._source.access().combiner._thread._inbox.requests
+        wait_until(lambda: sum(writes) + len(waiting) == 4)
+        runs[2].cancel()
+        writes.may_start.set()
+        assert [runs[index].result(TIMEOUT_SECS) for index in (0, 1, 3)] == [*"abd"]
+    assert (max(writes) > 1, runs[2].steps()) == (True, [])
