@@ -20,6 +20,7 @@ from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.reserved_slots import reserving
 from telha_queue.engines.postgres.rows import LeaseCache, Row
 from telha_queue.engines.postgres.settings import SettingsCache
+from telha_queue.engines.postgres.single_insert import INSERT_ONE, INSERTED
 from telha_queue.engines.postgres.write import APPLIED_UNDER_LIMITS, LOST_RACE, NEARLY_FULL, Write
 from telha_queue.errors import JobError
 from telha_queue.scope import Scope
@@ -53,6 +54,8 @@ class EngineBase(ABC):
         self._last_created_us = self.last_seen_us()
         self._writes_since_tidy = 0
         self._knows_migrated = False
+        self._tries_insert_one = True
+        """False until the next `tidy` once `INSERT_ONE` has not applied, because it is then slower than `write_v1`."""
         self._reset_process_state()
         database.after_fork(self._reset_process_state)
 
@@ -122,6 +125,10 @@ class EngineBase(ABC):
         """
         arguments = self._arguments_of(write)
         statement = _write_statement(len(arguments))
+        if write.is_single_insert and self._tries_insert_one and self.database.prepares and write.call:
+            self._tries_insert_one = is_migrated = self._is_migrated()
+            statement = INSERT_ONE if is_migrated else statement
+        statement += self.database.lock_clause
         if write.costs:
             costs = list(write.costs), list(write.costs.values())
             statement, arguments = _followed_by("store_costs_v1", statement, arguments, costs)
@@ -130,6 +137,8 @@ class EngineBase(ABC):
         if write.reserved_slots:
             statement, arguments = reserving(statement, arguments, write.reserved_slots)
         [(result,)] = self.database.write(statement, arguments, prepare=True)
+        if statement.startswith(INSERT_ONE) and result != INSERTED:
+            self._tries_insert_one = False
         if result == NEARLY_FULL:
             raise BacklogNearlyFull
         if result == LOST_RACE:
@@ -176,7 +185,7 @@ class EngineBase(ABC):
 
     def tidy(self, now_us: int = 0) -> None:
         """Fold the count differences and lane updates, and delete expired receipts, old starts and old changes."""
-        self._writes_since_tidy = 0
+        self._writes_since_tidy, self._tries_insert_one = 0, True
         self.database.write("SELECT true FROM {schema}.tidy_v1()")
         self.database.write("SELECT true FROM {schema}.tidy_scheduler_v1($1)", (now_us,))
         self.trim_changes()

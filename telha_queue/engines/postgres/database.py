@@ -49,6 +49,7 @@ _FIRST_PAUSE_SECS = 0.005
 _MAX_PAUSE_SECS = 0.5
 _BEGIN = "BEGIN; " + timeouts.set_statement(REQUIRED_SETTINGS | timeouts.IDLE_TRANSACTION, is_local=True)
 _BEGIN_UNREPLICATED = f"{_BEGIN}; SET LOCAL synchronous_commit = local"
+_LOCK_TIMEOUT = " FROM set_config('lock_timeout', '20ms', true)"
 _BEGIN_SNAPSHOT = f"BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; {timeouts.NO_TIME_LIMITS}"
 # Updating an existing receipt makes the transaction wait for the standby, which may not have the first one yet.
 _TAKE_RECEIPT = """
@@ -66,6 +67,7 @@ class _ThreadState(threading.local):
     events: set[str]
     """The topics to publish when that transaction commits."""
     is_urgent = False
+    waits_for_locks = True
     is_in_doubt = False
     """Whether an earlier attempt at the latest call may have committed, or may still commit."""
 
@@ -107,6 +109,8 @@ class Database:
         _databases.add(self)
         try:
             self.identify()
+            self.prepares = self.run(lambda session: session.is_direct)
+            """Whether prepared statements are kept. Behind a pooler, each call is planned again."""
             if not is_copy_target:
                 self.run(lambda session: migration.reject_unfinished_copy(session, self.address))
             if checks_schema:
@@ -132,7 +136,8 @@ class Database:
             return session.execute(sql, params, prepare)
 
         def attempt(session: OwnedSession) -> Rows:
-            rows = session.execute(sql, params, prepare)
+            # A resent call must wait for its first request, to learn its outcome.
+            rows = session.execute(sql.replace(_LOCK_TIMEOUT, "") if self._thread.is_in_doubt else sql, params, prepare)
             if self._thread.is_in_doubt:  # it may have found its work done, by a commit that is not yet replicated
                 session.await_standby()
             return rows
@@ -221,6 +226,20 @@ class Database:
         finally:
             self._thread.is_urgent = False
 
+    def without_waiting(self, work: Callable[[], T]) -> T:
+        """Call `work`, whose writes of jobs raise TooBusy instead of waiting more than a moment for a lock."""
+        self.notice_fork()
+        try:
+            self._thread.waits_for_locks = False
+            return work()
+        finally:
+            self._thread.waits_for_locks = True
+
+    @property
+    def lock_clause(self) -> str:
+        """The FROM clause, if any, that applies `without_waiting` to a SELECT and the rest of its transaction."""
+        return "" if self._thread.waits_for_locks else _LOCK_TIMEOUT
+
     # Transactions
 
     @property
@@ -303,7 +322,8 @@ class Database:
     def _transact(self, session: OwnedSession, begin: str, events: set[str], work: Callable[[], T]) -> T:
         is_committing = False
         try:
-            session.script(begin)
+            is_timed = self.lock_clause and not self._thread.is_in_doubt
+            session.script(f"{begin}; SELECT{_LOCK_TIMEOUT}" if is_timed else begin)
             result = self._bound_to(session, events, work)
             if self._thread.is_in_doubt:  # see `write`
                 session.await_standby()

@@ -122,8 +122,9 @@ class HotPaths(Leasing):
             write.data.update(puts)
             if jobs := self._commit_cached(write, tokens, commands, results):
                 return jobs, []
-        elif not changes and not puts and _are_plain(new_jobs := [job for group in groups for job in group.jobs]):
-            if stored := self._insert(groups, len(new_jobs), now_us):
+        elif not changes and not puts:
+            new_jobs = [job for group in groups for job in group.jobs]
+            if _are_plain(new_jobs) and (stored := self._insert(groups, len(new_jobs), now_us)):
                 return [], stored
         return super().transact(changes, groups, puts, now_us)
 
@@ -144,6 +145,7 @@ class HotPaths(Leasing):
                     costs[record.job_id.bytes] = job.cost
                 if len(job.payload) > MAX_INLINE_BYTES:
                     write.blobs[record.job_id.bytes, False] = job.payload
+        write.is_single_insert = count == 1 and not costs and not write.blobs
         try:
             self._commit(write)  # it has no conditions, so it cannot lose a race
         except BacklogNearlyFull:

@@ -28,6 +28,8 @@ class Write(JobWrites):
     Call at most one of `insert`, `update`, `delete` and `check` for each job. `now_us` is 0 if the call has no time.
     """
 
+    is_single_insert = False
+    """Whether it only adds one pending job, without a key, dependencies, a cost or a blob."""
     reserved_slots: Sequence[ReservedSlot] = ()
     costs: Mapping[bytes, int] = {}
     """By job id, for the new jobs whose cost is not 1 and the others whose cost changes."""
