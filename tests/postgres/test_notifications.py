@@ -1,11 +1,12 @@
 """Wakeups between queues that share a schema."""
 
 import threading
+import time
 
 import pytest
 
 from telha_queue import Scope, connect
-from telha_queue.engines.postgres import notifications
+from telha_queue.engines.postgres import notifications, waits
 from tests.conftest import TIMEOUT_SECS
 from tests.postgres.activity import disconnect
 
@@ -60,3 +61,29 @@ def test_listener_can_bypass_a_pooler(postgres, pgbouncer, postgres_schema):
     with connect(url) as queue:
         assert_woken(queue)
         assert_woken(queue, lambda: enqueue_and_close(url))
+
+
+def test_only_a_small_fleet_that_awaits_results_notifies_faster():
+    pace, usual_secs = notifications.Pace(), notifications._NOTIFY_INTERVAL_SECS
+    pace.note_received(["ready", "web"], 0)
+    assert pace.interval_secs(0) == usual_secs
+    pace.note_received(["awaited", "ready", "web"], 0)
+    assert pace.interval_secs(0) < usual_secs / 10
+    assert pace.interval_secs(2) == usual_secs
+    for worker in range(20):
+        pace.note_received(["finished", str(worker)], 0)
+    assert pace.interval_secs(0) == usual_secs
+    pace.note_received(["awaited", "ready", "web"], 2)
+    assert pace.interval_secs(2) < usual_secs / 10
+
+
+def test_polling_for_a_new_job_makes_workers_notify_faster(postgres_url, monkeypatch):
+    monkeypatch.setattr(notifications, "_RECENT_SECS", 3600)
+    with connect(postgres_url) as worker, connect(postgres_url) as producer:
+        assert_woken(worker)
+        job, pace = worker.enqueue(SCOPE, "k"), worker._engine.database.notifications._pace
+        for is_new in (False, True):
+            monkeypatch.setattr(waits, "_NEW_JOB_MS", 3_600_000 * is_new)
+            producer._engine.finished_among([job.key])
+            assert_woken(worker, lambda: producer.enqueue(SCOPE, "k"))
+            assert (pace.interval_secs(time.monotonic()) < notifications._NOTIFY_INTERVAL_SECS) == is_new

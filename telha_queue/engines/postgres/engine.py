@@ -14,7 +14,7 @@ The SQL functions that they call are in `functions/`, and the tables in `migrati
 from __future__ import annotations
 
 import os
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any, Never
 
 from telha_queue.config import QueueConfig
@@ -31,7 +31,7 @@ from telha_queue.engines.postgres.waits import Waits
 from telha_queue.engines.rules import owned_rows
 from telha_queue.engines.rules import settings as setting_rules
 from telha_queue.errors import UnsupportedByEngine
-from telha_queue.job import ReapReport
+from telha_queue.job import ID_BYTES, JobRecord, ReapReport
 from telha_queue.reports import FsckReport, Setting
 
 
@@ -54,6 +54,11 @@ class PostgresEngine(HotPaths, Reads, LimitsAndPauses, Monitoring, ChangeFeed, W
     def observe_settings(self) -> tuple[dict[str, Setting], dict[str, list[Any]] | None]:
         """See `SettingsCache.observe`."""
         return self._settings.observe()
+
+    def finished_among(self, keys: Sequence[bytes]) -> dict[int, JobRecord | None]:
+        if keys:
+            self._note_awaited(keys[-1][-ID_BYTES:])  # that of the latest wait
+        return super().finished_among(keys)
 
     def reap_expired(self, now_us: int) -> ReapReport:
         return ReaperPass(self, self._settings, now_us).run()

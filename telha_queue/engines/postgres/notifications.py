@@ -1,13 +1,14 @@
 """Wakes waiters: in this process directly, and in others through LISTEN and NOTIFY.
 
 NOTIFY serializes the commits that contain it, so a thread sends it separately and at a limited rate. Notifications can
-therefore be lost, and waiters also poll.
+therefore be lost, and waiters also poll. The rate is higher while a process of a small fleet waits for results.
 """
 
 from __future__ import annotations
 
 import itertools
 import logging
+import math
 import os
 import random
 import socket
@@ -26,9 +27,14 @@ from telha_queue.engines.postgres.session import OwnedSession, Session, log
 from telha_queue.errors import JobError
 
 READY, FINISHED = "ready", "finished"
+_AWAITED = "awaited"
+"""Accompanies the topics of a process that waits for results. Earlier releases ignore it."""
 POLL_SECS = 1.0
 _NOTIFY_INTERVAL_SECS = 0.01
-"""A process that has another event within this time waits twice as long, and sends its events together."""
+"""A process that has more events within this time sends them together, and then waits twice as long."""
+_DELIVERY_SECS = 0.0001
+"""While results are awaited, the interval is this much for each pair of a sender and a listener, if that is less."""
+_RECENT_SECS = 1.0
 _RECONNECT_SECS = 1
 _SEND_SECS = 2
 _LISTEN_WAIT_MS = 60_000
@@ -59,11 +65,43 @@ class Topic:
         return poll_at - now
 
 
+class Pace:
+    """Chooses the interval between a process's notifications. Only the listening thread may call `note_received`."""
+
+    def __init__(self) -> None:
+        self.waited_at = -math.inf
+        """When this process last waited for a result."""
+        self._other_waited_at = -math.inf
+        self._senders: dict[frozenset[str], float] = {}
+        """When each recent sender was last heard, oldest first."""
+
+    def is_waiting(self, now: float) -> bool:
+        """Return whether this process has recently waited for a result."""
+        return now - self.waited_at < _RECENT_SECS
+
+    def note_received(self, words: list[str], now: float) -> None:
+        """Record a notification of another process."""
+        if _AWAITED in words:
+            self._other_waited_at = now
+        sender = frozenset(words) - {READY, FINISHED, _AWAITED}
+        self._senders.pop(sender, None)
+        self._senders[sender] = now
+        while now - self._senders[oldest := next(iter(self._senders))] > _RECENT_SECS:
+            del self._senders[oldest]
+
+    def interval_secs(self, now: float) -> float:
+        """Return the least time until the next notification."""
+        if self._senders and now - max(self.waited_at, self._other_waited_at) < _RECENT_SECS:
+            return min(_DELIVERY_SECS * (len(self._senders) + 1) ** 2, _NOTIFY_INTERVAL_SECS)
+        return _NOTIFY_INTERVAL_SECS
+
+
 class Notifications:
     """The topics of one queue, with a sending and a listening thread that start on first use."""
 
     def __init__(self, address: Address, pool: Pool) -> None:
         self.topics = {READY: Topic(), FINISHED: Topic()}
+        self._pace = Pace()
         self.process_id = os.getpid()
         self._address = address
         self._pool = pool
@@ -86,11 +124,16 @@ class Notifications:
 
     def send(self, session: Session, words: set[str]) -> None:
         """Send topic names, which are delivered when the session's transaction commits."""
-        session.execute("SELECT pg_notify($1, $2)", (self._channel, " ".join(sorted(words))))
+        session.execute("SELECT pg_notify($1, $2)", (self._channel, " ".join(sorted(words))), True)
 
     def listen(self) -> None:
         """Start receiving the events of other processes."""
         self._start("telha-listen", self._listen_until_closed)
+
+    def expect_results(self) -> None:
+        """Raise the rate of notifications for a while, because a caller waits or polls for a result."""
+        self._pace.waited_at = time.monotonic()
+        self.listen()  # to learn the size of the fleet
 
     def wake(self) -> None:
         """Wake all waiters in this process."""
@@ -131,13 +174,11 @@ class Notifications:
 
     def _send_until_closed(self) -> None:
         while self._unsent or not self._closing.is_set():
-            if not self._unsent:
+            if not (is_busy := bool(self._unsent)):
                 self._has_unsent.wait()
             self._has_unsent.clear()
             self._send_pending()
-            self._closing.wait(_NOTIFY_INTERVAL_SECS)
-            if self._unsent:
-                self._closing.wait(_NOTIFY_INTERVAL_SECS)
+            self._closing.wait(self._pace.interval_secs(time.monotonic()) * (2 if is_busy else 1))
 
     def _send_pending(self) -> None:
         def send(session: Session) -> None:
@@ -146,6 +187,8 @@ class Notifications:
 
         if topics := self._unsent.copy():
             self._unsent.difference_update(topics)
+            if self._pace.is_waiting(time.monotonic()):
+                topics.add(_AWAITED)
             with suppress(JobError):
                 self._pool.run(send, _SEND_SECS)
 
@@ -176,6 +219,7 @@ class Notifications:
                 while (notification := session.pgconn.notifies()) is not None:
                     words = notification.extra.decode(errors="replace").split()
                     if self._sender_id not in words:
+                        self._pace.note_received(words, time.monotonic())
                         for topic in self.topics.keys() & words:
                             self.topics[topic].fire()
                 wait_for_socket(session.pgconn.socket, False, _LISTEN_WAIT_MS)

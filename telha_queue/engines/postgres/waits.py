@@ -15,6 +15,8 @@ from telha_queue.engines.postgres.settings import renewal_interval_secs
 
 Sleeper = tuple[Callable[[float], object], Callable[[], object]]
 """A function that sleeps for at most some seconds, and one that ends the sleep from any thread."""
+_NEW_JOB_MS = 250
+"""A wait for an older job would gain little from faster notifications, which slow the process's other calls."""
 
 
 class Waits:
@@ -33,10 +35,16 @@ class Waits:
         return self._ticket(FINISHED)
 
     def wait_finished(self, job_id: bytes, ticket: int, timeout_us: int) -> None:
+        self._note_awaited(job_id)
         self._wait_for_event(FINISHED, ticket, timeout_us)
 
     def wake(self) -> None:
         self.database.notifications.wake()
+
+    def _note_awaited(self, job_id: bytes) -> None:
+        created_ms = int.from_bytes(job_id[:6])  # a UUIDv7
+        if abs(self.database.clock() // 1000 - created_ms) < _NEW_JOB_MS:
+            self.database.notifications.expect_results()
 
     def _ticket(self, name: str) -> int:
         self.database.require_open()

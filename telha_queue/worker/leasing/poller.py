@@ -115,7 +115,7 @@ class Poller:
         self._polls_finished = 0
         self._found_jobs = False
         self._is_saturated = False
-        """True if the last poll got all the jobs that it asked for."""
+        """True if the last poll or refill got all the jobs that it asked for."""
         self._last_union: tuple[list[Sequence[Exact]], tuple[Exact, ...]] = [], ()
         self._poll_requested = False
         self._is_store_up = True
@@ -378,6 +378,7 @@ class Poller:
         finally:
             if not is_full:
                 self._refillable.discard(share)
+                self._is_saturated = False
             self._leasing.release()
         if refill.needs_poll or share.free:
             self._slots.notify()
