@@ -135,6 +135,8 @@ class Queue(QueueBase):
 
     _is_shared = False
     _survives_fork = False
+    _combiner: Callable[[], Any] | None = None
+    """A weak reference to the `Combiner` of the App that has opened this queue, for the steps of its workflows."""
     _connect_again: Callable[[], Queue] | None = None
 
     # Opening and closing

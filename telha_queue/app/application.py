@@ -176,11 +176,11 @@ class App:
 
         source, previous = self._source, self._source.inline
         config = config or source.location.config or QueueConfig()
-        with InlineQueue(config, clock or ManualClock(time.time_ns() // 1000), run, replay) as source.inline:
-            try:
+        try:  # closing the queue ends the jobs' background tasks, which must not reach the real one
+            with InlineQueue(config, clock or ManualClock(time.time_ns() // 1000), run, replay) as source.inline:
                 yield source.inline
-            finally:
-                source.inline = previous
+        finally:
+            source.inline = previous
 
     @property
     def _has_workflows(self) -> bool:

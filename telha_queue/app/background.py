@@ -6,6 +6,7 @@ Submitting takes no lock, so a signal handler may use an app while its thread is
 from __future__ import annotations
 
 import asyncio
+import os
 import threading
 import time
 import weakref
@@ -16,7 +17,10 @@ from contextvars import Context
 from copy import copy
 from typing import Any, Generic, TypeVar
 
+from telha_queue.queue import Queue
+
 _SIGNAL_CHECK_SECS = 0.05
+_DRAIN_SECS = 5
 
 
 class Request:
@@ -79,7 +83,8 @@ class Inbox(Generic[R]):
 
     def __init__(self) -> None:
         self.requests: deque[R] = deque()
-        self.is_closed = False
+        self.is_closed = self.is_being_served = False
+        self._pid = os.getpid()
         self._arrival = threading.Lock()
 
     def notify(self, *, closes: bool = False) -> None:
@@ -95,6 +100,12 @@ class Inbox(Generic[R]):
         if not (self.requests or self.is_closed):
             self._arrival.acquire(timeout=timeout_secs)
 
+    def drain(self) -> None:
+        """Wait briefly until every request has been served."""
+        deadline = time.monotonic() + _DRAIN_SECS
+        while (self.requests or self.is_being_served) and os.getpid() == self._pid and time.monotonic() < deadline:
+            time.sleep(0.001)
+
     def take(self) -> list[R]:
         """Remove and return the requests."""
         return [self.requests.popleft() for _ in range(len(self.requests))]
@@ -103,8 +114,7 @@ class Inbox(Generic[R]):
 class Background(Generic[R]):
     """A daemon thread that calls `serve` whenever its inbox has requests.
 
-    It starts on first use, and ends when this object is freed. `serve` must not refer to it, and each caller must keep
-    it until the answer.
+    It starts on first use, and ends once this object is freed, so `serve` must not refer to it.
     """
 
     def __init__(self, name: str, serve: Callable[[Inbox[R]], None]) -> None:
@@ -114,6 +124,11 @@ class Background(Generic[R]):
         self._is_running = False
         self._claim = threading.Lock()
         weakref.finalize(self, self._inbox.notify, closes=True).atexit = False
+
+    def finish_before_closing(self, queue: Queue) -> None:
+        """Serve the remaining requests before a queue is closed or the program exits, even if their callers left."""
+        queue._before_close.add(self._inbox.drain)
+        weakref.finalize(queue, self._inbox.drain)
 
     def submit(self, request: R) -> None:
         """Pass a request to the thread. Raises RuntimeError, without effect, if no thread can be started."""
@@ -127,5 +142,7 @@ class Background(Generic[R]):
 
 def _run(claim: threading.Lock, inbox: Inbox[R], serve: Callable[[Inbox[R]], None]) -> None:
     if claim.acquire(blocking=False):  # concurrent first callers each start a thread
-        while not inbox.is_closed:
-            serve(inbox) if inbox.requests else inbox.wait()
+        while not inbox.is_closed or inbox.requests:
+            inbox.is_being_served = bool(inbox.requests)
+            serve(inbox) if inbox.is_being_served else inbox.wait()
+        inbox.is_being_served = False

@@ -8,6 +8,7 @@ import time
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from itertools import chain, groupby, repeat
+from operator import attrgetter
 from typing import Any, TypeVar, cast
 
 from telha_queue._internal._facade import new_job
@@ -32,6 +33,7 @@ DIRECT_CALLS = 2
 """How many threads write for themselves. So few gain less from a shared write than the hand-over costs."""
 _OVERDUE_SECS = 0.1
 """Later callers do not wait behind a write that has taken this long."""
+_LOCK_NOT_AVAILABLE = "55P03"
 _DEFAULTS = field_values(JobSpec(""))[2:]
 
 
@@ -56,7 +58,9 @@ class Combiner:
         self._queue = queue
         self._writer = _Writer(queue)
         self._thread = Background("telha-write", self._writer.serve)
+        self._thread.finish_before_closing(queue)
         self._direct_calls: list[None] = []
+        """A counter that needs no lock."""
         self._is_server = not (queue._is_shared or has_database(queue._engine))
         self._combines_threads = queue._engine.capabilities.networked
 
@@ -65,20 +69,29 @@ class Combiner:
         request = self._request(None, scope, kind, payload, options) if self._is_crowded() else None
         return self._write(request, partial(self._queue.enqueue, scope, kind, payload, **options))
 
+    def enqueue_unless_locked(
+        self, scope: Scope, kind: str, payload: bytes, options: Mapping[str, Any]
+    ) -> JobRecord | None:
+        """Like `enqueue`, but return None, with nothing stored, if a row of the database is locked."""
+        if not has_database(engine := self._queue._engine):
+            return self.enqueue(scope, kind, payload, options)
+        request = None if options or not self._is_crowded() else self._request(None, scope, kind, payload, options)
+        enqueue = partial(self._queue.enqueue, scope, kind, payload, **options)
+        try:
+            return cast(JobRecord, self._write(request, partial(engine.database.without_waiting, enqueue)))
+        except TooBusy as error:
+            if getattr(error, "sqlstate", None) != _LOCK_NOT_AVAILABLE:
+                raise
+        return None
+
     async def try_enqueue(
         self, scope: Scope, kind: str, payload: bytes, options: Mapping[str, Any]
     ) -> JobRecord | None:
-        """Like `enqueue`, but return None, with nothing stored, if the job needs a write of its own.
-
-        If the call is cancelled before its write begins, the job is not stored.
-        """
+        """Like `enqueue`, but return None, with nothing stored, if the job needs a write of its own."""
         if (request := self._request(asyncio.get_running_loop(), scope, kind, payload, options)) is None:
             return None
-        try:
-            self._thread.submit(request)
-            await request.future
-        finally:
-            request.is_open, request.item = False, None
+        self._thread.submit(request)
+        await request.future
         record: JobRecord | None = request.result()
         return record
 
@@ -98,11 +111,8 @@ class Combiner:
 
     def _write(self, request: _Write | None, write_alone: Callable[[], T]) -> T:
         if request is not None:
-            try:
-                self._thread.submit(request)
-                request.block(math.inf)
-            finally:
-                request.is_open = False
+            self._thread.submit(request)
+            request.block(math.inf)
             if request.outcome is not None:
                 return cast(T, request.result())
         try:
@@ -133,10 +143,6 @@ class Combiner:
         return isinstance(unique, Unique) and unique.max_wait_secs is not None
 
 
-_Batch = Sequence[tuple[_Write, Any]]
-"""Requests and their items, which a cancellation detaches. All are steps, or all are jobs, grouped by scope."""
-
-
 class _Writer:
     def __init__(self, queue: Queue) -> None:
         self._queue = queue
@@ -147,42 +153,42 @@ class _Writer:
         return size_bytes <= MAX_ITEM_BYTES and time.monotonic() <= self._due_at
 
     def serve(self, inbox: Inbox[_Write]) -> None:
-        by_scope: dict[bytes | None, list[tuple[_Write, Any]]] = {None: []}
+        by_scope: dict[bytes | None, list[_Write]] = {None: []}
         size_bytes = 0
         for _ in range(min(len(inbox.requests), MAX_BATCH_JOBS)):
             request = inbox.requests.popleft()
-            if (item := request.item) is not None and request.is_open:
-                by_scope.setdefault(None if request.scope is None else request.scope.key, []).append((request, item))
-                if (size_bytes := size_bytes + request.size_bytes) >= MAX_WRITE_BYTES:
-                    break
+            by_scope.setdefault(None if request.scope is None else request.scope.key, []).append(request)
+            if (size_bytes := size_bytes + request.size_bytes) >= MAX_WRITE_BYTES:
+                break
         self._due_at = time.monotonic() + _OVERDUE_SECS
         for batch in filter(None, (by_scope.pop(None), [*chain.from_iterable(by_scope.values())])):
             self._write(batch)
         self._due_at = math.inf
 
-    def _write(self, batch: _Batch) -> None:
+    def _write(self, batch: Sequence[_Write]) -> None:
         """If the whole write is rejected, halve it until the cause is alone."""
-        requests, store = [request for request, _ in batch], partial(self._store, batch)
+        store = partial(self._store, batch)
         try:
-            answer(requests, store() if self._database is None else self._database.without_waiting(store))
+            answer(batch, store() if self._database is None else self._database.without_waiting(store))
             return
         except BaseException as error:  # noqa: BLE001  # the callers raise it
             is_locked = isinstance(error, TooBusy)
             if is_locked or len(batch) == 1 or not _is_rejection(error):
-                answer(requests, repeat(None if is_locked else error))
+                answer(batch, repeat(None if is_locked else error))
                 return
         self._write(batch[: len(batch) // 2])
         self._write(batch[len(batch) // 2 :])
 
-    def _store(self, batch: _Batch) -> Sequence[object]:
+    def _store(self, batch: Sequence[_Write]) -> Sequence[object]:
+        """Write either steps, or jobs that are grouped by scope."""
         queue, engine, groups = self._queue, self._queue._engine, []
-        for scope, members in groupby(batch, lambda member: member[0].scope):
-            items = [item for _, item in members]
-            if scope is None:
-                changes, puts = [work.changes[0] for work in items], [put for work in items for put in work.puts]
-                return [([job], []) for job in engine.transact(changes, [], puts, queue._now_us())[0]]
-            queue._ensure_scope_name(scope)
-            groups.append(JobGroup(scope.key, items))
+        if batch[0].scope is None:
+            changes, puts = [each.item.changes[0] for each in batch], [put for each in batch for put in each.item.puts]
+            return [([job], []) for job in engine.transact(changes, [], puts, queue._now_us())[0]]
+        for key, members in groupby(batch, attrgetter("scope.key")):
+            requests = [*members]
+            queue._ensure_scope_name(requests[0].scope)
+            groups.append(JobGroup(key, [each.item for each in requests]))
         if len(groups) > 1:
             return [*chain.from_iterable(engine.transact([], groups, [], queue._now_us())[1])]
         [(key, jobs)] = groups

@@ -89,15 +89,17 @@ class Handle(Generic[R_co]):
             return await source.in_own_thread(self.result, timeout_secs)
         if not timeout_secs:
             return await source.in_thread(self.result, 0)
-        if self._task.kind not in source.warm_kinds:
-            await source.warm_up(self._task)
-        if (access := source.open_access()) is None:
+        if (access := source.access_if_open()) is None:
             access = await source.in_thread(source.access)
         record = await access.waiters.wait_async(self._enqueued, timeout_secs)
         if record is None:
             return await source.in_thread(self._read_result, 0, timeout_secs)
-        if (record.result_bytes or 0) > MAX_INLINE_BYTES:
-            return await source.in_thread(self._result_of, record)  # it needs another read
+        if (record.result_bytes or 0) > MAX_INLINE_BYTES or self._task.kind not in source.quick_kinds:
+            return await source.in_thread(self._load_result, record)
+        return self._result_of(record)
+
+    def _load_result(self, record: JobRecord) -> R_co:
+        self._source.note_codec(self._task)
         return self._result_of(record)
 
     def _explain(self, error: NotEnded) -> None:

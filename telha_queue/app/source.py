@@ -6,6 +6,8 @@ import asyncio
 import os
 import weakref
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from contextvars import copy_context
 from functools import partial
 from typing import Any, TypeVar
@@ -14,17 +16,28 @@ from telha_queue.app.combining import Combiner
 from telha_queue.app.inline_queue import InlineQueue
 from telha_queue.app.location import Location
 from telha_queue.app.waiting import Waiters
-from telha_queue.errors import InvalidArgument, InvalidType
+from telha_queue.errors import ConfigError, InvalidArgument, InvalidType
 from telha_queue.facade.queue_cache import QueueCache
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
-from telha_queue.worker.execution.event_loop import LoopExecutor
+from telha_queue.worker.codecs import JSON, MSGPACK
 from telha_queue.worker.logs import current_job as running_record
-from telha_queue.worker.task import AnyTask
+from telha_queue.worker.task import Task
+from telha_queue.worker.typed import TypedCodec
 
 T = TypeVar("T")
 
-_CALL_THREADS, _TRANSACTION_THREADS = 32, 10_000
+
+class _Executors:
+    """Their threads start on demand, and end when this object is freed."""
+
+    def __init__(self) -> None:
+        self.shared = ThreadPoolExecutor(32, "telha-app")
+        self.unqueued = ThreadPoolExecutor(10_000, "telha-app-own")
+
+
+def _submit(executor: ThreadPoolExecutor, call: Callable[[], T]) -> asyncio.Future[T]:
+    return asyncio.get_running_loop().run_in_executor(executor, copy_context().run, call)
 
 
 class Access:
@@ -34,7 +47,7 @@ class Access:
         self.queue = queue
         self.combiner = Combiner(queue)
         self.waiters = Waiters(queue)
-        vars(queue)["_combiner"] = weakref.ref(self.combiner)  # for the steps of workflows
+        queue._combiner = weakref.ref(self.combiner)
 
 
 class QueueSource:
@@ -47,13 +60,12 @@ class QueueSource:
         """Replaces the queue during `App.testing`."""
         self.recent: Queue | None = None
         """The directory's queue that was last returned. It may be closed, or inherited, which shared mode allows."""
-        self.warm_kinds: set[str] = set()
-        """The tasks whose codecs are ready for use on an event loop."""
+        self.quick_kinds: set[str] = set()
+        """The tasks whose codecs may run on an event loop; see `note_codec`."""
         self._opened: dict[int, Access] = {}
         """By process id."""
         self._queues = QueueCache()
-        self._executors: dict[int, dict[int, LoopExecutor]] = {}
-        """By process id and size. Their threads start on demand."""
+        self._executors: dict[int, _Executors] = {}
 
     def queue(self) -> Queue:
         """Return this process's queue."""
@@ -67,30 +79,29 @@ class QueueSource:
         self.recent = queue if self.location.is_directory else None
         return access
 
-    def open_access(self) -> Access | None:
+    def access_if_open(self) -> Access | None:
         """Like `access`, but return None instead of blocking, and during `App.testing`."""
         access = self._opened.get(os.getpid())
         return None if access is None or access.queue._is_closed or self.inline is not None else access
 
     def in_thread(self, function: Callable[..., T], /, *args: Any, **kwargs: Any) -> asyncio.Future[T]:
         """Like `asyncio.to_thread`, but leave the loop's default executor to the application."""
-        return self._submit(_CALL_THREADS, partial(function, *args, **kwargs))
+        return _submit(self._own_executors().shared, partial(function, *args, **kwargs))
 
     def in_own_thread(self, function: Callable[..., T], /, *args: Any) -> asyncio.Future[T]:
         """Like `in_thread`, but never queue the call behind others, which may be waiting for it."""
-        return self._submit(_TRANSACTION_THREADS, partial(function, *args))
+        return _submit(self._own_executors().unqueued, partial(function, *args))
 
-    def _submit(self, max_threads: int, call: Callable[[], T]) -> asyncio.Future[T]:
-        executors = self._executors.setdefault(os.getpid(), {})
-        if (executor := executors.get(max_threads)) is None:
-            executor = executors[max_threads] = LoopExecutor(max_threads)
-            weakref.finalize(executor, executor._pool.stop).atexit = False
-        return asyncio.get_running_loop().run_in_executor(executor, copy_context().run, call)
+    def _own_executors(self) -> _Executors:
+        return self._executors.get(os.getpid()) or self._executors.setdefault(os.getpid(), _Executors())
 
-    async def warm_up(self, task: AnyTask) -> None:
-        """Keep the first use of a codec, which imports modules and builds validators, off the event loop."""
-        await self.in_thread(task._warm_up)
-        self.warm_kinds.add(task.kind)
+    def note_codec(self, task: Task[..., Any]) -> None:
+        """Build a task's validators, and add it to `quick_kinds` unless they call the application's code."""
+        with suppress(ConfigError):  # its use reports that
+            codec = task.codec
+            formats = (codec._arguments, codec.result_format) if isinstance(codec, TypedCodec) else None
+            if codec in (JSON, MSGPACK) if formats is None else not any(each.calls_functions for each in formats):
+                self.quick_kinds.add(task.kind)
 
     def relocate(self, location: Location, queue: Queue | None = None) -> None:
         """Replace the location. `queue` is one that the caller has opened there."""

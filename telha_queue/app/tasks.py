@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import Callable
-from functools import partial, update_wrapper
+from functools import cache, update_wrapper
 from typing import Any, Generic, ParamSpec, Self, TypeVar, Unpack, cast
 from uuid import UUID
 
@@ -27,10 +28,29 @@ H = TypeVar("H")
 _Job = tuple[Scope, str, bytes, dict[str, Any]]
 """The arguments of `Queue.enqueue`: scope, kind, payload and options."""
 _NO_OPTIONS: dict[str, Any] = {}
+_SMALL_ITEMS = 1000
+_LOCKED_SECS = 30
+"""After polling for this long, an enqueue waits for the lock."""
 
 
 def _enqueue(job: _Job, queue: Queue) -> JobRecord:
-    return queue.enqueue(*job[:3], **job[3])
+    scope, kind, payload, options = job
+    return queue.enqueue(scope, kind, payload, **options)
+
+
+def _are_small(*values: Any) -> bool:
+    """Whether arguments are unlikely to stall an event loop while they are encoded."""
+    for value in values:
+        if (
+            type(value) is not str
+            and type(value) is not int
+            and (
+                hasattr(value, "__next__")
+                or (isinstance(value, (list, tuple, set, dict)) and len(value) > _SMALL_ITEMS)
+            )
+        ):
+            return False
+    return True
 
 
 class BoundTask(TaskWrapper, Generic[P, R, H]):
@@ -80,26 +100,43 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
     async def enqueue_async(self, /, *args: P.args, **kwargs: P.kwargs) -> H:
         """Like `enqueue`. If the call is cancelled, the job may still be enqueued."""
         source = self._source
-        if self.task.kind not in source.warm_kinds:
-            await source.warm_up(self.task)
-        job, access = self._job(args, kwargs), source.open_access()
-        record = await access.combiner.try_enqueue(*job) if access is not None and self._transaction is None else None
-        if record is None:
-            queue: Any = await source.in_thread(source.queue) if access is None else access.queue
-            if self._transaction is None or source.inline is not None:
-                record = await source.in_thread(_enqueue, job, queue)
-            else:
-                queue.using(self._transaction[0], notify=self._transaction[1])  # raises for another engine
-                record = await queue._run_using(*self._transaction, partial(_enqueue, job), source.in_own_thread)
+        if source.inline is not None:
+            return await source.in_thread(self.enqueue, *args, **kwargs)
+        if self._transaction is not None:
+            record = await self._join(*self._transaction, lambda view: _enqueue(self._job(args, kwargs), view))
+        else:
+            access, job, record = source.access_if_open(), None, None
+            if access is not None and self.task.kind in source.quick_kinds and _are_small(*args, *kwargs.values()):
+                record = await access.combiner.try_enqueue(*(job := self._job(args, kwargs)))
+            if record is None:
+                record = await self._enqueue_in_thread(cache(lambda: job or self._job(args, kwargs)))
         handle: H = self._handle_class(source, self.task, record)
         return handle
+
+    async def _join(self, connection: object, notify: bool, work: Callable[[Queue], JobRecord]) -> JobRecord:
+        source, access = self._source, self._source.access_if_open()
+        queue: Any = await source.in_thread(source.queue) if access is None else access.queue
+        queue.using(connection)  # raises unless the queue is on PostgreSQL
+        return cast("JobRecord", await queue._run_using(connection, notify, work, source.in_own_thread))
+
+    async def _enqueue_in_thread(self, job: Callable[[], _Job]) -> JobRecord:
+        """Poll while a row is locked. Callers that blocked on it could take every thread and connection."""
+
+        def attempt(waits: bool) -> JobRecord | None:
+            self._source.note_codec(self.task)
+            arguments, combiner = job(), self._source.access().combiner
+            return combiner.enqueue(*arguments) if waits else combiner.enqueue_unless_locked(*arguments)
+
+        waited_secs = 0.0
+        while (record := await self._source.in_thread(attempt, waited_secs > _LOCKED_SECS)) is None:
+            await asyncio.sleep(pause_secs := min(waited_secs / 2 + 0.02, 0.5))
+            waited_secs += pause_secs
+        return record
 
     def _job(self, args: tuple[Any, ...], kwargs: dict[str, Any]) -> _Job:
         """Describe a job in its caller's context, which has its default scope and its trace."""
         task, payload = self.task, self._payload(args, kwargs)
-        options = task.defaults if self._has_options else _NO_OPTIONS
-        if (context := tracing.current_headers()) is not None:
-            options = {**options, "headers": {**(options.get("headers") or {}), **context}}
+        options = tracing.with_context(task.defaults if self._has_options else _NO_OPTIONS)
         return self._scope or self._source.default_scope(task.kind), task.kind, payload, options
 
     def _payload(self, args: tuple[Any, ...], kwargs: dict[str, Any]) -> bytes:

@@ -99,7 +99,8 @@ def wrong_type(connection: object, expected: str) -> InvalidType:
     return InvalidType(
         f"connection must be {expected}, or a SQLAlchemy or Django connection or session that uses one, "
         f"not {type(connection).__module__}.{type(connection).__name__}; blocking connections go with connect, "
-        "and asynchronous ones (not their pools) with connect_async or a task's enqueue_async"
+        "and asynchronous ones, also of asyncpg, with connect_async or a task's enqueue_async; "
+        "pass a session or connection, not its factory, engine or pool"
     )
 
 

@@ -187,14 +187,11 @@ class _Task(Generic[R]):
 
     def _spec(self, payload: bytes) -> JobSpec:
         """Build a `JobSpec`, adding the current trace context to its headers."""
-        spec = JobSpec(self.kind, payload, **self.defaults)
-        context = tracing.current_headers()
-        return spec if context is None else spec._replace(headers={**(spec.headers or {}), **context})
+        return JobSpec(self.kind, payload, **tracing.with_context(self.defaults))
 
     def _enqueue(self, queue: Queue, scope: Scope, payload: bytes) -> JobRecord:
-        if tracing.is_enabled():
-            return queue.enqueue(scope, **self._spec(payload)._asdict())
-        return queue.enqueue(scope, self.kind, payload, **self.defaults)
+        options = tracing.with_context(self.defaults) if tracing.is_enabled() else self.defaults
+        return queue.enqueue(scope, self.kind, payload, **options)
 
     def __repr__(self) -> str:
         return f"<task {self.kind}: {self.__module__}.{self.__qualname__}>"

@@ -401,7 +401,7 @@ class Replay:
     @contextmanager
     def writing(self, *, is_progress: bool = False) -> Iterator[Transaction]:
         """Open a transaction that commits only while this run holds the lease."""
-        job, combiner = self.job, getattr(self.queue, "_combiner", lambda: None)()  # the queue of an App has one
+        job, combiner = self.job, self.queue._combiner and self.queue._combiner()
         with (combiner or self.queue).transaction() as tx:
             tx.extend(job.record, resets_attempts=is_progress)
             yield tx

@@ -3,6 +3,7 @@
 import asyncio
 import os
 import threading
+from collections.abc import Iterable
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
@@ -42,6 +43,7 @@ def during_a_write(task, writes, calls, before_write=lambda started: None):
 
     async def main():
         task._source.queue()
+        task._source.note_codec(task.task)
         first = asyncio.create_task(task.enqueue_async("first"))
         await asyncio.to_thread(wait_until, lambda: writes)
         started = [*map(asyncio.create_task, calls)]
@@ -82,7 +84,7 @@ def test_rejected_cancelled_and_large_calls_affect_no_other(live_app, writes, ot
     outcomes = during_a_write(task, writes, calls, lambda started: started[0].cancel())
     assert [type(outcomes[index]) for index in (0, 2, 3)] == [asyncio.CancelledError, BacklogFull, InvalidArgument]
     assert outcomes[4].job_id == outcomes[5].job_id
-    assert len(live_app.queue.list()) == 5
+    assert len(live_app.queue.list()) == 6
 
 
 def test_each_caller_gets_its_own_copy_of_a_storage_error(live_app, writes, monkeypatch):
@@ -104,7 +106,7 @@ def test_later_callers_pass_an_overdue_write(live_app, writes, monkeypatch):
 
 @pytest.mark.parametrize("options", [{"idempotency_key": "key"}, {"group": "limited"}])
 def test_locked_row_holds_up_only_its_caller(postgres, postgres_url, writes, options):
-    app = App(postgres_url)
+    app = App(postgres_url + "&pool_size=2")
     task = app.task()(echo)
     with app.queue, postgres.connect(autocommit=False) as connection:
         app.queue.set_limit("few", by="group", waiting=5)
@@ -114,8 +116,8 @@ def test_locked_row_holds_up_only_its_caller(postgres, postgres_url, writes, opt
             await task.enqueue_async("")
             connection.rollback()
 
-        held, _ = during_a_write(task, writes, [task.options(**options).enqueue_async(""), other()])
-        assert (writes, held.record().kind, len(app.queue.list())) == ([1, 2], "echo", 3)
+        *held, _ = during_a_write(task, writes, [*map(task.options(**options).enqueue_async, [""] * 4), other()])
+        assert (writes[:2], [each.record().kind for each in held]) == ([1, 5], ["echo"] * 4)
 
 
 def test_threads_keep_their_order_and_get_their_results(live_app, monkeypatch):
@@ -183,3 +185,27 @@ def test_steps_share_a_write_and_a_lost_lease_fails_only_its_own(live_app, write
         writes.may_start.set()
         assert [runs[index].result(TIMEOUT_SECS) for index in (0, 1, 3)] == [*"abd"]
     assert (max(writes) > 1, runs[2].steps()) == (True, [])
+
+
+def test_closing_stores_the_jobs_of_callers_that_have_left(live_app):
+    task = live_app.task()(echo)
+
+    async def main():
+        await task.enqueue_async("")
+        return [asyncio.create_task(task.enqueue_async("")) for _ in range(50)]
+
+    asyncio.run(main())
+    live_app.close()
+    assert len(live_app.queue.list()) == 51
+
+
+def test_code_of_the_application_does_not_run_on_the_loop(live_app):
+    threads = set()
+
+    @live_app.task()
+    def total(numbers: Iterable[int]) -> None: ...
+
+    for _ in range(2):
+        asyncio.run(total.enqueue_async(threads.add(threading.get_ident()) or 1 for _ in "a"))
+    assert threads
+    assert threading.get_ident() not in threads

@@ -227,3 +227,22 @@ def test_worker_applies_backoff_and_jitter(app: App, clock: ManualClock, cause: 
     delay_secs = (record.not_before - record.events[-1].at) / 1e6
     assert record.last_error.startswith("timeout") == (cause == "timeout")
     assert 1000 < delay_secs <= 1500 if jitter else delay_secs == 1000
+
+
+def test_background_task_that_ends_with_the_block_does_not_reach_the_real_queue(app: App) -> None:
+    task, left = app.task()(echo), []
+
+    async def linger() -> None:
+        try:
+            await asyncio.Event().wait()
+        finally:
+            left.append(await task.enqueue_async(1))
+
+    @app.task()
+    async def start() -> None:
+        left.append(asyncio.create_task(linger()))
+        await asyncio.to_thread(int)
+
+    with app.testing():
+        start.enqueue().result(0)
+    assert len(left) == 2

@@ -128,6 +128,7 @@ class EngineBase(ABC):
         if write.is_single_insert and self._tries_insert_one and self.database.prepares and write.call:
             self._tries_insert_one = is_migrated = self._is_migrated()
             statement = INSERT_ONE if is_migrated else statement
+        is_insert_one = statement is INSERT_ONE
         statement += self.database.lock_clause
         if write.costs:
             costs = list(write.costs), list(write.costs.values())
@@ -137,7 +138,7 @@ class EngineBase(ABC):
         if write.reserved_slots:
             statement, arguments = reserving(statement, arguments, write.reserved_slots)
         [(result,)] = self.database.write(statement, arguments, prepare=True)
-        if statement.startswith(INSERT_ONE) and result != INSERTED:
+        if is_insert_one and result != INSERTED:
             self._tries_insert_one = False
         if result == NEARLY_FULL:
             raise BacklogNearlyFull

@@ -59,6 +59,8 @@ class TypedFormat:
         self._has_models = any(hasattr(node.get("cls"), "__pydantic_fields__") for node in nodes)
         self._has_unions = any(node.get("type") in ("union", "tagged-union") for node in nodes)
         self._copies_models = any("revalidate_instances" in node or "generic_origin" in node for node in nodes)
+        self.calls_functions = any(_calls_function(node) for node in nodes)
+        """Whether encoding or decoding may run the application's code, which may block."""
         self.has_sets = any(node.get("type") in ("set", "frozenset") for node in nodes)
         self.is_never_storable = annotation in SECRETS or _is_never_storable(adapter.core_schema)
 
@@ -174,6 +176,11 @@ def _always_survives(annotation: Any) -> bool:
     if origin is dict:
         return len(members) == 2 and members[0] is str and _always_survives(members[1])
     return annotation in _JSON_SCALARS or annotation in _STRING_SCALARS
+
+
+def _calls_function(node: dict[Any, Any]) -> bool:
+    hooks = "function", "post_init", "custom_init", "computed_fields"
+    return node.get("type") == "generator" or any(map(node.get, hooks))
 
 
 def _is_never_storable(schema: Mapping[str, Any]) -> bool:

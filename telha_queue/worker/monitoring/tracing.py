@@ -33,6 +33,12 @@ def current_headers() -> dict[str, str] | None:
     return headers or None
 
 
+def with_context(options: dict[str, Any]) -> dict[str, Any]:
+    """Add the current trace context to the headers among the keyword arguments of `Queue.enqueue`."""
+    context = current_headers()
+    return options if context is None else {**options, "headers": {**(options.get("headers") or {}), **context}}
+
+
 def span(record: JobRecord, worker_id: str | None) -> AbstractContextManager[None]:
     """Return a span to wrap a handler in, or a no-op if tracing is inactive or `worker_id` is None."""
     return _consumer_span(record, worker_id) if worker_id is not None and is_enabled() else _NO_SPAN
