@@ -6,7 +6,7 @@ import asyncio
 import os
 import weakref
 from collections.abc import Callable
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import Future, ThreadPoolExecutor, wait
 from contextlib import suppress
 from contextvars import copy_context
 from functools import partial
@@ -27,6 +27,8 @@ from telha_queue.worker.typed import TypedCodec
 
 T = TypeVar("T")
 
+_CLOSE_SECS = 2
+
 
 class _Executors:
     """Their threads start on demand, and end when this object is freed."""
@@ -34,10 +36,8 @@ class _Executors:
     def __init__(self) -> None:
         self.shared = ThreadPoolExecutor(32, "telha-app")
         self.unqueued = ThreadPoolExecutor(10_000, "telha-app-own")
-
-
-def _submit(executor: ThreadPoolExecutor, call: Callable[[], T]) -> asyncio.Future[T]:
-    return asyncio.get_running_loop().run_in_executor(executor, copy_context().run, call)
+        self.calls: set[Future[Any]] = set()
+        """Those of `shared` that have not ended. Their callers may have left."""
 
 
 class Access:
@@ -86,11 +86,14 @@ class QueueSource:
 
     def in_thread(self, function: Callable[..., T], /, *args: Any, **kwargs: Any) -> asyncio.Future[T]:
         """Like `asyncio.to_thread`, but leave the loop's default executor to the application."""
-        return _submit(self._own_executors().shared, partial(function, *args, **kwargs))
+        executors = self._own_executors()
+        executors.calls.add(call := executors.shared.submit(copy_context().run, partial(function, *args, **kwargs)))
+        call.add_done_callback(executors.calls.discard)
+        return asyncio.wrap_future(call)
 
     def in_own_thread(self, function: Callable[..., T], /, *args: Any) -> asyncio.Future[T]:
         """Like `in_thread`, but never queue the call behind others, which may be waiting for it."""
-        return _submit(self._own_executors().unqueued, partial(function, *args))
+        return asyncio.wrap_future(self._own_executors().unqueued.submit(copy_context().run, partial(function, *args)))
 
     def _own_executors(self) -> _Executors:
         return self._executors.get(os.getpid()) or self._executors.setdefault(os.getpid(), _Executors())
@@ -113,9 +116,10 @@ class QueueSource:
 
     def close(self) -> None:
         """Close this process's queue, if it is open."""
+        if (executors := self._executors.pop(os.getpid(), None)) is not None:
+            wait(executors.calls.copy(), _CLOSE_SECS)  # such a call would open the queue again
         self.recent = None
         self._opened.pop(os.getpid(), None)
-        self._executors.pop(os.getpid(), None)
         self._queues.close()
 
     def default_scope(self, kind: str) -> Scope:
