@@ -63,9 +63,9 @@ def main() -> None:
         # Use the pip of the target interpreter: an older one may not know its ABI tag.
         install = [arguments.python, "-m", "pip", "--python", str(python), "install", "--no-compile"]
         run(directory, arguments.python, "-m", "venv", "--without-pip", "venv")
-        run(directory, *install, "--no-index", arguments.wheel)
+        run(directory, *install, "--no-index", "--no-deps", arguments.wheel)
         check_exchange(directory, python)
-        run(directory, *install, f"{arguments.wheel}[cli,typed]")
+        run(directory, *install, arguments.wheel)
         check_examples(directory, python)
         run(directory, python.with_name("telha"), "--help")
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import sys
 
-from telha_queue._internal.extras import install_command
+from telha_queue._internal.extras import MissingExtra, install_command, require_minimum
 from telha_queue._internal.process import reserve_standard_descriptors
 
 __all__ = ["main"]
@@ -21,6 +21,8 @@ def main() -> None:
             print("telha: standard output is closed", file=sys.stderr)
         sys.exit(1)
     try:
+        for package in _CLI_DEPENDENCIES:
+            require_minimum(package)
         from telha_queue.cli.app import telha
 
         for stream in filter(None, (sys.stdout, sys.stderr)):
@@ -30,6 +32,9 @@ def main() -> None:
         if (missing.name or "").partition(".")[0] not in _CLI_DEPENDENCIES:
             raise
         print(f"telha requires the cli extra: {install_command('cli')}", file=sys.stderr)
+        sys.exit(2)
+    except MissingExtra as outdated:
+        print(f"telha: {outdated}", file=sys.stderr)
         sys.exit(2)
     except KeyboardInterrupt:
         sys.exit(130)

@@ -5,12 +5,13 @@ from __future__ import annotations
 import shlex
 import sys
 import sysconfig
+import tomllib
 from importlib import metadata
 from pathlib import Path
 
 import pytest
 
-from telha_queue._internal.extras import install_command
+from telha_queue._internal.extras import MINIMUMS, MissingExtra, import_extra, install_command
 
 METADATA = """Name: telha-queue
 Requires-Dist: click>=8; extra == "cli"
@@ -44,3 +45,20 @@ def test_grpcio_is_not_suggested_on_a_free_threaded_build(tmp_path: Path, monkey
 def test_uninstalled_checkout(monkeypatch) -> None:
     monkeypatch.setattr(metadata, "distributions", lambda name: [])
     assert shlex.split(install_command("cli")) == [*PIP, ".[cli]"]
+
+
+def test_base_dependency_is_checked_on_first_use(tmp_path: Path, monkeypatch) -> None:
+    for name in "sample_dependency", "sample_dependency-2.9.1.dist-info":
+        (tmp_path / name).mkdir()
+    (tmp_path / "sample_dependency" / "__init__.py").touch()
+    monkeypatch.syspath_prepend(tmp_path)
+    monkeypatch.setitem(MINIMUMS, "sample_dependency", "2.12")
+    with pytest.raises(MissingExtra, match=r"2\.12 or newer is required, not 2\.9\.1: .*'sample_dependency>=2\.12'"):
+        import_extra("sample_dependency", "typed")
+    monkeypatch.setitem(MINIMUMS, "sample_dependency", "2.9")
+    assert import_extra("sample_dependency", "typed").__name__ == "sample_dependency"
+
+
+def test_base_dependencies_have_no_declared_bounds() -> None:
+    project = tomllib.loads((Path(__file__).parents[2] / "pyproject.toml").read_text())["project"]
+    assert project["dependencies"] == [*MINIMUMS]
