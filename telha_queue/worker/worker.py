@@ -22,7 +22,7 @@ import selectors
 import socket
 import threading
 import time
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import ExitStack, closing, suppress
 from typing import Any, Self, cast
 
@@ -279,6 +279,8 @@ class Worker:
         except BaseException:
             self._keeper.close()
             raise
+        self._on_outcome: Callable[[JobRecord], None] | None = None
+        """Receives the stored record of every written outcome. It must not block."""
         self.store_error: StorageError | None = None
         """The error that currently prevents leasing, or None."""
 
@@ -643,6 +645,11 @@ class Worker:
 
     def _on_batch_done(self, batch: Sequence[RunningJob]) -> None:
         self._monitor.unregister(batch)
+        if self._on_outcome is not None:
+            for job in batch:
+                if isinstance(job.write_result, JobRecord):
+                    with suppress(Exception):  # a closed terminal must not stop the writer
+                        self._on_outcome(job.write_result)
         for job in self.counters.add(batch):
             if isinstance(job.write_result, JobRecord):
                 if isinstance(job.outcome, Failed):
