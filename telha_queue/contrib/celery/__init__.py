@@ -1,10 +1,10 @@
-"""Celery on telha-queue. Importing this package registers `telha://` URLs for brokers and result backends.
+"""A broker and a result backend for Celery.
 
-    import telha_queue.contrib.celery
     from celery import Celery
 
     app = Celery(broker="telha:///var/lib/app/jobs", backend="telha:///var/lib/app/jobs")
 
+Entry points register the URLs. So does importing this package, for programs without package metadata.
 See docs/guides/celery.md.
 """
 

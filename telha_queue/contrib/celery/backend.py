@@ -53,6 +53,7 @@ class Backend(KeyValueStoreBackend):
     def __init__(self, app: Any = None, url: str | None = None, **kwargs: Any) -> None:
         super().__init__(app=app, url=url, **kwargs)
         self._location = Location.parse(url)
+        self._location.preload()
         options = app.conf.result_backend_transport_options
         policy = options.get("retry_policy")
         policy_secs = _retry_secs({**self.retry_policy, **policy}) if policy else DEFAULT_PATIENCE_SECS
@@ -125,6 +126,22 @@ class Backend(KeyValueStoreBackend):
         for _, meta in self.get_many([result.id], **options):
             result._maybe_set_cache(meta)
         return result.maybe_throw(propagate=propagate, callback=callback)
+
+    def iter_native(self, result: Any, *args: Any, **options: Any) -> Iterator[tuple[str, Any]]:
+        """As on Redis, the members of a group keep the results that they have fetched, which may since have expired."""
+        self._ensure_not_eager()
+        unfetched: dict[str, list[Any]] = {}
+        for member in result.results:
+            if isinstance(member, ResultSet):
+                yield member.id, member.results
+            elif member._cache:
+                yield member.id, member._cache
+            else:
+                unfetched.setdefault(member.id, []).append(member)
+        for task_id, meta in self.get_many(unfetched, *args, **options):
+            for member in unfetched[task_id]:
+                member._maybe_set_cache(meta)
+            yield task_id, meta
 
     def wait_for(
         self,

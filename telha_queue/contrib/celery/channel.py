@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 import os
+import re
 from contextlib import ExitStack, suppress
 from functools import partial
 from typing import Any
 
+from celery import current_app
+from celery.backends.rpc import RPCBackend
 from kombu.transport import virtual
 
 from telha_queue import JobSpec, JobState, Queue, Scope
@@ -26,6 +29,8 @@ from telha_queue.limits import MAX_COST
 GROUP_HEADER = "telha_group"
 """The message header that sets a job's group. Celery's own header `group` is the id of a canvas group."""
 COST_HEADER = "telha_cost"
+
+_UUID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 
 
 class Channel(virtual.Channel):
@@ -108,6 +113,8 @@ class Channel(virtual.Channel):
         message["properties"].pop("body_encoding", None)  # `celery migrate` copies it, but decodes the body
         if exchange and exchange.endswith(".pidbox") and not exchange.startswith("reply."):
             self._revocations.record(message)
+        if not exchange and (expires_secs := _reply_expires_secs(message, routing_key)):
+            message["properties"].setdefault("expiration", str(round(expires_secs * 1000)))
         routes = self._routes(exchange, routing_key) if exchange else {routing_key: False}
         limit_bytes = self._queue.config.max_payload_bytes
         for name, is_transient in routes.items():
@@ -214,6 +221,16 @@ class Channel(virtual.Channel):
                 steps.callback(self.consumers.close)
                 while self._cancellations:
                     steps.push(self._cancellations.popitem()[1])
+
+
+def _reply_expires_secs(message: RawMessage, queue_name: str) -> float | None:
+    """Return `result_expires` for a reply of the rpc:// backend, which relies on RabbitMQ to delete unread ones.
+
+    Celery does not mark replies. They go to a queue that is named by a UUID and, unlike tasks, have no `reply_to`.
+    """
+    properties = message["properties"]
+    is_reply = "reply_to" not in properties and "correlation_id" in properties and _UUID.fullmatch(queue_name)
+    return current_app.backend.expires if is_reply and isinstance(current_app.backend, RPCBackend) else None
 
 
 def _group_of(message: RawMessage) -> str | None:

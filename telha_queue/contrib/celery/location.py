@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import logging
 import re
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
+from importlib import import_module
 from urllib.parse import parse_qsl, quote, unquote
 
 from telha_queue import Queue, connect
@@ -65,6 +67,17 @@ class Location:
         """Return this process's queue for the location. It stays open until `close_queues` or exit."""
         return _queues.get((self, patience_secs), lambda: self._connect(patience_secs))
 
+    def preload(self) -> None:
+        """Import what `open` needs, so that each forked publisher does not. `open` reports a missing extra."""
+        module = "postgres.queue" if self.is_postgres else "shared.engine" if self.is_directory else "client.connecting"
+        with suppress(ImportError, ConfigError):
+            import_module(f"telha_queue.{module}")
+        import_module("telha_queue.contrib.celery.transport")
+
+    @property
+    def is_directory(self) -> bool:
+        return self.scheme == "telha" and not self.host
+
     @property
     def is_postgres(self) -> bool:
         return self.scheme.startswith("postgres")
@@ -72,7 +85,7 @@ class Location:
     def _connect(self, patience_secs: float) -> Queue:
         if self.is_postgres:
             return connect(replace(self, scheme="postgresql").url(with_secret=True), patience_secs=patience_secs)
-        if self.scheme == "telha" and not self.host:
+        if self.is_directory:
             return Queue.open(unquote(self.path), shared=True)
         tls = dict(parse_qsl(self.query)).get("tls", "false")
         address = self.host or f"unix:{unquote(self.path)}"

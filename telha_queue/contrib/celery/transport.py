@@ -38,6 +38,7 @@ class Transport(virtual.Transport):
         if len(client.alt) > 1:
             raise ConfigError("failover URLs are not supported; for PostgreSQL, list every host in one URL")
         self._location = Location.parse(client.hostname, client.password)
+        self._location.preload()
         # `celery inspect stats` reports the host name, and hides only the password.
         client.hostname, client.password = self._location.url(mask=""), self._location.secret
         self.options = Options.parse(client.transport_options)

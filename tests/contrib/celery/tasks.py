@@ -7,8 +7,6 @@ import socket
 
 from celery import Celery, shared_task
 
-import telha_queue.contrib.celery  # noqa: F401
-
 app = Celery(set_as_current=False)
 app.conf.update(json.loads(os.environ.get("TEST_CELERY_SETTINGS", "{}")))
 

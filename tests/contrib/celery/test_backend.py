@@ -3,14 +3,18 @@
 import copy
 from contextlib import ExitStack
 from datetime import timedelta
+from uuid import uuid4
 
 import pytest
 from celery import Celery, exceptions, states
+from celery.app.task import Context
 
+from telha_queue import JobState
 from telha_queue.contrib.celery.chords import Chord
 from telha_queue.contrib.celery.location import Location
 from telha_queue.contrib.celery.store import ExpiringStore
 from telha_queue.testing import memory_queue
+from tests.contrib.celery.support import client_app
 
 
 @pytest.fixture
@@ -130,3 +134,27 @@ def test_redelivered_task_waits_for_a_first_delivery_that_is_alive(complete_chor
         assert first_delivery.enter_context(complete_chord.finishing("a")).parts == [b"1", b"2"]
         monkeypatch.setattr("time.sleep", lambda _: first_delivery.close())
         assert finish(complete_chord, "a") is None
+
+
+def test_a_group_keeps_fetched_results_after_they_expire(jobs, clock):
+    app = new_app(result_expires=60)
+    group = app.GroupResult("outer", [app.AsyncResult("a"), app.GroupResult("inner", [app.AsyncResult("b")])])
+    app.backend.mark_as_done("a", 1)
+    app.backend.mark_as_done("b", 2)
+    assert group.get(timeout=0) == [1, [2]]
+    clock.advance(secs=60)
+    assert group.get(timeout=0) == [1, [2]]
+
+
+@pytest.mark.parametrize("expires", [60, None])
+def test_only_rpc_replies_expire(jobs, clock, expires):
+    with client_app("telha:///unused") as app:
+        app.backend_cls, app.conf.result_expires, name = "rpc://", expires, str(uuid4())
+        app.backend.mark_as_done("a", 1, request=Context(reply_to=name))
+        app.send_task("add", queue=name)
+        with app.producer_or_acquire() as producer:
+            producer.publish("not a result", routing_key="orders", correlation_id="a")
+    lifetimes_us = {
+        job.kind: job.expires_at and job.expires_at - jobs.now_us() for job in jobs.list(None, state=JobState.PENDING)
+    }
+    assert lifetimes_us == {f"{name}:message": expires and 60_000_000, f"{name}:add": None, "orders:message": None}

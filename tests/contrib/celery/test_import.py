@@ -1,7 +1,33 @@
-"""Importing the package without Celery."""
+"""What an application must import, and what is imported for it."""
 
 import subprocess
 import sys
+
+import pytest
+
+
+def test_settings_alone_select_the_queue():
+    program = """if True:
+        import sys, celery
+        celery.Celery(broker="memory://", backend="cache+memory://").send_task("add")
+        assert "telha_queue" not in sys.modules
+        assert celery.Celery(broker="telha:///unused").connection().transport.driver_type == "telha"
+    """
+    subprocess.run([sys.executable, "-c", program], check=True)
+
+
+@pytest.mark.matrix
+@pytest.mark.parametrize("first_use", ["backend", "connection().transport"])
+def test_a_forked_publisher_has_nothing_left_to_import(broker, first_use):
+    program = f"""if True:
+        import sys, celery
+        app = celery.Celery(broker=sys.argv[1], backend=sys.argv[1])
+        app.{first_use}
+        loaded = {{*sys.modules, "telha_queue.contrib.celery.backend", "telha_queue.contrib.celery.chords"}}
+        app.send_task("add")
+        assert not (late := [name for name in sys.modules.keys() - loaded if name.startswith("telha_queue")]), late
+    """
+    subprocess.run([sys.executable, "-c", program, broker.url], check=True)
 
 
 def test_error_gives_the_install_command():
