@@ -15,7 +15,7 @@ from telha_queue.app.application import App
 from telha_queue.app.handlers import current_job, current_jobs
 from telha_queue.app.handles import Handle, WorkflowHandle
 from telha_queue.app.inline_queue import InlineQueue
-from telha_queue.app.options import JobOptions, TaskOptions, WorkflowOptions
+from telha_queue.app.options import JobOptions, TaskOptions, WorkerOptions, WorkflowOptions
 from telha_queue.app.tasks import AppTask, AsyncAppTask, AsyncWorkflow, BoundTask, Workflow
 
 __all__ = [
@@ -28,6 +28,7 @@ __all__ = [
     "InlineQueue",
     "JobOptions",
     "TaskOptions",
+    "WorkerOptions",
     "Workflow",
     "WorkflowHandle",
     "WorkflowOptions",

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import inspect
+import logging
 import os
 import time
 from collections.abc import Callable, Coroutine, Generator, Iterable
@@ -11,7 +13,7 @@ from typing import Any, Concatenate, ParamSpec, Protocol, TypeVar, Unpack, overl
 from telha_queue.app.handlers import call_directly, task_handler, tolerate_removed_fields, workflow_handler
 from telha_queue.app.inline_queue import InlineQueue
 from telha_queue.app.location import Location
-from telha_queue.app.options import TaskOptions, WorkflowOptions
+from telha_queue.app.options import TaskOptions, WorkerOptions, WorkflowOptions
 from telha_queue.app.source import QueueSource, as_scope
 from telha_queue.app.tasks import AppTask, AsyncAppTask, AsyncWorkflow, BoundTask, Workflow
 from telha_queue.config import CONTROL_KINDS, QueueConfig
@@ -21,6 +23,7 @@ from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.testing import ManualClock, run_due
 from telha_queue.worker import TYPED, Worker, task
+from telha_queue.worker.codecs.signatures import is_async_callable
 from telha_queue.worker.execution.backoff import Backoff
 from telha_queue.worker.execution.inline_loop import InlineLoop
 from telha_queue.worker.leasing.permissions import (
@@ -35,6 +38,8 @@ from telha_queue.workflows import CONTROL_TASKS, AsyncFlow, Flow
 
 P = ParamSpec("P")
 R = TypeVar("R")
+
+log = logging.getLogger("telha_queue.worker")
 
 
 class _TaskDecorator(Protocol):
@@ -56,7 +61,7 @@ class _WorkflowDecorator(Protocol):
 
 
 class App:
-    """An application's tasks and workflows, and the queue that holds their jobs. Needs the `typed` extra.
+    """An application's tasks and workflows, and the queue that holds their jobs.
 
     location: a directory, which is opened in shared mode; a server address, "unix:PATH" or "HOST:PORT"; or a
         PostgreSQL URL. A relative path is resolved now, and the queue is opened, or created, on first use.
@@ -80,8 +85,8 @@ class App:
         self._declared: dict[str, BoundTask[..., Any, Any]] = {}
 
     @property
-    def scope(self) -> Scope | None:
-        """The default scope."""
+    def scope(self) -> Scope | Any:
+        """The default scope. It is None only with `scope=None`, so type checkers do not require a test for that."""
         return self._source.scope
 
     @property
@@ -92,6 +97,12 @@ class App:
     def close(self) -> None:
         """Close this process's queue, which stops its workers. The next use opens it again."""
         self._source.close()
+
+    @overload
+    def task(self, kind: Callable[P, Coroutine[Any, Any, R]], **options: Unpack[TaskOptions]) -> AsyncAppTask[P, R]: ...  # type: ignore[overload-overlap]
+
+    @overload
+    def task(self, kind: Callable[P, R], **options: Unpack[TaskOptions]) -> AppTask[P, R]: ...
 
     @overload
     def task(self, kind: str | None = None, **options: Unpack[TaskOptions]) -> _TaskDecorator: ...
@@ -106,16 +117,31 @@ class App:
         **options: Unpack[TaskOptions],
     ) -> Callable[[Callable[..., Any]], AppTask[..., Any]]: ...
 
-    def task(self, kind: str | None = None, **options: Any) -> Any:
+    def task(self, kind: str | Callable[..., Any] | None = None, **options: Any) -> Any:
         """Declare a function as a task. `kind` defaults to the function's name; `TaskOptions` lists the options.
 
         The function takes no job; it can call `current_job`. Its annotations describe the stored arguments and result.
         With `batch`, each parameter receives a list with one value per job, as in `telha_queue.worker.task`, and
         `current_jobs` returns the jobs. Raises ConfigError for invalid options, and for a kind that is taken.
+
+        The parentheses are optional. A function with the same module and qualified name replaces the earlier one.
         """
         return self._decorator("task", kind, options, task_handler, (AppTask, AsyncAppTask))
 
-    def workflow(self, kind: str | None = None, **options: Unpack[WorkflowOptions]) -> _WorkflowDecorator:
+    @overload
+    def workflow(
+        self, kind: Callable[Concatenate[AsyncFlow, P], Coroutine[Any, Any, R]], **options: Unpack[WorkflowOptions]
+    ) -> AsyncWorkflow[P, R]: ...
+
+    @overload
+    def workflow(
+        self, kind: Callable[Concatenate[Flow, P], R], **options: Unpack[WorkflowOptions]
+    ) -> Workflow[P, R]: ...
+
+    @overload
+    def workflow(self, kind: str | None = None, **options: Unpack[WorkflowOptions]) -> _WorkflowDecorator: ...
+
+    def workflow(self, kind: str | Callable[..., Any] | None = None, **options: Any) -> Any:
         """Declare a durable workflow: a function whose first parameter is a `Flow`, or an `AsyncFlow` if it is async.
 
         It is otherwise like `task`. Attempts and backoff count from the last stored step, and `timeout_secs` applies
@@ -123,16 +149,14 @@ class App:
         """
         if unknown := sorted(options.keys() - WorkflowOptions.__optional_keys__):
             raise ConfigError(f"a workflow has no option {unknown[0]}; for a process or a batch, gather a task")
-        decorator: _WorkflowDecorator
-        decorator = self._decorator("workflow", kind, {**options}, workflow_handler, (Workflow, AsyncWorkflow))
-        return decorator
+        return self._decorator("workflow", kind, options, workflow_handler, (Workflow, AsyncWorkflow))
 
     @property
     def tasks(self) -> list[AnyTask]:
         """The tasks for a `Worker`: those declared so far, and the control tasks if there is a workflow."""
         return [*(each.task for each in self._declared.values()), *(CONTROL_TASKS if self._has_workflows else ())]
 
-    def worker(self, *, scope: Scope | str | None = None, **options: Any) -> Worker:
+    def worker(self, *, scope: Scope | str | None = None, **options: Unpack[WorkerOptions]) -> Worker:
         """Create a worker for the app's queue, tasks and stored schedules. `options` are those of `Worker`.
 
         Without `scope` it serves all scopes, or the app's if its token is limited to some. `tasks` adds tasks that
@@ -200,14 +224,16 @@ class App:
     def _decorator(
         self,
         name: str,
-        kind: str | None,
+        kind: str | Callable[..., Any] | None,
         options: dict[str, Any],
         adapt: Callable[[Callable[..., Any]], Callable[..., Any]],
         classes: tuple[type[BoundTask[..., Any, Any]], type[BoundTask[..., Any, Any]]],
     ) -> Any:
         """Return a decorator that declares a task. `classes` are those for a sync and an async function."""
+        if callable(kind):  # used without parentheses
+            return self._decorator(name, None, options, adapt, classes)(kind)
         if kind is not None and not isinstance(kind, str):
-            raise ConfigError(f"a kind must be a string, not {short_repr(kind)}; write @app.{name}() with parentheses")
+            raise ConfigError(f"a kind must be a string, not {short_repr(kind)}")
         overrides = [options.pop(f"backoff_{field}", None) for field in ("base_secs", "factor", "cap_secs")]
         backoff = Backoff(*overrides) if overrides != [None] * 3 else None
         options = {"codec": TYPED, "keeps_result": True, **options}
@@ -219,19 +245,32 @@ class App:
             chosen = getattr(function, "__name__", None) if kind is None else kind
             if chosen is None:
                 raise ConfigError(f"{short_repr(function)} has no name; give it a kind, as in app.{name}('resize')")
-            if chosen in CONTROL_KINDS or chosen in self._declared:
+            if chosen in CONTROL_KINDS or (
+                chosen in self._declared and not _replaces(function, self._declared[chosen])
+            ):
                 holder = self._declared.get(chosen, "the queue itself")
                 raise ConfigError(f"kind {chosen!r} is used by {holder}; choose another with @app.{name}(kind=...)")
             declared = task(chosen, **options)(handler)
             declared.limits.backoff = backoff
-            if adapt is task_handler and declared.limits.batch is None:
+            vars(declared.function)["__wrapped__"] = function  # for `task_path`, however many adapters there are
+            if adapt is task_handler and declared.limits.batch is None and declared.function is handler:
                 call_directly(declared, function)
             elif adapt is workflow_handler:
                 tolerate_removed_fields(declared)
-            bound = self._declared[chosen] = classes[declared.limits.is_async](self._source, declared, function)
+            bound = self._declared[chosen] = classes[is_async_callable(function)](self._source, declared, function)
             return bound
 
         return decorate
+
+
+def _replaces(function: Callable[..., Any], earlier: BoundTask[..., Any, Any]) -> bool:
+    """Whether a function is a new definition of a task, as after a reload."""
+    name = getattr(function, "__qualname__", "<lambda>")
+    if name.endswith("<lambda>") or (function.__module__, name) != (earlier.task.__module__, earlier.task.__qualname__):
+        return False
+    if "<locals>" in name or inspect.ismethod(function):  # closures and methods can differ under one name
+        log.warning("%s was declared again and is replaced; to keep both, give each its own kind", earlier)
+    return True
 
 
 def _optional_scope(scope: Scope | str | None) -> Scope | None:

@@ -14,6 +14,7 @@ from typing import Annotated, Any, Union, get_args, get_origin
 from telha_queue.errors import ConfigError, JobError
 from telha_queue.worker.codecs import BadPayload
 from telha_queue.worker.codecs.signatures import evaluate, is_async_handler, signature_of
+from telha_queue.worker.decorated import awaiting
 from telha_queue.worker.job import Job
 from telha_queue.worker.task import Task
 from telha_queue.worker.typed import TypedCodec
@@ -80,6 +81,7 @@ def call_directly(task: Task[..., Any], function: Callable[..., Any]) -> None:
 
 def workflow_handler(function: Callable[..., Any]) -> Callable[..., Any]:
     """Return a handler that takes the job in place of the function's flow."""
+    function = awaiting(function)
 
     def call(job: Job, /, **arguments: Any) -> Any:
         _running.set(job)

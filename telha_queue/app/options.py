@@ -1,4 +1,4 @@
-"""The keyword arguments of `App.task`, `App.workflow` and `BoundTask.options`."""
+"""The keyword arguments of `App.task`, `App.workflow`, `App.worker` and `BoundTask.options`."""
 
 from __future__ import annotations
 
@@ -10,7 +10,10 @@ from telha_queue.app.handles import Handle
 from telha_queue.job import JobRecord, JobSpec, Unique
 from telha_queue.scope import Scope
 from telha_queue.worker.codecs import Codec, CodecFactory
-from telha_queue.worker.task import HandlerOptions
+from telha_queue.worker.hooks import Middleware, ResourceFactory
+from telha_queue.worker.lanes import Lane
+from telha_queue.worker.retry_classification import ErrorRules
+from telha_queue.worker.task import AnyTask, HandlerOptions
 
 
 class WorkflowOptions(HandlerOptions, total=False):
@@ -33,6 +36,34 @@ class TaskOptions(WorkflowOptions, total=False):
     """The options of `App.task`."""
 
     process: bool
+
+
+class WorkerOptions(TypedDict, total=False):
+    """The arguments of `Worker` that `App.worker` passes on."""
+
+    tasks: Iterable[AnyTask]
+    concurrency: int
+    lanes: Iterable[Lane]
+    prefetch: int
+    processes: int | None
+    rules: ErrorRules | None
+    jitter: float
+    worker_id: str | None
+    lease_ttl_secs: float | None
+    grace_secs: float
+    reaper: bool
+    late: str
+    health: str | None
+    middleware: Iterable[Middleware]
+    lifespan: Mapping[str, ResourceFactory] | None
+    timeout_secs: float | None
+    retries_timeout: bool | None
+    applies_max_attempts: bool
+    lease_grace_secs: float | None
+    preset: str | None
+    stored_schedules: bool
+    health_public: bool
+    max_memory_bytes: int | None
 
 
 class JobOptions(TypedDict, total=False):

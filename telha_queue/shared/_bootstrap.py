@@ -36,8 +36,8 @@ def _watch_startup(child: int) -> int:
     return 0
 
 
-def _run(module: str, *arguments: str) -> None:
-    from importlib import import_module, util
+def _load_package() -> None:
+    from importlib import util
 
     package = os.path.dirname(os.path.dirname(__file__))
     spec = util.spec_from_file_location("telha_queue", os.path.join(package, "__init__.py"))
@@ -45,11 +45,19 @@ def _run(module: str, *arguments: str) -> None:
         raise ImportError(f"{package} is not a package")
     sys.modules[spec.name] = util.module_from_spec(spec)
     spec.loader.exec_module(sys.modules[spec.name])
-    import_module(module).main(*arguments)
+
+
+def main(arguments: list[str]) -> None:
+    """Run the module that the command line names."""
+    from importlib import import_module
+
+    if arguments[0] == "--detach":
+        del arguments[0]
+        _detach()
+    if "telha_queue" not in sys.modules:  # a frozen program has imported it
+        _load_package()
+    import_module(arguments[0]).main(*arguments[1:])
 
 
 if __name__ == "__main__":
-    if sys.argv[1] == "--detach":
-        del sys.argv[1]
-        _detach()
-    _run(*sys.argv[1:])
+    main(sys.argv[1:])

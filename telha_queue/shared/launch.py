@@ -438,8 +438,9 @@ def _describe_crash(code: int, output: bytes) -> str:
 
 def _installation_id() -> str:
     """Identify this installation. The result changes when the package is reinstalled."""
+    path = sys.executable if getattr(sys, "frozen", False) else spawn.BOOTSTRAP
     try:
-        return f"{spawn.BOOTSTRAP} {os.stat(spawn.BOOTSTRAP).st_ctime_ns}"
+        return f"{path} {os.stat(path).st_ctime_ns}"
     except OSError:
         return ""
 

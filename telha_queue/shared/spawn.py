@@ -35,7 +35,12 @@ def python_command(module: str, *arguments: str, detaches: bool = False) -> tupl
     is_sanitized = _SANITIZER_RUNTIME.search(variables.get("LD_PRELOAD", ""))  # such a build needs its runtime
     kept = _KEPT_VARIABLES + _SANITIZER_VARIABLES if is_sanitized else _KEPT_VARIABLES
     environment = {name: variables[name] for name in kept if name in variables}
-    return [_interpreter(), *options, BOOTSTRAP, *(["--detach"] if detaches else []), module, *arguments], environment
+    if flag := getattr(sys, "_telha_bootstrap_flag", None):  # frozen, with the hook in pyinstaller/rthooks
+        program = [sys.executable, flag]
+        environment |= {"LC_ALL": "C.UTF-8", "TMPDIR": variables.get("TMPDIR", "/tmp")}  # --onefile unpacks there
+    else:
+        program = [_interpreter(), *options, BOOTSTRAP]
+    return [*program, *(["--detach"] if detaches else []), module, *arguments], environment
 
 
 def start_detached(module: str, argument: str, stdin: int, output: int) -> int:

@@ -15,6 +15,7 @@ from contextlib import (
 from typing import Any, NamedTuple
 
 from telha_queue.errors import ConfigError, short_repr
+from telha_queue.worker.codecs.signatures import signature_of
 from telha_queue.worker.execution.event_loop import LoopThread
 from telha_queue.worker.execution.outcome import summarize
 from telha_queue.worker.job import NO_RESOURCES, Job, Resources
@@ -78,7 +79,7 @@ def _check_factory(label: str, factory: object, *parameters: str) -> None:
     if inspect.iscoroutinefunction(factory):
         raise ConfigError(f"{expected}, but it is an async function without yield")
     try:
-        inspect.signature(factory).bind(*parameters)
+        signature_of(factory).bind(*parameters)
     except TypeError as error:
         raise ConfigError(f"{expected}: {error}") from None
     except ValueError:  # a built-in without a signature

@@ -9,13 +9,33 @@ anything else   `ErrorRules` decides
 
 from __future__ import annotations
 
+import logging
+import math
+import time
+from collections.abc import Iterable
+from contextlib import suppress
 from dataclasses import dataclass, replace
+from datetime import UTC, timedelta
+from numbers import Number
+from typing import SupportsFloat
 
 from telha_queue.config import MAX_SECS
-from telha_queue.errors import BacklogFull, ConfigError, LeaseConflict, StorageError
+from telha_queue.errors import BacklogFull, ConfigError, LeaseConflict, StorageError, short_repr
 from telha_queue.facade.limit_arguments import limit_name
 from telha_queue.limits import MAX_THROTTLE_SECS
 from telha_queue.worker.execution.outcome import Failed, Outcome, Requeued, error_message, format_error
+
+log = logging.getLogger("telha_queue.worker")
+
+_Message = str | float | timedelta
+_Delay = float | timedelta | str | bytes | None
+
+
+class _Default(int):
+    """A default delay that can be told from the same number given explicitly."""
+
+
+_NO_DELAY, _THROTTLE_SECS = _Default(0), _Default(30)
 
 
 class Permanent(Exception):
@@ -23,47 +43,100 @@ class Permanent(Exception):
 
 
 class Retry(Exception):
-    """Raise in a handler to retry after `delay_secs`, or after the normal backoff. Uses up an attempt."""
+    """Raise in a handler to retry after `delay_secs`, or after the normal backoff. Uses up an attempt.
+
+    A delay is a number, a `timedelta` or the value of a Retry-After header, and is clamped to the valid range. A
+    missing or malformed header gives the default. A number or `timedelta` in place of the message is the delay.
+    """
 
     delay_secs: float | None = None  # for a subclass that does not call __init__
 
-    def __init__(self, message: str = "", *, delay_secs: float | None = None) -> None:
-        super().__init__(message or "asked for another attempt")
-        self.delay_secs = None if delay_secs is None else _check_delay(delay_secs)
+    def __init__(self, message: _Message = "", *, delay_secs: _Delay = None) -> None:
+        super().__init__(_store_delay(self, message, delay_secs) or "asked for another attempt")
 
 
 class Released(Exception):
-    """Raise in a handler to return the job to the queue, due after `delay_secs`. Does not use up an attempt."""
+    """Raise in a handler to return the job to the queue, due after `delay_secs`. Does not use up an attempt.
+
+    The delay is given as for `Retry`, and is 0 by default.
+    """
 
     delay_secs: float = 0
 
-    def __init__(self, message: str = "", *, delay_secs: float = 0) -> None:
-        super().__init__(message or "given back")
-        self.delay_secs = _check_delay(delay_secs)
+    def __init__(self, message: _Message = "", *, delay_secs: _Delay = _NO_DELAY) -> None:
+        super().__init__(_store_delay(self, message, delay_secs) or "given back")
 
 
 class Throttled(Released):
     """Raise in a handler when an API rejects a call as too frequent. Does not use up an attempt.
 
     The job, and on all workers the jobs that share its limits, wait for `delay_secs`, at most a day. `limit` names the
-    one limit to hold back. See `Queue.throttle`.
+    one limit to hold back. The delay is given as for `Retry`, and is 30 by default. See `Queue.throttle`.
     """
 
     delay_secs: float = 30
     limit: str | None = None
 
-    def __init__(self, message: str = "", *, delay_secs: float = 30, limit: str | None = None) -> None:
-        if isinstance(message, (int, float)):
-            raise TypeError(f"the first argument is a message; write Throttled(delay_secs={message})")
-        super().__init__(message or "throttled", delay_secs=_check_delay(delay_secs, MAX_THROTTLE_SECS))
+    def __init__(
+        self, message: _Message = "", *, delay_secs: _Delay = _THROTTLE_SECS, limit: str | None = None
+    ) -> None:
+        super().__init__(_store_delay(self, message, delay_secs) or "throttled")
         self.limit = None if limit is None else limit_name(limit)
 
 
-def _check_delay(secs: float, max_secs: float = MAX_SECS) -> float:
-    """Raise ValueError for an invalid delay now, before it can fail a whole batch of outcomes."""
-    if isinstance(secs, bool) or not isinstance(secs, (int, float)) or not 0 <= secs <= max_secs:
-        raise ValueError(f"delay_secs must be a number from 0 to {max_secs}, not {secs!r}")
-    return secs
+def _store_delay(error: Retry | Released, message: _Message, delay: _Delay) -> _Message:
+    """Set the exception's delay, and return its message. Raises ValueError for a delay of an unsupported type."""
+    delay = None if isinstance(delay, _Default) else delay
+    if delay is None and isinstance(message, (Number, timedelta)) and not isinstance(message, bool):
+        message, delay = "", message
+    if isinstance(delay, bool) or not isinstance(delay, (SupportsFloat, timedelta, str, bytes, type(None))):
+        raise ValueError(
+            f"delay_secs must be a number from 0 to {_max_secs(error)}, a timedelta or a Retry-After value, "
+            f"not {short_repr(delay)}"
+        )
+    if (secs := _to_secs(error, delay)) is not None:
+        error.delay_secs = secs
+    return message
+
+
+def _max_secs(error: Retry | Released) -> float:
+    return MAX_THROTTLE_SECS if isinstance(error, Throttled) else MAX_SECS
+
+
+def _to_secs(error: Retry | Released, delay: _Delay) -> float | None:
+    """Convert a delay, and clamp it to the exception's range. Returns None if it is missing or malformed."""
+    if delay is None:
+        return None
+    secs = math.nan
+    with suppress(ValueError, TypeError, OverflowError):
+        if isinstance(delay, (str, bytes)):
+            secs = _parse_retry_after(delay if isinstance(delay, str) else delay.decode())
+        else:
+            secs = (
+                delay.total_seconds() if isinstance(delay, timedelta) else delay if type(delay) is int else float(delay)
+            )
+    if secs != secs:  # `math.isnan` overflows on a large integer
+        log.warning(
+            "%s: %s is neither seconds nor an HTTP date; using the default delay",
+            type(error).__name__,
+            short_repr(delay),
+        )
+        return None
+    return min(max(secs, 0), _max_secs(error))
+
+
+def _parse_retry_after(value: str) -> float:
+    with suppress(ValueError):
+        return float(value)
+    from email.utils import parsedate_to_datetime  # slow to import
+
+    date = parsedate_to_datetime(value)
+    return date.replace(tzinfo=date.tzinfo or UTC).timestamp() - time.time()
+
+
+def _longest_delay(errors: Iterable[Retry | Released]) -> float | None:
+    """Converts the delays again, because a subclass may have set the attribute itself."""
+    return max((secs for each in errors if (secs := _to_secs(each, each.delay_secs)) is not None), default=None)
 
 
 TRANSIENT = (LeaseConflict, StorageError, ConnectionError, TimeoutError, InterruptedError, BlockingIOError)
@@ -169,15 +242,16 @@ def _is_validation_error(error: BaseException) -> bool:
 def classify_exception(error: BaseException, rules: ErrorRules) -> Outcome:
     """Convert a handler's exception into the outcome of its attempt. In a group, the longest delay applies."""
     causes = [cause for cause, _ in rules._verdicts(error)]
-    releases = [cause.delay_secs for cause in causes if isinstance(cause, Released)]
+    releases = [cause for cause in causes if isinstance(cause, Released)]
     if len(releases) == len(causes):
         throttles = [cause for cause in causes if isinstance(cause, Throttled)]
         if not throttles:
-            return Requeued(max(releases))
+            return Requeued(_longest_delay(releases) or 0)
         limit = throttles[0].limit if all(each.limit == throttles[0].limit for each in throttles) else None
-        return Requeued(max(each.delay_secs for each in throttles), is_throttled=True, limit=limit)
+        secs = _longest_delay(throttles)
+        return Requeued(Throttled.delay_secs if secs is None else secs, is_throttled=True, limit=limit)
     # A subclass may override `passes`, which must not overrule the handler's explicit choice.
     if isinstance(error, Permanent) or not (isinstance(error, Retry) or rules.passes(error)):
         return Failed(format_error(error), retryable=False)
-    delays = [cause.delay_secs for cause in causes if isinstance(cause, Retry) and cause.delay_secs is not None]
-    return Failed(format_error(error), delay_secs=max(delays, default=None))
+    delayed = [each for each in causes if isinstance(each, Retry) or (isinstance(each, Released) and each.delay_secs)]
+    return Failed(format_error(error), delay_secs=_longest_delay(delayed))

@@ -30,11 +30,13 @@ from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.worker.codecs import BadPayload, Codec, CodecFactory, ResultCodec
 from telha_queue.worker.codecs.signatures import is_async_handler, payload_signature, single_job_function
+from telha_queue.worker.decorated import awaiting
 from telha_queue.worker.execution.backoff import Backoff
 from telha_queue.worker.job import Job
 from telha_queue.worker.monitoring import tracing
 from telha_queue.worker.retry_classification import ErrorRules
 from telha_queue.worker.scheduling.cron import Recurrence
+from telha_queue.worker.typed import Typed
 
 P = ParamSpec("P")
 R = TypeVar("R")
@@ -120,7 +122,7 @@ class _Task(Generic[R]):
         self, kind: str, function: Callable[..., R], limits: Limits, defaults: dict[str, Any], keeps_result: bool
     ) -> None:
         self.kind = kind
-        self.function = function
+        self.function: Callable[..., R] = awaiting(function, is_process=limits.is_process)
         self.limits = limits
         self.defaults = defaults
         """Keyword arguments of `Queue.enqueue`."""
@@ -201,7 +203,7 @@ class BytesTask(_Task[R]):
     """A task without a codec. Its handler reads the raw `job.payload`."""
 
     def __call__(self, job: Job) -> R:
-        return self.function(job)
+        return self.__wrapped__(job)
 
     def run(self, job: Job) -> R:
         """Call the handler."""
@@ -238,22 +240,21 @@ class Task(_Task[R], Generic[P, R]):
         self._signature = payload_signature(function, is_batch=limits.batch is not None)
         self._binder = Binder(self._signature)
         if isinstance(codec, CodecFactory):
-            codec = codec.for_handler(self._annotated_function(), self._signature.parameters.keys())
+            codec = self._create_codec(codec)
         self.codec = codec
         self._result_codec = codec if isinstance(codec, ResultCodec) else None  # this check takes 30 µs
         if keeps_result and self._result_codec is None:
             raise ConfigError(f"codec {codec.name} must define encode_result and decode_result to use keeps_result")
 
     def __call__(self, job: Job, *args: P.args, **kwargs: P.kwargs) -> R:
-        return self.function(job, *args, **kwargs)
+        return self.__wrapped__(job, *args, **kwargs)
 
     def run(self, job: Job) -> R:
         """Decode the payload and call the handler. Raises BadPayload if it is malformed or has the wrong arguments."""
         return self.function(job, **self._arguments(job))
 
-    def _annotated_function(self) -> Callable[..., Any]:
-        """Return the function whose annotations describe one job."""
-        return self.function
+    def _create_codec(self, factory: CodecFactory) -> Codec:
+        return factory.for_handler(self.__wrapped__, self._signature.parameters.keys())
 
     def _arguments(self, job: Job) -> dict[str, Any]:
         try:
@@ -294,7 +295,7 @@ class BytesBatchTask(BytesTask[R]):
     """A task without a codec whose handler receives a list of jobs."""
 
     def __call__(self, jobs: list[Job]) -> R:  # type: ignore[override]
-        return self.function(jobs)
+        return self.__wrapped__(jobs)
 
     def run(self, job: Job) -> R:
         """Call the handler with a batch of one job."""
@@ -308,14 +309,20 @@ class BatchTask(Task[P, R]):
     """
 
     def __call__(self, jobs: list[Job], *args: list[Any], **kwargs: list[Any]) -> R:  # type: ignore[override]
-        return self.function(jobs, *args, **kwargs)
+        return self.__wrapped__(jobs, *args, **kwargs)
 
     def run(self, job: Job) -> R:
         """Decode the payload and call the handler with a batch of one job."""
         return self.function([job], **{name: [value] for name, value in self._arguments(job).items()})
 
-    def _annotated_function(self) -> Callable[..., Any]:
-        return single_job_function(self.function, self._signature, self.keeps_result)
+    def _create_codec(self, factory: CodecFactory) -> Codec:
+        names = self._signature.parameters.keys()
+        try:
+            return factory.for_handler(single_job_function(self.function, self._signature, self.keeps_result), names)
+        except ConfigError as error:
+            if isinstance(factory, Typed) and isinstance(error.__cause__, NameError):  # it may be defined further down
+                return factory.for_handler(self.function, names, is_batch=True)
+            raise
 
 
 AnyTask = BytesTask[Any] | Task[..., Any]
@@ -432,7 +439,7 @@ def task(
             progress_secs=progress_secs,
             retries_timeout=retries_timeout,
             concurrency=concurrency,
-            is_async=is_async_handler(function),
+            is_async=is_async_handler(awaiting(function, is_process=process)),
             is_process=process,
             batch=batch,
             batch_wait_secs=batch_wait_secs,

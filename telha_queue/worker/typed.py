@@ -10,18 +10,20 @@ from typing import TYPE_CHECKING, Any
 
 from telha_queue._internal.extras import import_extra
 from telha_queue.errors import ConfigError, InvalidType, short_repr
-from telha_queue.worker.codecs.signatures import defining_function, evaluate
+from telha_queue.worker.codecs.signatures import defining_function, evaluate, item_type
 
 if TYPE_CHECKING:
     from telha_queue.worker.codecs.typed_format import TypedFormat
 
 
 class Typed:
-    """Creates a `TypedCodec` for each task. Requires the `typed` extra."""
+    """Creates a `TypedCodec` for each task."""
 
-    def for_handler(self, function: Callable[..., Any], parameters: Collection[str]) -> TypedCodec:
+    def for_handler(
+        self, function: Callable[..., Any], parameters: Collection[str], *, is_batch: bool = False
+    ) -> TypedCodec:
         import_extra("pydantic", "typed")
-        return TypedCodec(function, parameters)
+        return TypedCodec(function, parameters, is_batch=is_batch)
 
 
 class TypedCodec:
@@ -33,7 +35,8 @@ class TypedCodec:
 
     name = "JSON that matches the task's annotations"
 
-    def __init__(self, function: Callable[..., Any], parameters: Collection[str]) -> None:
+    def __init__(self, function: Callable[..., Any], parameters: Collection[str], *, is_batch: bool = False) -> None:
+        self._is_batch = is_batch
         self._function = function
         self._parameters = parameters
 
@@ -105,7 +108,8 @@ class TypedCodec:
     def _annotation(self, name: str) -> Any:
         try:
             annotation = raw_annotations(defining_function(self._function)).get(name, Any)
-            return evaluate(self._function, {name: annotation})[name]
+            hint = evaluate(self._function, {name: annotation})[name]
+            return item_type(self._label, name, hint) if self._is_batch else hint
         except NameError as error:
             raise ConfigError(
                 f"cannot evaluate the annotation of {name} in {self._label}: {error}; define it at module level"

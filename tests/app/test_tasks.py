@@ -177,10 +177,10 @@ def generator():
 @pytest.mark.parametrize(
     ("declare", "message"),
     [
-        (lambda app: app.task()(add), "kind 'add' is used by <task add: .*add>"),
+        (lambda app: app.task("add")(lambda: None), "kind 'add' is used by <task add: .*add>"),
         (lambda app: app.workflow("add")(lambda flow: None), "kind 'add' is used by"),
         (lambda app: app.task("telha.wake")(add), "kind 'telha.wake' is used by the queue itself"),
-        (lambda app: app.task(add), r"write @app.task\(\) with parentheses"),
+        (lambda app: app.task(5), "a kind must be a string"),
         (lambda app: app.task()(partial(add, 1)), "has no name; give it a kind"),
         (lambda app: app.task()(generator), "is a generator"),
         (lambda app: app.task("")(add), "kind"),

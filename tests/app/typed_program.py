@@ -60,3 +60,19 @@ async def wrong(flow: Flow) -> None:
     app.task(timeout=5)  # rejected
     app.workflow(process=True)  # rejected
     app.workflow()(fetch)  # rejected
+    app.worker(concurency=3)  # rejected
+
+
+@app.task
+async def bare(size: int) -> int:
+    return size
+
+
+@app.workflow
+def bare_flow(flow: Flow) -> str:
+    assert_type(bare.enqueue(1), Handle[int])
+    return flow.wait_any("review", ["approved", "rejected"])[0]
+
+
+assert_type(bare_flow.enqueue(), WorkflowHandle[str])
+app.queue.enqueue(app.scope, "raw")

@@ -24,7 +24,7 @@ import os, runpy, sys, threading
 bootstrap, chmod = runpy.run_path({bootstrap!r}), os.chmod
 os.chmod = lambda path, mode: threading.Event().wait() if path.endswith("made") else chmod(path, mode)
 bootstrap["_detach"]()
-bootstrap["_run"](*sys.argv[2:])
+bootstrap["main"](sys.argv[2:])
 """
 """A bootstrap script for an owner whose snapshots never finish."""
 DYING_OWNER = """
@@ -33,7 +33,7 @@ def fail():
     {failure}
 bootstrap, faulthandler.enable = runpy.run_path({bootstrap!r}), fail
 bootstrap["_detach"]()
-bootstrap["_run"](*sys.argv[2:])
+bootstrap["main"](sys.argv[2:])
 """
 """A bootstrap script for an owner that fails once its output goes to the log."""
 

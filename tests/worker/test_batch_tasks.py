@@ -320,7 +320,6 @@ def test_typed_codec_applies_to_the_items_of_each_list():
 
 
 def scalar(jobs, text: str): ...
-def undefined(jobs, text: "list[Later]"): ...  # noqa: F821
 
 
 @pytest.mark.parametrize(
@@ -333,7 +332,6 @@ def undefined(jobs, text: "list[Later]"): ...  # noqa: F821
         ({"batch": 2, "batch_wait_secs": float("nan")}, print, "batch_wait_secs must be from 0 to 3600"),
         ({"batch": 2, "codec": JSON}, lambda jobs, text="": None, "remove its default"),
         ({"batch": 2, "codec": TYPED}, scalar, r"annotate text as list\[...\]"),
-        ({"batch": 2, "codec": TYPED}, undefined, "'Later' is not defined"),
     ],
 )
 def test_invalid_batch_task(settings, function, message):

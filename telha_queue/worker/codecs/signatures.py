@@ -17,6 +17,11 @@ def is_async_handler(function: Callable[..., Any]) -> bool:
         raise ConfigError(f"@task must decorate a callable, not {function!r}")
     if inspect.isgeneratorfunction(function) or inspect.isasyncgenfunction(function):
         raise ConfigError(f"{function!r} is a generator, so its body would never run; remove the yield")
+    return is_async_callable(function)
+
+
+def is_async_callable(function: Callable[..., Any]) -> bool:
+    """Return whether a function, or an object's `__call__`, is declared with `async def`."""
     return inspect.iscoroutinefunction(function) or inspect.iscoroutinefunction(type(function).__call__)
 
 
@@ -52,8 +57,21 @@ def evaluate(handler: Callable[..., Any], annotations: dict[str, Any]) -> dict[s
 
     Only the given ones are evaluated, because the others may use names that are imported only for type checkers.
     """
-    namespace = getattr(defining_function(handler), "__globals__", {})
-    return get_type_hints(SimpleNamespace(__annotations__=annotations), namespace, include_extras=True)
+    function = defining_function(handler)
+    namespace = getattr(function, "__globals__", {})
+    variables = {each.__name__: each for each in getattr(function, "__type_params__", ())}
+    return get_type_hints(SimpleNamespace(__annotations__=annotations), namespace, variables, include_extras=True)
+
+
+def resolve_alias(hint: Any) -> Any:
+    """Return the type behind the alias of a `type` statement, or any other annotation unchanged."""
+    alias = get_origin(hint) or hint
+    if type(alias).__name__ != "TypeAliasType":  # typing_extensions has its own class
+        return hint
+    value, given = alias.__value__, dict(zip(alias.__type_params__, get_args(hint), strict=False))
+    if given and (variables := getattr(value, "__parameters__", ())):
+        value = value[tuple(given.get(each, each) for each in variables)]
+    return resolve_alias(value)
 
 
 def single_job_function(
@@ -70,24 +88,24 @@ def single_job_function(
         annotations["return"] = signature.return_annotation
     annotations = {name: annotation for name, annotation in annotations.items() if annotation is not signature.empty}
     try:
-        hints = evaluate(function, annotations)
+        hints = {name: item_type(label, name, hint) for name, hint in evaluate(function, annotations).items()}
     except NameError as error:
         raise ConfigError(
             f"cannot evaluate the annotations of {label}: {error}; define it at module level, above the batch task"
-        ) from None
+        ) from error
 
     def single_job() -> None: ...
 
     single_job.__qualname__ = label
-    single_job.__annotations__ = {name: _item_type(label, name, hint) for name, hint in hints.items()}
+    single_job.__annotations__ = hints
     return single_job
 
 
-def _item_type(label: str, name: str, hint: Any) -> Any:
+def item_type(label: str, name: str, hint: Any) -> Any:
     """Return T for list[T]. A return annotation may also allow None instead of the list, and exceptions within it."""
     if name == "return" and hint is NoneType:
         return hint
-    sequence = _without(hint, NoneType) if name == "return" else hint
+    sequence = resolve_alias(_without(hint, NoneType) if name == "return" else hint)
     if sequence in (Any, list, Sequence):
         return Any
     if get_origin(sequence) not in (list, Sequence):
@@ -98,11 +116,11 @@ def _item_type(label: str, name: str, hint: Any) -> Any:
 
 def _without(hint: Any, base: type) -> Any:
     """Remove the subclasses of `base` from a union."""
-    if get_origin(hint) not in (Union, UnionType):
+    if get_origin(union := resolve_alias(hint)) not in (Union, UnionType):
         return hint
     members = tuple(
         member
-        for member in get_args(hint)
+        for member in get_args(union)
         if get_origin(member) is not None or not (isinstance(member, type) and issubclass(member, base))
     )
-    return Union[members] if members else hint  # noqa: UP007  # built at run time
+    return Union[members] if 0 < len(members) < len(get_args(union)) else hint  # noqa: UP007  # built at run time
