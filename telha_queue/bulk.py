@@ -13,6 +13,7 @@ from typing import NamedTuple
 
 from telha_queue._internal.clock import MAX_TIME_US, Clock
 from telha_queue.config import MAX_BATCH_JOBS
+from telha_queue.data import STEPS_FAMILY, Data
 from telha_queue.engines.interface import Engine
 from telha_queue.errors import InvalidArgument, InvalidType, short_repr
 from telha_queue.facade import arguments as check
@@ -115,7 +116,8 @@ class Bulk:
         states = self._action.states
         self._selection = selection = Selection(which, now_us(), states)
         if not selection.states:
-            raise InvalidArgument(f"{action} applies to {' or '.join(map(str, states))} jobs, not {which.state} jobs")
+            selected = "retrying or waiting" if which.state in (None, *states) else which.state
+            raise InvalidArgument(f"{action} applies to {' or '.join(map(str, states))} jobs, not {selected} jobs")
         if selection.archived and not self._action.is_for_archived:
             raise InvalidArgument(f"{action} does not apply to archived jobs")
         if selection.created_before_us is None:  # so that new jobs cannot prolong the run
@@ -158,7 +160,7 @@ class Bulk:
 
     def _matching(self) -> Candidates:
         """Yield the matching jobs, each with the position or key from which a later run can resume."""
-        selection = self._selection
+        selection, steps = self._selection, Data(STEPS_FAMILY, self._engine)
         if selection.reads_newest_first:
             jobs = selection.candidates(self._engine, self._after, _PAGE_JOBS)
         else:
@@ -166,7 +168,7 @@ class Bulk:
         for position, job in jobs:
             if self._is_past_end(position):
                 return
-            if selection.matches(job) and self._action.applies_to(job):
+            if selection.matches(job, steps) and self._action.applies_to(job):
                 yield position, job
 
     def _is_past_end(self, position: bytes) -> bool:

@@ -13,7 +13,7 @@ from heapq import merge
 from itertools import takewhile
 from math import inf
 from operator import itemgetter
-from time import thread_time
+from time import monotonic, thread_time
 from typing import NamedTuple
 
 from telha_queue._internal._facade import scope_key
@@ -21,10 +21,12 @@ from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue._internal.named_tuples import attribute_only
 from telha_queue.causes import has_cause
 from telha_queue.config import MAX_BATCH_JOBS, MAX_IDEMPOTENCY_KEY_BYTES
+from telha_queue.data import STEPS_FAMILY, Data
 from telha_queue.engines.interface import Engine
 from telha_queue.engines.rules.limits import matches_kind
 from telha_queue.errors import InvalidArgument, InvalidType, short_repr
 from telha_queue.facade import arguments as check
+from telha_queue.facade.unfinished import is_retrying, suspension_of
 from telha_queue.job import (
     FINISHED_STATES,
     ID_BYTES,
@@ -45,9 +47,23 @@ __all__ = ["MAX_SCANNED_JOBS", "JobFilter", "SearchPage"]
 MAX_SCANNED_JOBS = 10_000
 """The number of jobs that one call of `Queue.search` examines at most."""
 _MAX_SCAN_CPU_SECS = 2
-"""Ends a search by `text` or `cause` sooner. A job's contents can make it a hundred times as slow to compare."""
-SEARCH_FIELDS = ("since", "until", "id_prefix", "error", "cause", "worker", "header", "idempotency_key", "text")
-"""The fields of a `JobFilter` that a listing in key order cannot evaluate."""
+"""Ends a search by `text` or `cause` sooner. A job's contents can make it a hundred times as slow to compare.
+
+For `signal`, which reads a row for each workflow, this is elapsed time.
+"""
+SEARCH_FIELDS = (
+    "since",
+    "until",
+    "id_prefix",
+    "error",
+    "cause",
+    "worker",
+    "header",
+    "idempotency_key",
+    "text",
+    "signal",
+)
+"""The fields of a `JobFilter` that a listing in key order cannot evaluate, apart from the flag `retrying`."""
 _STATES = (JobState.PENDING, JobState.LEASED, *FINISHED_STATES)
 _UNFINISHED_READS = (JobState.LEASED, JobState.PENDING, JobState.LEASED)
 """Reading in this order finds a job that is leased or released between two reads."""
@@ -65,7 +81,7 @@ Candidates = Iterator[tuple[bytes, JobRecord]]
 class JobFilter(NamedTuple):
     """Selects the jobs that satisfy every field that is set. An empty filter matches all live jobs.
 
-    `text` is only an attribute: unpacking and indexing omit it.
+    `text` and the fields after it are only attributes: unpacking and indexing omit them.
     """
 
     scope: Scope | None = None
@@ -104,6 +120,10 @@ class JobFilter(NamedTuple):
     """
     text: str | None = None
     """Part of the job's row in the dashboard, in any case: its arguments, kind, id, scope, group, worker or error."""
+    retrying: bool = False
+    """Select only pending and leased jobs whose last attempt has failed."""
+    signal: str | None = None
+    """Matches the workflows that wait for a signal with exactly this name."""
 
 
 class SearchPage(NamedTuple):
@@ -132,6 +152,10 @@ class Selection:
             raise InvalidType(f"the filter must be a JobFilter, not {type(which).__name__}")
         self.scope = None if which.scope is None else scope_key(which.scope)
         self.states = [state for state in states if check.state(which.state) in (None, state)]
+        self._retrying = check.flag("retrying", which.retrying)
+        self._signal = None if which.signal is None else check.text_filter("signal", which.signal)
+        if self._retrying or self._signal is not None:
+            self.states = [state for state in self.states if state not in FINISHED_STATES]
         self.kinds = check.kind_filter(which.kinds)
         self.archived = check.flag("archived", which.archived)
         unfinished = [] if self.archived else [state for state in self.states if state not in FINISHED_STATES]
@@ -157,14 +181,18 @@ class Selection:
         """Whether a bulk action uses `candidates`, because that skips jobs that a scan in key order would read."""
         return self._since_us > 0 or self._id_prefix is not None or self._key is not None
 
-    def matches(self, job: JobRecord) -> bool:
-        """Evaluate the filter for a job of the filter's scope. An idempotency key is matched only by `candidates`."""
+    def matches(self, job: JobRecord, steps: Data) -> bool:
+        """Evaluate the filter for a job of the filter's scope. An idempotency key is matched only by `candidates`.
+
+        `steps` is the queue's `STEPS_FAMILY`.
+        """
         return (
             job.state in self.states
             and (job.is_archived or not self.archived)
             and (self.created_before_us is None or job.created_at < self.created_before_us)
             and self._since_us <= listed_at(job) < self._until_us
             and (self.kinds is None or matches_kind(job.kind, self.kinds))
+            and (not self._retrying or is_retrying(job))
             and (self._group is None or job.group == self._group)
             and (self._id_prefix is None or job.job_id.hex.startswith(self._id_prefix))
             and (self._as_of_us is None or _changed_at(job) <= self._as_of_us)
@@ -173,6 +201,7 @@ class Selection:
             and (self._error is None or has_error(job, self._error))
             and (self._cause is None or has_cause(job, self._cause))
             and (self._has_text is None or self._has_text(job))
+            and (self._signal is None or _awaits(job, steps, self._signal))
         )
 
     def candidates(self, engine: Engine, before: bytes | None, page_jobs: int) -> Candidates:
@@ -186,28 +215,30 @@ class Selection:
 
     def page(self, engine: Engine, limit: int, before: bytes | None, max_scanned: float) -> SearchPage:
         """Collect up to `limit` matches among at most `max_scanned` candidates, and the jobs that finish meanwhile."""
-        found, last, scanned = self._scan(self.candidates(engine, before, limit + 1), limit, max_scanned)
+        steps = Data(STEPS_FAMILY, engine)
+        found, last, scanned = self._scan(self.candidates(engine, before, limit + 1), steps, limit, max_scanned)
         if self._unfinished_states and self._key is None and self._id_prefix is None:
             # A job that finishes moves up to a position that the scan has passed. That can be any of them, because a
             # write may commit long after its timestamp.
             since_us = self._since_us if last is None else int.from_bytes(last[:-ID_BYTES])
             finished = _merged(*(self._finished(engine, each, since_us, before, limit + 1) for each in FINISHED_STATES))
-            found |= self._scan(_down_to(last, finished), limit + 1, inf).found  # an extra match sets the cursor
+            found |= self._scan(_down_to(last, finished), steps, limit + 1, inf).found  # one more sets the cursor
         matches = sorted(found.values(), key=itemgetter(0), reverse=True)
         if len(matches) > limit:
             last = matches[limit - 1][0]
         return SearchPage([job for _, job in matches[:limit]], None if last is None else last.hex(), scanned)
 
-    def _scan(self, candidates: Candidates, limit: int, max_scanned: float) -> _Scan:
+    def _scan(self, candidates: Candidates, steps: Data, limit: int, max_scanned: float) -> _Scan:
         found: dict[bytes, tuple[bytes, JobRecord]] = {}
         scanned, last = 0, b""
-        is_timed = max_scanned < inf and (self._has_text is not None or self._cause is not None)
-        deadline = thread_time() + _MAX_SCAN_CPU_SECS if is_timed else None
+        is_timed = max_scanned < inf and (self._has_text, self._cause, self._signal) != (None, None, None)
+        timer = thread_time if self._signal is None else monotonic
+        deadline = timer() + _MAX_SCAN_CPU_SECS if is_timed else None
         for position, job in candidates:
-            if len(found) == limit or scanned == max_scanned or (deadline and scanned and thread_time() > deadline):
+            if len(found) == limit or scanned == max_scanned or (deadline and scanned and timer() > deadline):
                 return _Scan(found, last, scanned)
             scanned, last = scanned + 1, position
-            if self.matches(job):
+            if self.matches(job, steps):
                 found.setdefault(job.key[-ID_BYTES:], (position, job))  # a retried job can have two positions
         return _Scan(found, None, scanned)
 
@@ -282,6 +313,11 @@ def _text_matcher(text: str) -> Callable[[JobRecord], bool]:
 def _changed_at(job: JobRecord) -> int:
     changes = (event.at for event in reversed(job.events) if event.transition not in _LEASE_ACTIVITY)
     return max(job.created_at, next(changes, 0))
+
+
+def _awaits(job: JobRecord, steps: Data, signal: str) -> bool:
+    suspension = suspension_of(job, steps)
+    return suspension is not None and signal in suspension.signals
 
 
 def _has_header(job: JobRecord, wanted: str) -> bool:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from contextlib import suppress
 from typing import Any, Generic, TypeVar
 from uuid import UUID
@@ -10,7 +11,10 @@ from telha_queue.app.source import QueueSource
 from telha_queue.config import MAX_INLINE_BYTES
 from telha_queue.errors import InvalidType, JobFailed, NotEnded
 from telha_queue.facade import arguments as check
+from telha_queue.facade.unfinished import is_retrying
 from telha_queue.job import JobRecord, JobState, shown_error
+from telha_queue.render import describe, waiting
+from telha_queue.render.workflows import WorkflowStatus, wait_of
 from telha_queue.scope import Scope
 from telha_queue.worker.task import Task
 from telha_queue.workflows import Step, read_steps, retry_from, send_signal
@@ -55,6 +59,8 @@ class Handle(Generic[R_co]):
 
         Raises JobFailed if the job is dead, and NotEnded on timeout, which leaves the job unchanged. Raises
         InvalidArgument if it completed without a result, unless the function may return None.
+
+        The notes of NotEnded, which a traceback prints, say why the job is waiting and give its last error.
         """
         check.duration_us("timeout_secs", timeout_secs)
         if self._source.inline is not None or not timeout_secs:
@@ -67,7 +73,9 @@ class Handle(Generic[R_co]):
             record = self._source.queue().wait(self.scope, self.job_id, timeout_secs)
         except NotEnded as last:
             error = NotEnded(last.job_id, state=last.state, waited_secs=waited_secs)
-            self._explain(error)
+            with suppress(Exception):  # a failed read must not replace the timeout
+                for note in self._explain(self.record()):
+                    error.add_note(note)
             raise error from None
         return self._result_of(record)
 
@@ -102,8 +110,21 @@ class Handle(Generic[R_co]):
         self._source.note_codec(self._task)
         return self._result_of(record)
 
-    def _explain(self, error: NotEnded) -> None:
-        """Add a note that says why the job has not ended, if that is known."""
+    def _explain(self, record: JobRecord) -> Iterator[str]:
+        """Yield the reasons why the job has not ended."""
+        if is_retrying(record):
+            yield f"attempt {record.attempts} failed: {(shown_error(record) or 'no reason was given').rstrip()}"
+        queue, status = self._source.queue(), self._status(record)
+        if status is not None and status.activity:
+            yield f"the workflow {status.activity}"
+        if record.state is JobState.LEASED:
+            yield f"it is held by {describe.status_note(record, queue.now_us())}"
+        omitted = ("workflow",) if self._source.inline is None else ("workflow", "no_worker")
+        waits = waiting.waits_of(queue, record, wait_of(status))
+        yield from (f"it is waiting {wait.text}" for wait in waits if wait.reason not in omitted)
+
+    def _status(self, record: JobRecord) -> WorkflowStatus | None:
+        return None
 
     def record(self) -> JobRecord:
         """Return the job's current record, with its state, attempts, progress and events."""
@@ -151,8 +172,5 @@ class WorkflowHandle(Handle[R_co]):
             return self._source.queue().retry(self.scope, self.job_id)
         return retry_from(self._source.queue(), self.scope, self.job_id, from_step)
 
-    def _explain(self, error: NotEnded) -> None:
-        with suppress(Exception):  # a failed read must not replace the timeout
-            status = read_status(self._source.queue(), self.record(), limit=1)
-            if status is not None and status.activity:
-                error.add_note(f"the workflow {status.activity}")
+    def _status(self, record: JobRecord) -> WorkflowStatus | None:
+        return read_status(self._source.queue(), record, limit=1)

@@ -19,7 +19,7 @@ Options = Mapping[str, Any]
 
 SEARCH_PARAMS = tuple(name for name in SEARCH_FIELDS if name != "error")
 """The options that select the newest-first order."""
-FILTER_PARAMS = ("scope", "state", "kinds", "group", "error", *SEARCH_PARAMS)
+FILTER_PARAMS = ("scope", "state", "kinds", "group", "error", "retrying", *SEARCH_PARAMS)
 
 
 def combine(*options: Callable[[Any], Any]) -> Callable[[Command], Command]:
@@ -47,6 +47,8 @@ filter_options = combine(
         help="pending, leased, completed or dead (aliases: runnable, running, done, failed).",
     ),
     click.option("--kind", "kinds", multiple=True, metavar="PREFIX", help="Only kinds with this prefix; repeatable."),
+    click.option("--retrying", is_flag=True, help="Only pending and leased jobs whose last attempt failed."),
+    click.option("--signal", metavar="NAME", help="Only workflows that wait for this signal."),
     click.option("--group", metavar="GROUP", help="Only jobs in this group."),
     click.option(
         "--text",

@@ -14,9 +14,10 @@ from telha_queue.cli import arguments, exits, filters, tables
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.options import limit_option, queue_options
 from telha_queue.cli.tables import now_us
+from telha_queue.data import STEPS_FAMILY
 from telha_queue.facade import framework_tasks
 from telha_queue.job import JobRecord
-from telha_queue.render import describe, scopes, waiting
+from telha_queue.render import describe, scopes, waiting, workflows
 from telha_queue.render.internal import without_internal
 from telha_queue.render.paging import JobPage
 from telha_queue.render.text import age
@@ -39,19 +40,20 @@ PAGE_JOBS = 1000
 def list_jobs(path: str | None, as_json: bool, limit: int, after: str | None, ready: bool, **options: Any) -> None:
     """List jobs, ordered by scope, state, priority and age, or search for them.
 
-    --newest, --since, --until, --id, --text, --cause, --worker, --header and --idempotency-key start a search, which
-    lists the newest jobs first. It stops after examining 10,000 jobs and prints the command that continues it.
+    --newest, --since, --until, --id, --text, --cause, --worker, --header, --idempotency-key, --retrying and --signal
+    start a search, which lists the newest jobs first. It stops after examining 10,000 jobs and prints the command that
+    continues it.
 
     --json prints one object per line.
     """
-    is_search = uses_search(options, ready, filters.SEARCH_PARAMS)
+    is_search = uses_search(options, ready, (*filters.SEARCH_PARAMS, "retrying"))
     after_id = None if after is None or is_search else arguments.job_id(after)
     with open_queue(path) as queue:
         which = filters.job_filter(options, queue.now_us())
         view = without_internal(queue)
         page = _search(view, which, limit, after) if is_search else _list(view, which, ready, limit, after_id)
         tasks = {job.job_id: framework_tasks.listed_task(job) for job in page.jobs}
-        dead = {} if as_json else waiting.count_dead_dependencies(queue, page.jobs)
+        statuses = {} if as_json else _statuses(queue, page.jobs)
         waits = {} if as_json else waiting.notes(queue, page.jobs)
         names = scopes.ScopeNames.of(queue)
     if as_json:
@@ -60,7 +62,7 @@ def list_jobs(path: str | None, as_json: bool, limit: int, after: str | None, re
                 json.dumps(describe.as_json(job, names[job.scope]) | framework_tasks.task_json(tasks[job.job_id]))
             )
     elif page.jobs:
-        tables.show(_table(page.jobs, names, dead, waits, tasks, is_search))
+        tables.show(_table(page.jobs, names, statuses, waits, tasks, is_search))
     if page.after is not None and len(page.jobs) < limit:
         advice = "continue, or narrow the search with --scope, --state, --since or --until"
         click.echo(f"stopped after examining {page.scanned:,} jobs; older jobs may match, so {advice}", err=True)
@@ -74,7 +76,7 @@ def list_jobs(path: str | None, as_json: bool, limit: int, after: str | None, re
 
 def uses_search(options: filters.Options, ready: bool, search_params: tuple[str, ...]) -> bool:
     """Return whether --newest or one of `search_params` is set. Raises CommandError if --ready is set too."""
-    used = ["newest"] if options["newest"] else [name for name in search_params if options[name] is not None]
+    used = [name for name in ("newest", *search_params) if options[name] is not None and options[name] is not False]
     if used and ready:
         raise exits.CommandError(f"pass --ready or {filters.flag_of(used[0])}, not both")
     return bool(used)
@@ -82,7 +84,7 @@ def uses_search(options: filters.Options, ready: bool, search_params: tuple[str,
 
 def in_queue_order(queue: Queue, which: JobFilter, ready: bool, after: bytes | None = None) -> Iterator[JobRecord]:
     """Return the matching jobs by scope, state, priority and age. The filter must not have an ID or idempotency key."""
-    selection = Selection(which, queue.now_us())
+    selection, steps = Selection(which, queue.now_us()), queue.data(STEPS_FAMILY)
     indexed: dict[str, Any] = {name: getattr(which, name) for name in ("state", "kinds", "archived", "group")}
 
     def read(after: bytes | None) -> Iterator[JobRecord]:
@@ -93,7 +95,7 @@ def in_queue_order(queue: Queue, which: JobFilter, ready: bool, after: bytes | N
             if after is None:
                 return
 
-    return filter(selection.matches, read(after))
+    return filter(lambda job: selection.matches(job, steps), read(after))
 
 
 def drain(page: list[JobRecord]) -> Iterator[JobRecord]:
@@ -121,10 +123,18 @@ def _search(queue: Queue, which: JobFilter, limit: int, after: str | None) -> Jo
             return JobPage(jobs, after, scanned)
 
 
+def _statuses(queue: Queue, jobs: list[JobRecord]) -> dict[UUID, str]:
+    dead, now = waiting.count_dead_dependencies(queue, jobs), now_us()
+    return {
+        job.job_id: describe.status_note(job, now, dead.get(job.job_id, 0), workflows.listed_wait(queue, job, now))
+        for job in jobs
+    }
+
+
 def _table(
     jobs: list[JobRecord],
     names: scopes.ScopeNames,
-    dead: dict[UUID, int],
+    statuses: dict[UUID, str],
     waits: dict[UUID, str],
     tasks: dict[UUID, framework_tasks.FrameworkTask | None],
     is_search: bool,
@@ -138,7 +148,7 @@ def _table(
             rows.append(tables.Row((), f"scope {label}"))
         for job in scope_jobs:
             task = tasks[job.job_id]
-            status = describe.task_note(job, task, describe.status_note(job, now, dead.get(job.job_id, 0)))
+            status = describe.task_note(job, task, statuses[job.job_id])
             parts = job.group and f"group {job.group}", status, waits.get(job.job_id), describe.error_line(job)
             note = "; ".join(filter(None, (task and task.summary, *parts)))
             common = str(job.attempts), describe.age_of(job, now)

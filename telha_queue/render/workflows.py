@@ -7,6 +7,7 @@ from typing import Any, NamedTuple
 
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import PermissionDenied, UnsupportedByEngine
+from telha_queue.facade.unfinished import suspension_of
 from telha_queue.job import JobRecord
 from telha_queue.render import describe
 from telha_queue.render.text import clipped, duration, timestamp
@@ -122,6 +123,23 @@ def has_rows(queue: Any, job: JobRecord) -> bool:
 def wait_of(status: WorkflowStatus | None) -> str:
     """Return what a suspended workflow waits for, to be shown instead of its due time. Empty for any other job."""
     return status.activity if status is not None and status.is_suspended else ""
+
+
+def listed_wait(queue: Any, job: JobRecord, now_us: int) -> str:
+    """Like `wait_of`, in short and from at most one read, for a row of a list. A sleep keeps its due time."""
+    if (job.not_before or 0) <= now_us:
+        return ""
+    try:
+        wait = suspension_of(job, queue.data(STEPS_FAMILY))
+    except (PermissionDenied, UnsupportedByEngine):
+        return ""
+    if wait is None:
+        return ""
+    if not wait.signals:
+        return "waits for its children"
+    names = clipped(" or ".join(wait.signals), _PREVIEW_CHARS).encode(errors="backslashreplace").decode()
+    timeout = "" if wait.until is None else f", times out in {duration(max(wait.until - now_us, 0))}"
+    return f"waits for signal {names}{timeout}"
 
 
 def wait_phrase(step: StepStatus, now_us: int) -> str:

@@ -6,7 +6,8 @@ import threading
 from collections.abc import Callable, Hashable
 from typing import Any, TypeVar, cast
 
-from telha_queue.job import JobState
+from telha_queue.config import CONTROL_KINDS
+from telha_queue.job import Exact, JobState
 from telha_queue.queue import Queue
 from telha_queue.render.counts import sum_of
 from telha_queue.render.internal import without_internal
@@ -29,6 +30,10 @@ class KindCounts:
         self._scope = scope
         self.by_kind = self._source.counts_by_kind(scope)
         self.total = sum_of(self.by_kind.values())
+        self._control_kinds = [Exact(kind) for kind in CONTROL_KINDS if kind in self.by_kind]
+        self.control = sum_of([self.by_kind[kind] for kind in CONTROL_KINDS if kind in self.by_kind])
+        self.headline = {state: count - self.control[state] for state, count in self.total.items()}
+        """The total without control jobs."""
         self.is_reusable = len(self.by_kind) > MAX_FRESH_KINDS
         """Whether the read is cached, and so may be out of date."""
         self._locks: dict[Hashable, threading.Lock] = {}
@@ -42,8 +47,13 @@ class KindCounts:
             return cast(_Value, self._derived[key])
 
     def of_scope(self, scope: Scope) -> dict[JobState, int]:
-        """Return one scope's counts, which also take time in proportion to its kinds."""
-        return self.derived(scope, lambda: self._source.counts(scope))
+        """Return one scope's counts without control jobs, which also take time in proportion to its kinds."""
+
+        def read() -> dict[JobState, int]:
+            control = self._source.counts(scope, self._control_kinds) if self._control_kinds else {}
+            return {state: max(count - control.get(state, 0), 0) for state, count in self._source.counts(scope).items()}
+
+        return self.derived(scope, read)
 
     def unserved(self) -> list[UnservedKind]:
         """Return the kinds that have waiting jobs and no worker."""

@@ -70,7 +70,7 @@ def test_timeout_says_what_a_workflow_waits_for(live_app: App, monkeypatch: pyte
         raise OSError("unreadable")
 
     run = live_app.workflow()(approve).enqueue()
-    assert notes() == [[], []]
+    assert all("waiting for a worker" in note for [note] in notes())
     with live_app.worker():
         wait_until(lambda: notes() == [["the workflow waits for signal approved"]] * 2)
     monkeypatch.setattr(handles, "read_status", fail)

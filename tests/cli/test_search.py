@@ -13,6 +13,7 @@ from telha_queue.cli import tables
 from telha_queue.render.text import iso_time
 from telha_queue.testing import ManualClock
 from tests.conftest import FAST_CONFIG
+from tests.sample_workflow import Ingest
 
 ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
 HOUR_SECS = 3600
@@ -175,3 +176,14 @@ def test_invalid_search_is_a_usage_error(telha, jobs, args, message):
     result = telha("jobs", *args)
     assert (result.exit_code, result.stdout) == (2, "")
     assert message in result.stderr
+
+
+def test_retrying_jobs_and_waiting_workflows(telha, open_queue, clock):
+    clock.advance(72 * HOUR_SECS)
+    with open_queue() as queue:
+        Ingest(queue, clock).run()
+        queue.enqueue(ACME, "mail")
+        queue.fail(queue.lease_next(ACME, "mail", worker_id="w"), "relay is down")
+    for option, note in {"--retrying": "relay is down", "--signal=approved": "waits for signal approved"}.items():
+        _, row = telha("jobs", "list", option).stdout.splitlines()
+        assert note in row

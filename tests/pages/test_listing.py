@@ -144,4 +144,4 @@ def test_search_states_its_bound_and_continues(
     assert "No jobs match" not in text
     assert client.job_ids(client.link("/jobs?error=torn", "Search older jobs")) == ids(wanted)
     assert client.job_ids(client.link("/jobs?kind=sync", "Queue order")) == ids(wanted)
-    assert "Search older jobs:" in client.get("/find?q=torn").text
+    assert client.job_ids(client.get("/find?q=torn").headers["location"]) == ids(wanted)

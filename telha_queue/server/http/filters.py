@@ -48,13 +48,15 @@ class Filter(BaseModel):
     idempotency_key: Text | None = Field(
         None, description="The last job enqueued with this key in each scope. Covers archived jobs."
     )
+    retrying: bool = Field(False, description="Only pending and leased jobs whose last attempt has failed.")
+    signal: Text | None = Field(None, description="Only workflows that wait for a signal with exactly this name.")
 
     def job_filter(self, session: Session, kinds: KindArgument, now_us: int) -> JobFilter:
         """Resolve the default scope and relative times. Raises InvalidArgument."""
         scope = scope_of(session, self.scope)
         if self.status is not None and self.state is not None:
             raise InvalidArgument("specify status or state, not both")
-        fields = {name: getattr(self, name) for name in ("group", "archived", *SEARCH_FIELDS)}
+        fields = {name: getattr(self, name) for name in ("group", "archived", "retrying", *SEARCH_FIELDS)}
         for name in ("since", "until"):
             if isinstance(fields[name], str) and re.fullmatch(r"[0-9]{1,19}", fields[name].strip()):
                 fields[name] = int(fields[name].strip())  # int() strips fewer characters
@@ -66,7 +68,8 @@ class Listing(Filter):
 
     ready: bool = Field(False, description="Only jobs that could be leased now; `runnable` also includes blocked ones.")
     newest: bool = Field(
-        False, description=f"Latest first, by end time or else enqueue time. Implied by {', '.join(SEARCH_FIELDS)}."
+        False,
+        description=f"Latest first, by end time or else enqueue time. Implied by {', '.join(SEARCH_FIELDS)}, retrying.",
     )
     after: str | None = Field(None, description="The `next` cursor of the previous page, with the same filters.")
 
@@ -75,6 +78,7 @@ class Listing(Filter):
         which = self.job_filter(session, kinds, session.now_us())
         session = without_internal(session)
         searched = [name for name in SEARCH_FIELDS if getattr(self, name) is not None]
+        searched += ["retrying"] if self.retrying else []
         if self.newest or searched:
             if self.ready:
                 raise InvalidArgument(f"ready cannot be combined with {' or '.join(searched) or 'newest'}")

@@ -1,4 +1,4 @@
-"""Failure causes: groups dead jobs by error message, ignoring variable parts such as ids and numbers."""
+"""Failure causes: groups failed jobs by error message, ignoring variable parts such as ids and numbers."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ _HOUR_US = 3600 * 1_000_000
 
 
 class Cause:
-    """A group of dead jobs with the same normalized error."""
+    """A group of dead or retrying jobs with the same normalized error."""
 
     def __init__(self, text: str) -> None:
         self.text = text
@@ -26,7 +26,7 @@ class Cause:
         self.kinds: Counter[str] = Counter()
         self.scopes: Counter[Scope] = Counter()
         self.times_us: list[int] = []
-        """When each job died, newest first."""
+        """When each job died, or was enqueued if it is retrying, newest first."""
         self.examples: list[JobRecord] = []
 
     @property

@@ -10,7 +10,7 @@ from urllib.parse import parse_qsl, urlencode
 
 from telha_queue.errors import InvalidArgument, short_repr
 from telha_queue.job import JobRecord
-from telha_queue.render import parse, scopes
+from telha_queue.render import parse, scopes, workflows
 from telha_queue.render.describe import PAST_TENSES
 from telha_queue.render.internal import without_internal
 from telha_queue.scope import Scope
@@ -117,6 +117,10 @@ class PageContext:
     def job(self) -> JobRecord:
         """Return the job that the URL's path names."""
         return self.session.find(parse.job_id_of(self.param("job_id")))
+
+    def workflow_wait(self, job: JobRecord, now_us: int) -> str:
+        """Return what a listed workflow waits for. Empty for any other job."""
+        return workflows.listed_wait(self.session, job, now_us)
 
     def job_link(self, job: JobRecord) -> str:
         """Return the URL of a job's page."""

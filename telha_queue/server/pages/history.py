@@ -12,6 +12,7 @@ from contextlib import contextmanager, suppress
 from heapq import nlargest
 from typing import NamedTuple
 
+from telha_queue.config import CONTROL_KINDS
 from telha_queue.data import MAX_SCAN
 from telha_queue.errors import InvalidScope, JobError, StoreClosed
 from telha_queue.job import Exact, JobState
@@ -153,7 +154,7 @@ class Backlog(NamedTuple):
     wait_us: int = 0
     """Wait time of the oldest ready job; 0 if no job is ready."""
     ready: int | None = 0
-    """Jobs that could be leased; None if the backlog was too large to count them."""
+    """Jobs that could be leased, without control jobs; None if the backlog was too large to count them."""
 
 
 class Histories:
@@ -190,11 +191,13 @@ class Histories:
         return self._rows.read(key, period, unsaved)
 
     def rate(self, scope: Scope | None) -> float:
-        """Return the jobs completed per second in the last few samples."""
+        """Return the jobs completed per second in the last few samples, without control jobs."""
         key = None if scope is None else scope.key
         with self._lock:
             recent = [sample[key] for sample in self._recent if key in sample]
-        completed = combined(values for each in recent for values in each.kinds.values()).completed
+        completed = sum(
+            row.completed for each in recent for kind, row in each.kinds.items() if kind not in CONTROL_KINDS
+        )
         return completed * 1e6 / sum(each.end_us - each.start_us for each in recent) if recent else 0
 
     def backlog(self, scope: Scope | None) -> Backlog:
@@ -208,7 +211,8 @@ class Histories:
         backlog = Backlog(session.now_us())
         if (ready_at_us := session.oldest_ready(scope)) is not None:
             is_small = session.recent_counts(scope).total[JobState.PENDING] <= counts.MAX_READY_SCAN_JOBS
-            ready = session.ready_count(scope) if is_small else None
+            by_kind = session.ready_counts_by_kind(scope) if is_small else {}
+            ready = sum(count for kind, count in by_kind.items() if kind not in CONTROL_KINDS) if is_small else None
             backlog = Backlog(backlog.at_us, max(backlog.at_us - ready_at_us, 0), ready)
         with self._lock:
             self._backlogs[scope] = start + _pause_secs(_BACKLOG_SECS, start), backlog

@@ -13,17 +13,19 @@ from telha_queue.job import JobRecord, JobState, listed_at
 from telha_queue.render import lookup, parse, waiting
 from telha_queue.render.paging import JobPage
 from telha_queue.render.text import iso_time, printable
-from telha_queue.search import MAX_SCANNED_JOBS, JobFilter
+from telha_queue.search import MAX_SCANNED_JOBS, JobFilter, Selection
 from telha_queue.server.pages.bulk import actions_for
 from telha_queue.server.pages.context import BULK_ACTIONS, Page, PageContext, Redirect
 from telha_queue.server.pages.filter_form import reporting_invalid_fields
-from telha_queue.server.pages.query import ARCHIVED, READY, filter_of, query_of
+from telha_queue.server.pages.query import ARCHIVED, READY, RETRYING, filter_of, query_of
 
 PAGE_JOBS = 50
 _QUEUE_ORDER_FIELDS = ("state", "kind", "exact", "group")
 """The parameters that `Queue.list` supports in its default order."""
 _SEARCHES = ("id", "key", "kind", "scope", "error", "cause", "worker", "header", "text")
 """The parameters that the search box tries."""
+_SCANS = ("error", "worker", "header", "text")
+"""Those of them that neither an index nor a count can answer."""
 _COMPARED_JOBS = 200
 """The search box reads this many matches of each field, to tell whether the text of the rows finds any others."""
 _SAMPLED_DEAD_JOBS = 1000
@@ -37,17 +39,22 @@ class Result(NamedTuple):
     link: str
     found: JobPage
     has_jobs: bool
+    state: str = ""
+    """Set if the search has continued among the older jobs of one state."""
 
 
 @reporting_invalid_fields
 def job_list(ctx: PageContext) -> Page:
     """Show one page of the jobs that match the filter: newest first, or else in queue order."""
-    query, last = query_of(ctx), job_after(ctx)
-    which, is_ready = filter_of(ctx, query, ctx.session.now_us()), query.get("state") == READY
+    query, last, now_us = query_of(ctx), job_after(ctx), ctx.session.now_us()
+    which, is_ready = filter_of(ctx, query, now_us), query.get("state") == READY
     if ctx.param("order") not in ("", "queue"):
         raise InvalidArgument("order must be queue, or be omitted to list the newest jobs first")
     is_queue_order = is_ready or last is not None or ctx.param("order") == "queue"
-    unsupported = [name for name in query if name not in _QUEUE_ORDER_FIELDS]
+    queue_query = {name: value for name, value in query.items() if name in _QUEUE_ORDER_FIELDS}
+    unsupported = [name for name in query if name not in queue_query]
+    if which.retrying:
+        unsupported.append(queue_query.pop("state"))
     if not is_queue_order:
         found = JobPage(*ctx.session.search(which, limit=PAGE_JOBS, after=ctx.param("after") or None))
     elif unsupported or (ctx.param("after") and last is None):
@@ -59,13 +66,13 @@ def job_list(ctx: PageContext) -> Page:
         "jobs.html",
         {
             "query": query,
-            "queue_query": {name: value for name, value in query.items() if name in _QUEUE_ORDER_FIELDS},
+            "queue_query": queue_query,
             "is_queue_order": is_queue_order,
             "found": found,
             "is_full": len(found.jobs) == PAGE_JOBS,
             "waits": waiting.notes(ctx.session, found.jobs),
-            "states": ["", "pending", READY, "leased", "completed", "dead", ARCHIVED],
-            "actions": _actions(which) if ctx.may_write and found.jobs and not is_ready else [],
+            "states": ["", "pending", READY, RETRYING, "leased", "completed", "dead", ARCHIVED],
+            "actions": _actions(which, now_us) if ctx.may_write and found.jobs and not is_ready else [],
             "row_actions": actions_for(ctx, found.jobs),
         },
     )
@@ -86,7 +93,7 @@ def find(ctx: PageContext) -> Page | Redirect:
             continue  # a cause without variable parts is a substring of its errors
         with suppress(InvalidArgument):  # the text is not a valid value of this field
             results.append(_result(ctx, name, text))
-    matches = _distinct_matches(results)
+    matches = _older_matches(ctx, text, results) + _distinct_matches(results)
     if len(matches) != 1:
         return Page("find.html", {"text": text, "matches": matches, "results": results}, 200 if matches else 404)
     (match,) = matches
@@ -117,12 +124,13 @@ def _in_queue_order(ctx: PageContext, which: JobFilter, last: JobRecord | None, 
     return JobPage(jobs[:PAGE_JOBS], str(jobs[-2].job_id) if len(jobs) > PAGE_JOBS else None)
 
 
-def _actions(which: JobFilter) -> list[str]:
+def _actions(which: JobFilter, now_us: int) -> list[str]:
     """Return the bulk actions that can apply to jobs of the selected state."""
     return [
         name
         for name in BULK_ACTIONS
-        if which.state in (None, *ACTIONS[name].states) and (ACTIONS[name].is_for_archived or not which.archived)
+        if Selection(which, now_us, ACTIONS[name].states).states
+        and (ACTIONS[name].is_for_archived or not which.archived)
     ]
 
 
@@ -135,6 +143,23 @@ def _distinct_matches(results: list[Result]) -> list[Result]:
     if len(in_rows) < _COMPARED_JOBS and any(in_rows <= ids for ids in in_fields):
         return [*matches.values()]
     return [rows, *(field for field, ids in zip(matches.values(), in_fields, strict=True) if not ids or ids - in_rows)]
+
+
+def _older_matches(ctx: PageContext, text: str, results: list[Result]) -> list[Result]:
+    """Continue the searches that stopped at their bound, so that completed jobs hide no dead or unfinished one."""
+    stopped = [
+        each for each in results if each.name in _SCANS and each.found.after and len(each.found.jobs) < _COMPARED_JOBS
+    ]
+    matches = []
+    for state in ("dead", "leased", "pending"):
+        older = []
+        for result in stopped:
+            query, after = {"state": state, result.name: text}, result.found.after
+            which = filter_of(ctx, query, ctx.session.now_us())
+            found = JobPage(*ctx.session.search(which, limit=_COMPARED_JOBS, after=after))
+            older.append(Result(result.name, ctx.link("/jobs", **query, after=after), found, bool(found.jobs), state))
+        matches += _distinct_matches(older)
+    return matches
 
 
 def _result(ctx: PageContext, name: str, text: str) -> Result:

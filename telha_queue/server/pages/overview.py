@@ -3,15 +3,22 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from functools import cache
+from heapq import nlargest
 from typing import NamedTuple
+from uuid import UUID
 
+from telha_queue.causes import cause_of
+from telha_queue.config import CONTROL_KINDS
 from telha_queue.doctor.checks import CHECKS
 from telha_queue.errors import InvalidArgument, short_repr
+from telha_queue.facade.unfinished import is_retrying
 from telha_queue.job import JobRecord, JobState, listed_at
+from telha_queue.render.paging import jobs_within_budget
 from telha_queue.scope import Scope
 from telha_queue.server.pages import plots
 from telha_queue.server.pages.buckets import PERIODS, Period
-from telha_queue.server.pages.causes import causes_of
+from telha_queue.server.pages.causes import Cause, causes_of
 from telha_queue.server.pages.context import Page, PageContext
 from telha_queue.server.pages.paging import page_of
 from telha_queue.server.pages.workers import fleet_of
@@ -21,6 +28,9 @@ MAX_ROWS = 12
 """Rows per table. Kinds and scopes are sorted by dead jobs, then by unfinished jobs."""
 _MAX_DEAD_JOBS = 500
 """Limit on the dead jobs that are grouped by cause."""
+_SAMPLED_JOBS = 500
+"""The size of each of the three samples in which retrying jobs are sought."""
+_SAMPLED_SCOPES = 10
 _DAY_US = 24 * 3600 * 1_000_000
 
 Counts = dict[JobState, int]
@@ -37,24 +47,31 @@ def overview(ctx: PageContext) -> Page:
     now_us = session.now_us()
     buckets = ctx.histories.buckets(scope, period, now_us)
     dead = _newest_dead(ctx, now_us - _DAY_US) if counts[JobState.DEAD] else []
+    scopes = _scopes(ctx)
+    retrying, is_retrying_sample = _retrying(ctx, scopes, now_us)
     return Page(
         "overview.html",
         {
-            "counts": counts,
+            "counts": ctx.counts.headline,
+            "control": ctx.counts.control,
+            "retrying": retrying,
+            "is_retrying_sample": is_retrying_sample,
+            "unfinished": counts[JobState.PENDING] + counts[JobState.LEASED],
+            "all_dead": counts[JobState.DEAD],
             "latest": ctx.histories.backlog(scope),
             "rate": ctx.histories.rate(scope),
             "period": period,
             "chart_periods": PERIODS,
             "charts": plots.charts_of(buckets, period, now_us, ctx.param("chart_kind")),
             "kinds": page_of(ctx, "kinds_page", kinds, MAX_ROWS),
-            "scopes": page_of(ctx, "scopes_page", _scopes(ctx), MAX_ROWS),
+            "scopes": page_of(ctx, "scopes_page", scopes, MAX_ROWS),
             "fleet": fleet_of(ctx),
             "max_rows": MAX_ROWS,
             "lanes": list(fetch_lanes(ctx.workers)) if session.principal.scopes is None and scope is None else [],
             "causes": causes_of(dead[:_MAX_DEAD_JOBS], now_us),
             "dead_read": min(len(dead), _MAX_DEAD_JOBS),
             "is_dead_sample": len(dead) > _MAX_DEAD_JOBS,
-            "last_death_us": listed_at(dead[0]) if dead else None,
+            "last_death_us": next((listed_at(job) for job in dead if job.kind not in CONTROL_KINDS), None),
             "paused": session.paused(),
             "warnings": [(CHECKS[result.check].title, result) for result in session.warnings()],
         },
@@ -73,6 +90,30 @@ def _newest_dead(ctx: PageContext, since_us: int) -> list[JobRecord]:
     """Return the jobs that died since a time, or older ones if there are none. One more than the limit is read."""
     dead = ctx.session.list(ctx.scope, state=JobState.DEAD, limit=_MAX_DEAD_JOBS + 1, newest=True)
     return [job for job in dead if listed_at(job) >= since_us] or dead
+
+
+def _retrying(ctx: PageContext, scopes: list[tuple[Scope, Counts]], now_us: int) -> tuple[list[Cause], bool]:
+    """Return the causes of the jobs that are being retried, most frequent first, and whether they are a sample."""
+    jobs: dict[UUID, JobRecord] = {}
+
+    def read(scope: Scope | None, state: JobState, limit: int, *, newest: bool = False) -> bool:
+        page = ctx.session.list(scope, state=state, limit=limit, newest=newest)
+        jobs.update((job.job_id, job) for job in page if is_retrying(job))
+        return len(page) == limit
+
+    if is_sample := read(ctx.scope, JobState.PENDING, _SAMPLED_JOBS, newest=True):
+        # In a backlog, the jobs that have been tried are at the front of their scope.
+        largest = nlargest(_SAMPLED_SCOPES, scopes, key=lambda row: row[1][JobState.PENDING])
+        backlogs: list[Scope | None] = [scope for scope, row in largest if row[JobState.PENDING]]
+        if ctx.scope is not None or not backlogs:
+            backlogs = [ctx.scope]
+        for scope in backlogs:
+            read(scope, JobState.PENDING, _SAMPLED_JOBS // len(backlogs))
+    is_sample |= read(ctx.scope, JobState.LEASED, _SAMPLED_JOBS)
+    found, text_of = [*jobs.values()], cache(cause_of)
+    grouped = jobs_within_budget(found, text_of)
+    causes = sorted(causes_of(found[:grouped], now_us, text_of), key=lambda cause: -cause.jobs)
+    return causes, is_sample or grouped < len(found)
 
 
 def _scopes(ctx: PageContext) -> list[tuple[Scope, Counts]]:

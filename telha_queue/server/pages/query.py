@@ -12,6 +12,8 @@ ARCHIVED = "archived"
 """Value of the state filter that selects the archive."""
 READY = "ready"
 """Value of the state filter that selects the pending jobs that could be leased now."""
+RETRYING = "retrying"
+"""Value of the state filter that selects the unfinished jobs whose last attempt has failed."""
 LABELS = {
     "scope": "Scope",
     "text": "Row contains",
@@ -21,6 +23,7 @@ LABELS = {
     "cause": "Cause",
     "worker": "Worker contains",
     "header": "Header",
+    "signal": "Awaited signal",
     "id": "Job id prefix",
     "key": "Idempotency key",
     "since": "Since",
@@ -51,18 +54,21 @@ def filter_of(ctx: PageContext, query: Query, now_us: int) -> JobFilter:
     state, kind = query.get("state"), query.get("kind")
     return parse.job_filter(
         now_us,
-        {READY: "pending", ARCHIVED: None}.get(state or "", state),
+        {READY: "pending", RETRYING: None, ARCHIVED: None}.get(state or "", state),
         scope=ctx.scope,
         kinds=Exact(kind) if "exact" in query else kind,
         archived=state == ARCHIVED,
+        retrying=state == RETRYING,
         **{name: query.get(_SHORT_NAMES.get(name, name)) for name in ("group", *SEARCH_FIELDS)},
     )
 
 
 def _state_name(text: str) -> str:
     name = text.lower()
-    if name in ("", READY, ARCHIVED):
+    if name in ("", READY, RETRYING, ARCHIVED):
         return name
     if name not in parse.STATES:
-        raise InvalidArgument(f"state must be {', '.join(parse.STATES)}, {READY} or {ARCHIVED}, not {short_repr(text)}")
+        raise InvalidArgument(
+            f"state must be {', '.join(parse.STATES)}, {RETRYING}, {READY} or {ARCHIVED}, not {short_repr(text)}"
+        )
     return str(parse.STATES[name])

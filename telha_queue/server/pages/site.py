@@ -224,7 +224,7 @@ class Site:
             "here": f"{route_path(request)}?{request.url.query}".removesuffix("?"),
             "form_token": self._csrf.token_for(request),
             "has_login": COOKIE in request.cookies,
-            "dead_jobs": ctx.counts.total[JobState.DEAD] if ctx and may_read else 0,
+            "dead_jobs": ctx.counts.headline[JobState.DEAD] if ctx and may_read else 0,
             "now_us": ctx.session.now_us() if ctx else 0,
         }
         html = io.BytesIO()  # As one str, a page with a single emoji would take four bytes per character.

@@ -1,0 +1,52 @@
+"""Tells apart the unfinished jobs that are being retried, and the workflows that wait, for filters and lists."""
+
+from __future__ import annotations
+
+import json
+from contextlib import suppress
+from typing import NamedTuple
+
+from telha_queue.data import Data
+from telha_queue.job import FINISHED_STATES, JobRecord, JobState
+
+_OPEN_STEP = b"s\xff\xff\xff\xff"
+"""The end of the key `Rows.open_step`. This layer cannot import the workflows, which need the worker."""
+_MAX_STEP_BYTES = 64 * 1024
+"""Holds a wait for the most and longest names. Any program can write a longer row."""
+_ATTEMPT_ENDS = ("released", "failed", "reaped", "retried")
+
+
+class Suspension(NamedTuple):
+    """What a workflow waits for."""
+
+    signals: list[str]
+    """Empty if it waits for its children."""
+    until: int | None
+    """When the wait times out."""
+
+
+def is_retrying(job: JobRecord) -> bool:
+    """Whether a job's last attempt has failed, and the next one is pending or running."""
+    return job.attempts > 0 and job.state not in FINISHED_STATES and not _was_released(job)
+
+
+def suspension_of(job: JobRecord, steps: Data) -> Suspension | None:
+    """Return a workflow's wait for signals or children, or None. Reads one row of `STEPS_FAMILY` for a released job."""
+    if job.state != JobState.PENDING or not job.lease_generation or not _was_released(job):
+        return None
+    row = steps.get(job.scope.key + job.job_id.bytes + _OPEN_STEP) or b"{}"
+    with suppress(ValueError, RecursionError):
+        match json.loads(row[:_MAX_STEP_BYTES].partition(b"\n")[0]):
+            case {"error": str()}:
+                return None
+            case {"type": "gather"}:
+                return Suspension([], None)
+            case {"type": "wait", "signals": [*names], **rest} if {*map(type, names)} == {str}:
+                until = rest.get("until")
+                return Suspension(names, until if type(until) is int and 0 < until < 2**63 else None)
+    return None
+
+
+def _was_released(job: JobRecord) -> bool:
+    ends = (event.transition for event in reversed(job.events) if event.transition in _ATTEMPT_ENDS)
+    return next(ends, None) == "released"
