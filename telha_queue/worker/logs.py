@@ -29,6 +29,11 @@ def enable_loggers() -> None:
             logger.disabled = False
 
 
+def job_fields(job: JobRecord) -> dict[str, object]:
+    """Return the log fields of a leased job."""
+    return {"job": str(job.job_id), "kind": job.kind, "scope": str(job.scope), "attempt": job.attempts + 1}
+
+
 def _fields(record: logging.LogRecord) -> dict[str, object]:
     fields: dict[str, object] = {
         "at": datetime.fromtimestamp(record.created, UTC).isoformat(timespec="milliseconds"),
@@ -38,9 +43,9 @@ def _fields(record: logging.LogRecord) -> dict[str, object]:
     }
     if number := os.environ.get(PROCESS_VARIABLE):
         fields["process"] = int(number) if number.isdecimal() else number
-    job = current_job.get()
-    if job is not None:
-        fields |= {"job": str(job.job_id), "kind": job.kind, "scope": str(job.scope), "attempt": job.attempts + 1}
+    if (job := current_job.get()) is not None:
+        fields |= job_fields(job)
+    fields |= getattr(record, "telha_job", {})
     if record.exc_info:
         fields["error"] = logging.Formatter().formatException(record.exc_info)
     elif record.exc_text:

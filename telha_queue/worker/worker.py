@@ -58,6 +58,7 @@ from telha_queue.worker.leasing.poller import Poller
 from telha_queue.worker.logs import enable_loggers
 from telha_queue.worker.monitoring.announcer import Announcer
 from telha_queue.worker.monitoring.counters import Counters
+from telha_queue.worker.monitoring.failure_log import FailureLog
 from telha_queue.worker.monitoring.health import HealthServer
 from telha_queue.worker.monitoring.status import StatusLine, build_status
 from telha_queue.worker.periodic import PeriodicScheduler
@@ -190,6 +191,7 @@ class Worker:
         capabilities = queue._engine.capabilities
         self._reaper = reaper and not capabilities.remote
         self.counters = Counters([task.kind for task in tasks])
+        self._failures = FailureLog()
         cores = math.ceil(usable_cpus() / (1 if link is None else link.count))
         self._slots = Slots(tasks, lanes, concurrency, prefetch, processes or cores)
         has_process_tasks = any(task.limits.is_process for task in tasks)
@@ -209,7 +211,7 @@ class Worker:
             on_answer=self._deadline.note_answer,
         )
         self._monitor = LeaseMonitor(
-            self._keeper, lambda job, reason: self._executor.on_lease_ended(job, reason), self._check_writer
+            self._keeper, lambda job, reason: self._executor.on_lease_ended(job, reason), self._on_tick
         )
         ttl_secs = policy.lease_ttl_secs(lease_ttl_secs, queue.config)
         self._limited = LimitedOutcomes(queue, self._monitor, self._writer, ttl_secs or queue.config.lease_ttl_secs)
@@ -404,6 +406,7 @@ class Worker:
             # The writer must outlive threads that are still submitting an outcome.
             all_submitted = deadline.wait(self._slots.wait_for_finishing)
             self._writer.stop(deadline)
+            self._failures.flush(is_final=True)
             all_written = all_submitted and not self._writer.is_alive and self.counters.total("unwritten") == 0
             self._close_components()
         released += sum(len(holder.jobs) for holder in unfinished)
@@ -653,7 +656,7 @@ class Worker:
         for job in self.counters.add(batch):
             if isinstance(job.write_result, JobRecord):
                 if isinstance(job.outcome, Failed):
-                    _log_failure(job.write_result, job.outcome)
+                    self._report_failure(job, job.write_result, job.outcome)
                 elif isinstance(job.outcome, Requeued) and job.outcome.is_throttled:
                     log.info("job %s (%s) is throttled for %g s", job.job_id, job.kind, job.outcome.delay_secs)
             elif isinstance(job.write_result, StorageError) and not isinstance(job.write_result, StoreClosed):
@@ -664,13 +667,24 @@ class Worker:
                     self._poller.interrupt()  # its next lease shows whether the worker can continue
             self.counters.add_ending(job)
             job.write_result = None  # the traceback of an error refers to the job
+        if self._executor.telemetry.open:
+            for job in batch:
+                self._executor.telemetry.end(job, job.outcome)
         if self._cooldowns.waiting:
             self._cooldowns.prune()
         if self._slots.throttled and self._slots.end_throttles(batch):
             self._poller.interrupt()
         self._slots.finish_outcomes(len(batch))
 
-    def _check_writer(self) -> None:
+    def _report_failure(self, job: RunningJob, stored: JobRecord, failed: Failed) -> None:
+        try:
+            with self._executor.telemetry.failing(job, failed, is_dead=stored.state is JobState.DEAD) as failure:
+                self._failures.add(job.record, stored, *failure)
+        except Exception:  # a report must not stop the writer
+            log.exception("job %s (%s): could not report its failure", job.job_id, job.kind)
+
+    def _on_tick(self) -> None:
+        self._failures.flush()
         if self._writer.is_overdue:
             self._poller.take_over()
 
@@ -709,14 +723,6 @@ def _report_rejection(job: RunningJob, error: Exception) -> None:
     else:
         reason = str(error).removeprefix(f"job {job.record.job_id}").lstrip(": ")
         log.warning("job %s: outcome rejected: %s", job.record.job_id, reason)
-
-
-def _log_failure(job: JobRecord, failed: Failed) -> None:
-    first_line = failed.error.partition("\n")[0]
-    if job.state is JobState.DEAD:
-        log.error("job %s (%s) is dead, %s: %s", job.job_id, job.kind, job.dead_reason, first_line)
-    else:
-        log.warning("job %s (%s) failed and will be retried: %s", job.job_id, job.kind, first_line)
 
 
 def _generate_worker_id() -> str:

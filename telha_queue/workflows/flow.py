@@ -11,6 +11,7 @@ from telha_queue.errors import ConfigError
 from telha_queue.job import JobSpec
 from telha_queue.worker import Job
 from telha_queue.worker.execution.forks import ForkBoundary
+from telha_queue.worker.monitoring import tracing
 from telha_queue.workflows import waits
 from telha_queue.workflows.children import TaskSpec
 from telha_queue.workflows.gather import gather
@@ -93,7 +94,7 @@ class Flow(_BaseFlow):
             step = replay.begin("step", name, digest)
         if step.ended_at is None:
             try:
-                with ForkBoundary():
+                with tracing.use_span(replay.span), ForkBoundary():
                     value = function(*args, **kwargs)
             except Exception as error:
                 replay.fail(step, error)
@@ -164,7 +165,8 @@ class AsyncFlow(_BaseFlow):
             step = await self._start(replay.begin, "step", name, digest)
         if step.ended_at is None:
             try:
-                value = await _call(function, args, kwargs)
+                with tracing.use_span(replay.span):
+                    value = await _call(function, args, kwargs)
             except Exception as error:
                 await asyncio.to_thread(replay.fail, step, error)
                 raise

@@ -17,7 +17,8 @@ from telha_queue.facade import arguments as check
 from telha_queue.job import JobSpec
 from telha_queue.transaction import Transaction
 from telha_queue.worker import Job, Permanent, Released, Retry
-from telha_queue.worker.execution.outcome import Failed, error_message, summarize
+from telha_queue.worker.execution.outcome import DONE, Failed, Outcome, error_message, summarize
+from telha_queue.worker.monitoring import tracing
 from telha_queue.worker.retry_classification import classify_exception
 from telha_queue.workflows.children import cancel_children
 from telha_queue.workflows.failures import (
@@ -84,6 +85,8 @@ class Replay:
         self._last_number = 0
         self._beginning = threading.Lock()
         self._active: str | None = None
+        self.span: Any = None
+        """The tracing span of the active step."""
         self._abandoned: BaseException | None = None
         self._skipped: Step | None = None
         """A step that was waiting when a deploy removed it."""
@@ -167,7 +170,7 @@ class Replay:
                 raise Released("the lease has ended")
             step = self._match(step_type, name, digest) if self._ahead else self._create(step_type, name, digest)
             if step.ended_at is None:
-                self._active = name
+                self._active, self.span = name, tracing.start_step_span(step_type, name, step.number)
                 self._restore_progress()
                 self.job._flush_progress()  # the step may run for long
             return step
@@ -275,6 +278,7 @@ class Replay:
         The step is stored with its error only if the workflow goes on to another.
         """
         with self.halting():
+            self._end_span(error)
             _add_note(error, f"in step {step.name!r}")
             step = step._replace(error=error_message(error)[:_MAX_ERROR_CHARACTERS])
             try:
@@ -357,6 +361,7 @@ class Replay:
             raise InvalidStep(
                 f"the value of step {step.name!r} cannot be stored: {error}; store it elsewhere and return a reference"
             ) from None
+        self._end_span(None)
         self._history.remember(step, len(row))
         self._history.has_open_row = False
         self._last_number, self._has_stored, self._active, self._failed = step.number, True, None, None
@@ -435,6 +440,7 @@ class Replay:
             with suppress(Suspended), self.halting():
                 self._check_ending(value, error)
         reason = error if self._halt is None else self._halt
+        self._end_span(reason)
         self._history.close(may_resume=reason is not None)
         self._halt, self._handled, self._failed = Suspended(), [], None  # their tracebacks refer to this object
         self.job._progress_filter = None
@@ -448,6 +454,14 @@ class Replay:
             raise reason
         finally:
             del reason, error
+
+    def _end_span(self, error: BaseException | None) -> None:
+        span, self.span = self.span, None
+        if span is not None:
+            outcome: Outcome = DONE
+            if not (error is None or isinstance(error, Suspended) or self.job.lost.reason == "stopped"):
+                outcome = classify_exception(error, self.job._task.limits.rules)
+            tracing.end_span(span, outcome)
 
     def _check_ending(self, value: Any, error: BaseException | None) -> None:
         if error is None and self._ahead:

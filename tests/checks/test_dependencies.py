@@ -24,6 +24,8 @@ EXTRAS = {
     "worker/monitoring/tracing": "otel",
     "workflows/failures": "typed",
 }
+# The modules that import asyncpg and PyInstaller load only in programs that already use them.
+UNDECLARED = ("telha_queue", "annotationlib", "asyncpg", "PyInstaller")
 DISTRIBUTIONS = {
     "django_tasks": "django-tasks",
     "google.protobuf": "protobuf",
@@ -49,7 +51,7 @@ def distributions_imported_by(path):
         if isinstance(node, (ast.Import, ast.ImportFrom)):
             for module in [node.module] if isinstance(node, ast.ImportFrom) else [each.name for each in node.names]:
                 package = ".".join(module.split(".")[: 2 if module.startswith("google.") else 1])
-                if package not in sys.stdlib_module_names and package not in ("telha_queue", "annotationlib"):
+                if package not in sys.stdlib_module_names and package not in UNDECLARED:
                     yield DISTRIBUTIONS.get(package, package)
 
 

@@ -2,18 +2,22 @@
 
 from __future__ import annotations
 
+from contextlib import contextmanager
+
 import pytest
 
-from telha_queue import JobState, Scope
-from telha_queue.worker import Job, Permanent, task
+from telha_queue import App, JobState, Scope
+from telha_queue.schedules import set_schedule
+from telha_queue.worker import Job, Permanent, Released, Worker, task
+from telha_queue.workflows import AsyncFlow, Flow
 
 ACME = Scope.named("acme")
 sdk = pytest.importorskip("opentelemetry.sdk.trace")
+baggage, context, trace = (pytest.importorskip(f"opentelemetry.{name}") for name in ("baggage", "context", "trace"))
 
 
 @pytest.fixture(scope="session")  # the provider can be set once per process, and test modules may be interleaved
 def spans():
-    from opentelemetry import trace
     from opentelemetry.sdk.trace.export import SimpleSpanProcessor
     from opentelemetry.sdk.trace.export.in_memory_span_exporter import InMemorySpanExporter
 
@@ -26,7 +30,6 @@ def spans():
 
 @pytest.mark.parametrize("is_async", [False, True])
 def test_trace_context_propagates_to_handler(queue, start_worker, wait_until, spans, is_async):
-    from opentelemetry import trace
 
     spans.clear()
     trace_ids = []
@@ -85,10 +88,117 @@ def test_span_records_failure_in_a_child_process(queue, start_worker, wait_until
 
 
 def test_trace_context_does_not_count_against_header_limits(queue, spans):
-    from opentelemetry import trace
 
     headers = {f"{n:02}": "v" * 62 for n in range(16)}
     full = task("x")(lambda job: None).options(headers=headers)
     with trace.get_tracer("test").start_as_current_span("request"):
         jobs = [full.enqueue(queue, ACME), *queue.enqueue_many(ACME, [full.spec()])]
     assert [set(job.headers) for job in jobs] == [{*headers, "traceparent"}] * 2
+
+
+@pytest.fixture
+def app():
+    app = App("unused")
+    with app.testing():
+        yield app
+
+
+@contextmanager
+def with_baggage(name, value):
+    token = context.attach(baggage.set_baggage(name, value))
+    try:
+        yield
+    finally:
+        context.detach(token)
+
+
+def report_context(job: Job) -> None:
+    job.stats(f"{sorted(baggage.get_all())} {trace.get_current_span().get_span_context().span_id}")
+    context.attach(baggage.set_baggage("leaked", "yes"))
+
+
+async def report_context_async(job: Job) -> None:
+    report_context(job)
+
+
+in_process = task("x", process=True)(report_context)
+
+
+@pytest.mark.parametrize(
+    "handler",
+    [task("x")(report_context), task("x")(report_context_async), pytest.param(in_process, marks=pytest.mark.matrix)],
+)
+def test_handler_has_baggage_of_its_producer_and_worker_only(queue, start_worker, spans, handler):
+    spans.clear()
+    with with_baggage("tenant", "acme"):
+        handler.enqueue(queue, ACME)
+    handler.enqueue(queue, ACME)
+    with with_baggage("region", "eu"), trace.get_tracer("test").start_as_current_span("startup"):
+        assert start_worker(handler, concurrency=1).wait_idle()
+    expected = ["region", "tenant"], ["region"]
+    for job, span, names in zip(queue.list(), spans.get_finished_spans()[:2], expected, strict=True):
+        assert f"{names} {span.context.span_id}" in [event.detail for event in job.events]
+        assert span.parent is None
+
+
+def test_baggage_stays_out_of_full_headers_and_schedules(queue, spans):
+    handler = task("x")(report_context).options(headers={"own": "1"})
+    with with_baggage("large", "x" * 2000):
+        assert handler.enqueue(queue, ACME).headers == {"own": "1"}
+    with with_baggage("tenant", "acme"):
+        assert set_schedule(queue, ACME, "daily", handler.spec(), cron="0 0 * * *").definition.job.headers == {
+            "own": "1"
+        }
+
+
+@pytest.mark.parametrize("is_async", [False, True])
+def test_steps_that_run_get_spans(app, spans, is_async):
+    spans.clear()
+
+    def fetch() -> None:
+        trace.get_tracer("test").start_span("inner").end()
+
+    def plain(flow: Flow) -> None:
+        flow.step("fetch", fetch)
+        flow.wait("go")
+        flow.step("parse", int, "x")
+
+    async def coroutine(flow: AsyncFlow) -> None:
+        await flow.step("fetch", fetch)
+        await flow.wait("go")
+        await flow.step("parse", int, "x")
+
+    run = app.workflow("w", max_attempts=1)(coroutine if is_async else plain).enqueue()
+    with Worker(app.queue, tasks=app.tasks) as worker:
+        assert worker.wait_idle()
+        run.signal("go")
+        assert worker.wait_idle()
+    ended = [span for span in spans.get_finished_spans() if "telha" not in span.name]
+    assert [span.name for span in ended if span.status.is_ok] == [
+        "inner",
+        "step fetch",
+        "wait go",
+        "process w",
+        "wait go",
+    ]
+    assert [span.name for span in ended if not span.status.is_ok] == ["step parse", "process w"]
+    assert (ended[0].parent, ended[1].parent) == (ended[1].context, ended[3].context)
+
+
+def test_span_status_is_the_outcome(app, spans):
+    spans.clear()
+
+    @app.task("released")
+    def released() -> None:
+        raise Released(delay_secs=60)
+
+    @app.task("unstorable")
+    def unstorable() -> int:
+        return "seven"
+
+    released.enqueue()
+    unstorable.enqueue()
+    with Worker(app.queue, tasks=app.tasks) as worker:
+        assert worker.wait_idle()
+    statuses = {span.name: span.status.is_ok for span in spans.get_finished_spans()}
+    assert statuses == {"process released": True, "process unstorable": False}

@@ -14,9 +14,11 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import AbstractAsyncContextManager, contextmanager, suppress
 from contextvars import Context, copy_context
 from functools import partial
+from traceback import FrameSummary
 from typing import Any, Generic, TypeVar
 
 from telha_queue.worker.execution.forks import ForkBoundary
+from telha_queue.worker.execution.stacks import task_stack
 from telha_queue.worker.execution.thread_pool import ThreadPool
 from telha_queue.worker.processes.cpus import usable_cpus
 
@@ -246,6 +248,10 @@ class EventLoop(LoopThread, Generic[T, R]):
         """Cancel the handler of an item, unless it has finished or was not submitted."""
         if self._loop is not None:
             self._loop.call_soon_threadsafe(self._cancel, item)
+
+    def stack(self, item: T) -> list[FrameSummary]:
+        """Return where the handler of an item is, without waiting for the loop."""
+        return task_stack(self._tasks.get(item), self._thread_id)
 
     def wait_for_handlers(self) -> None:
         """Block until the handlers, which must have been cancelled, have unwound, but at most CANCEL_TIMEOUT_SECS."""

@@ -11,13 +11,13 @@ import random
 import secrets
 import threading
 from collections.abc import Callable, Sequence
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 
 from telha_queue.queue import Queue
 from telha_queue.worker.execution.backoff import with_backoff
 from telha_queue.worker.execution.batch_collector import RunningBatch
 from telha_queue.worker.execution.event_loop import EventLoop
-from telha_queue.worker.execution.invoker import Invoker, log_ignored_error
+from telha_queue.worker.execution.invoker import Invoker, job_context, log_ignored_error
 from telha_queue.worker.execution.outcome import (
     CANCELLED,
     DONE,
@@ -28,13 +28,14 @@ from telha_queue.worker.execution.outcome import (
     limit_result_size,
 )
 from telha_queue.worker.execution.running_job import RunningJob
+from telha_queue.worker.execution.stacks import format_stack, thread_stack
 from telha_queue.worker.execution.thread_pool import ThreadPool
 from telha_queue.worker.hooks import Hooks
 from telha_queue.worker.leasing.cooldowns import Cooldowns
 from telha_queue.worker.leasing.lease_monitor import LeaseMonitor
 from telha_queue.worker.leasing.limited_outcomes import LimitedOutcomes
 from telha_queue.worker.leasing.outcome_writer import OutcomeWriter
-from telha_queue.worker.monitoring import tracing
+from telha_queue.worker.monitoring.telemetry import is_observed
 from telha_queue.worker.periodic import PeriodicScheduler
 from telha_queue.worker.policy import exhausted_outcome
 from telha_queue.worker.processes.process_pool import ProcessPool
@@ -82,7 +83,6 @@ class Executor:
         self._rules = rules
         self._jitter = jitter
         self._random = random.Random(secrets.randbits(64))
-        self._worker_id = worker_id
         self._on_capacity = on_capacity
         self._plain_tasks = frozenset(filter(_is_plain, tasks))
         self._timed_tasks = [task for task in tasks if task.limits.timeout_secs or task.limits.progress_secs]
@@ -95,8 +95,9 @@ class Executor:
             concurrency, self._call_async, self._finish_on_loop, self._abandon_coroutine, self._after_coroutines
         )
         self._hung_coroutines = 0
-        self._processes = ProcessPool(tasks, rules, hooks)
         self._invoker = Invoker(hooks, rules, worker_id, self._loop)
+        self.telemetry = self._invoker.telemetry
+        self._processes = ProcessPool(tasks, rules, hooks, self.telemetry.receive)
         self._has_hooks = not hooks.is_empty
         self._may_write_on_loop = not (self._has_hooks or is_networked)
         """Hooks use the loop between handlers, and a write to a server may block for long while other calls succeed."""
@@ -118,6 +119,7 @@ class Executor:
     def open_resources(self) -> None:
         """Open the lifespan's resources, unless they are open, and warm up the timed tasks. Raises ConfigError."""
         self._invoker.lifespan.open()
+        self.telemetry.capture_base()
         for task in self._timed_tasks:
             if not task.limits.is_process:
                 task._warm_up()
@@ -155,6 +157,9 @@ class Executor:
         else:
             self._limited.give_up(job)
         expired = self._claim_outcomes(_expired_jobs(holder, job, reason))
+        stack = self._stack(holder) if expired and not job.is_starting else ""
+        for each in expired:
+            self.telemetry.of(each).stack = stack
         self._limited.put(holder, {each: self._timeout_failure(each, reason, len(expired) > 1) for each in expired})
         for each in expired:
             each.lost.set(reason)
@@ -163,6 +168,15 @@ class Executor:
             holder.has_outcome = True
             if not self._stop_handler(holder) and holder.thread_id:
                 self._abandon_thread(holder)
+
+    def _stack(self, holder: RunningJob) -> str:
+        limits = holder.task.limits
+        with suppress(Exception):  # the handler may end meanwhile
+            if limits.is_process:
+                is_over = all(job.has_outcome for job in holder.jobs)  # the signal can interrupt a system call
+                return format_stack(self._processes.stack(holder)) if is_over else ""
+            return format_stack(self._loop.stack(holder) if limits.is_async else thread_stack(holder.thread_id))
+        return ""
 
     def _claim_outcomes(self, jobs: Sequence[RunningJob]) -> list[RunningJob]:
         """Claim every job before notifying any, or a batch handler that returns early would complete the others."""
@@ -234,14 +248,19 @@ class Executor:
     def _call(self, holder: RunningJob) -> list[Outcome]:
         if not holder.task.limits.is_process:
             return self._invoker.call(holder.task, holder.jobs)
-        spans = [ExitStack() for _ in holder.jobs]
-        for span, job in zip(spans, holder.jobs, strict=True):
-            span.enter_context(tracing.span(job.record, self._worker_id))
-        outcomes = self._processes.run(holder, self._on_handler_start)
-        for span, outcome in zip(reversed(spans), reversed(outcomes), strict=True):
-            with span:
-                tracing.record_outcome(outcome)
-        return outcomes
+        if is_observed():
+            return job_context().run(self._call_observed_process, holder)
+        return self._processes.run(holder, self._on_handler_start)
+
+    def _call_observed_process(self, holder: RunningJob) -> list[Outcome]:
+        contexts = {}
+        with ExitStack() as stack:  # the child's log records are handled in its job's context
+            for job in holder.jobs:
+                stack.enter_context(self.telemetry.attempt(job))
+                contexts[job] = self.telemetry.export(job)
+                if job is not holder:
+                    stack.close()
+            return self._processes.run(holder, self._on_handler_start, contexts)
 
     async def _call_async(self, holder: RunningJob) -> list[Outcome] | None:
         if holder.has_outcome:  # it timed out or was released while the loop was blocked

@@ -123,7 +123,7 @@ def run_due(
                 if (skip := skips[record.job_id]) is HANDOVER:
                     cleanup.callback(hand_over, record)
                     continue
-                result = _settle(queue, task, record, skip) if skip else _settle_handled(queue, task, *next(handled))
+                result = _settle(queue, task, record, skip) if skip else _settle_handled(invoker, task, *next(handled))
                 maybe_crash("settled")
                 results.append(result)
     return results
@@ -135,9 +135,11 @@ def _run_handler(invoker: Invoker, loop: InlineLoop, task: AnyTask, jobs: Sequen
     return job_context().run(loop.run, invoker.call_async(task, jobs))
 
 
-def _settle_handled(queue: Queue, task: AnyTask, job: Job, outcome: Outcome) -> JobRecord:
+def _settle_handled(invoker: Invoker, task: AnyTask, job: Job, outcome: Outcome) -> JobRecord:
     if (committed := job._completed or job._released) is None:
-        return _settle(queue, task, job.record, with_backoff(outcome, job))
+        invoker.telemetry.end(job, limit_result_size(outcome, job.queue.config.max_payload_bytes))
+        return _settle(job.queue, task, job.record, with_backoff(outcome, job))
+    invoker.telemetry.end(job, Done())
     log_ignored_error(job, outcome)
     return committed
 

@@ -1,6 +1,6 @@
 """Calls a task's handler and converts its return value or exception into an `Outcome` for each job.
 
-With middleware, resources or a batch, each job has its own stack of context managers: its tracing span, then the
+With middleware, resources or a batch, each job has its own stack of context managers: its telemetry, then the
 middleware. The stacks are entered in the order of the jobs, the handler is called once, and each stack is exited, in
 reverse order, with its own job's exception. A batch handler runs outside the context of those stacks, whose variables
 would belong to an arbitrary job. Other handlers are called directly, which is several times cheaper.
@@ -25,7 +25,7 @@ from telha_queue.worker.execution.outcome import CANCELLED, DONE, Done, Failed, 
 from telha_queue.worker.hooks import Hooks, Lifespan, Manager, create_manager
 from telha_queue.worker.job import Job
 from telha_queue.worker.logs import current_job
-from telha_queue.worker.monitoring import tracing
+from telha_queue.worker.monitoring.telemetry import Telemetry, is_observed
 from telha_queue.worker.retry_classification import ErrorRules, Permanent, Released, classify_exception
 from telha_queue.worker.task import AnyTask
 
@@ -76,7 +76,7 @@ class Invoker:
         self._middleware = hooks.middleware
         self._has_hooks = not hooks.is_empty
         self._rules = rules
-        self._worker_id = worker_id
+        self.telemetry = Telemetry(worker_id)
         self._loop = loop
         self._boundary = ForkBoundary()
         self.lifespan = Lifespan(hooks, loop)
@@ -97,27 +97,28 @@ class Invoker:
         [job] = jobs
         current_job.set(job.record)  # no reset needed: the context belongs to this asyncio task and the tasks it starts
         try:
-            if tracing.is_enabled():
-                with tracing.span(job.record, self._worker_id), self._boundary:
+            if is_observed():
+                with self.telemetry.attempt(job):
                     value = await task.run(job)
             else:
                 value = await task.run(job)
         except BaseException as error:  # noqa: BLE001  # even SystemExit must end only the attempt, not the loop
             self._boundary.check(error)
-            return [self._classify(error)]
+            return [self._classify(job, error)]
         self._boundary.check()
         return [_outcome_of_value(task, job, value) if task.keeps_result else DONE]
 
     def _call_directly(self, task: AnyTask, job: Job) -> Outcome:
         current_job.set(job.record)
         try:
-            if tracing.is_enabled():
-                with tracing.span(job.record, self._worker_id), self._boundary:
+            if is_observed():
+                with self.telemetry.attempt(job):
                     value = task.run(job)
             else:
                 value = task.run(job)
         except BaseException as error:  # noqa: BLE001  # even SystemExit must end only the attempt, not the thread
             self._boundary.check(error)
+            self.telemetry.of(job).error = error
             return classify_exception(error, self._rules)
         self._boundary.check()
         return _outcome_of_return(task, job, value)
@@ -131,6 +132,8 @@ class Invoker:
             lost = [attempt for attempt in attempts if attempt.job.lost]  # middleware may have waited for a long time
             _fail(lost, Released("the lease ended before the handler started"))
             run = _run_handler(task, [attempt for attempt in attempts if attempt.error is None])
+            if batch_context is not None and is_observed():
+                run = self._observe_batch(run)
             if batch_context is None:
                 await run
             elif task.limits.is_async:
@@ -143,13 +146,18 @@ class Invoker:
         with self._boundary:  # middleware may fork too
             return [_spare(attempt, await self._exit(task, attempt)) for attempt in reversed(attempts)][::-1]
 
+    async def _observe_batch(self, run: Coroutine[Any, Any, None]) -> None:
+        with self.telemetry.attempt(None):
+            await run
+
     async def _enter(self, task: AnyTask, attempt: _Attempt) -> None:
         """Enter the job's middleware and decode its payload. An error keeps only this job from the handler."""
         job = attempt.job
         job.resources = self.lifespan.resources
         current_job.set(job.record)
         try:
-            attempt.stack.enter_context(tracing.span(job.record, self._worker_id))
+            if is_observed():
+                attempt.stack.enter_context(self.telemetry.attempt(job))
             for middleware in self._middleware:
                 await self._push(attempt.stack, create_manager(middleware, job), task.limits.is_async)
             if task.limits.batch is not None:
@@ -176,13 +184,14 @@ class Invoker:
                 return _outcome_of_return(task, attempt.job, attempt.value)
             if await attempt.stack.__aexit__(type(error), error, error.__traceback__):
                 return DONE
-            return self._classify(error)
+            return self._classify(attempt.job, error)
         except BaseException as replacement:  # noqa: BLE001  # user code
-            return self._classify(replacement)
+            return self._classify(attempt.job, replacement)
         finally:
             del error
 
-    def _classify(self, error: BaseException) -> Outcome:
+    def _classify(self, job: Job, error: BaseException) -> Outcome:
+        self.telemetry.of(job).error = error
         is_cancelled = isinstance(error, asyncio.CancelledError)
         return CANCELLED if is_cancelled else classify_exception(error, self._rules)
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import traceback
 from pathlib import Path
 from types import TracebackType
@@ -16,7 +17,7 @@ MAX_ERROR_CHARACTERS = 3500
 """Limit on the stored error text. An event in the job's trail holds at most 4 KiB."""
 _SUMMARY_CHARACTERS = 1000
 _MAX_EXCEPTIONS = 8
-_RUNTIME_DIRS = tuple(os.path.join(Path(__file__).parents[2], name, "") for name in ("app", "worker", "workflows"))
+RUNTIME_DIRS = tuple(os.path.join(Path(__file__).parents[2], name, "") for name in ("app", "worker", "workflows"))
 
 
 class Done(NamedTuple):
@@ -86,6 +87,17 @@ def format_error(error: BaseException) -> str:
     return "\n".join(sections)
 
 
+def parse_error(text: str) -> list[tuple[str, str, list[tuple[str, ...]]]]:
+    """Split an error text into exceptions: the class name or "", the message, and (path, line, function, source)s."""
+    errors = []
+    for section in re.split(r"\n(?:Caused by|While handling|Group member) ", text):
+        summary = section.partition("\n")[0]
+        name, _, message = summary.partition(": ")
+        frames = re.findall(r'\n  File "(.*)", line (\d+), in (.*)(?:\n    (.*))?', section)
+        errors.append(("", summary, frames) if " " in name else (name, message, frames))
+    return errors
+
+
 def _related_errors(error: BaseException) -> list[tuple[str, BaseException]]:
     """List the exception, its group members and its causes depth first, each once and with a label."""
     found: dict[int, tuple[str, BaseException]] = {}
@@ -111,7 +123,7 @@ def _format_section(label: str, error: BaseException, limit: int) -> str:
         text += "".join(f"\n{note}" for note in notes if isinstance(note, str))[: limit // 4]
     if error.__traceback__ is None:
         return text
-    frames = "".join(traceback.format_tb(_skip_worker_frames(error.__traceback__))).rstrip()
+    frames = "".join(traceback.format_tb(skip_worker_frames(error.__traceback__))).rstrip()
     remaining = limit - len(text) - 1
     return f"{text}\n{frames if len(frames) <= remaining else '...' + frames[3 - remaining :]}"
 
@@ -130,8 +142,8 @@ def error_message(error: BaseException) -> str:
         return "(its text cannot be shown)"
 
 
-def _skip_worker_frames(frames: TracebackType) -> TracebackType:
+def skip_worker_frames(frames: TracebackType) -> TracebackType:
     """Drop the runtime's leading frames, so that the traceback starts at the handler."""
-    while frames.tb_next is not None and frames.tb_frame.f_code.co_filename.startswith(_RUNTIME_DIRS):
+    while frames.tb_next is not None and frames.tb_frame.f_code.co_filename.startswith(RUNTIME_DIRS):
         frames = frames.tb_next
     return frames

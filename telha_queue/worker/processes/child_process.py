@@ -7,6 +7,7 @@ dies with its descendants. It survives SIGNALS from a terminal or systemd, becau
 from __future__ import annotations
 
 import errno
+import faulthandler
 import logging
 import os
 import signal
@@ -24,9 +25,11 @@ from telha_queue.worker.execution.event_loop import LoopThread
 from telha_queue.worker.execution.forks import ForkBoundary, flush_output
 from telha_queue.worker.execution.invoker import Invoker
 from telha_queue.worker.execution.outcome import Failed, Outcome, format_error
+from telha_queue.worker.execution.stacks import STACK_SIGNAL
 from telha_queue.worker.hooks import Hooks
 from telha_queue.worker.job import Job
 from telha_queue.worker.logs import current_job
+from telha_queue.worker.monitoring.telemetry import flush_telemetry, is_observed
 from telha_queue.worker.processes import pipe
 from telha_queue.worker.processes.descendants import kill_group_on_close, kill_with_descendants, track_descendants
 from telha_queue.worker.retry_classification import ErrorRules, classify_exception
@@ -53,10 +56,11 @@ class _ChildJob(Job):
     Thread-safe. Threads started by the handler may still call it after the attempt has finished.
     """
 
-    def __init__(self, record: JobRecord, channel: _Channel, number: int) -> None:
+    def __init__(self, record: JobRecord, channel: _Channel, number: int, context: bytes) -> None:
         super().__init__(record)
         self._channel = channel
         self.number = number
+        self._context = context
         self._request_lock = threading.Lock()
         self._replies: SimpleQueue[JobError | None] = SimpleQueue()
         self._is_closed = False
@@ -112,6 +116,7 @@ class _Channel:
         self._send_lock = threading.Lock()
         self.calls: SimpleQueue[list[_ChildJob]] = SimpleQueue()
         """The jobs for each call of a handler. An empty list asks the process to exit."""
+        self._contexts: dict[int, bytes] = {}
         self._incoming: dict[int, _ChildJob] = {}
         self._active: dict[int, _ChildJob] = {}
         threading.Thread(target=self._read, daemon=True, name="telha-pipe").start()
@@ -138,10 +143,12 @@ class _Channel:
 
     def _dispatch(self, tag: bytes, number: int, body: bytes) -> None:
         if tag in (pipe.JOB, pipe.BATCHED_JOB):
-            self._incoming[number] = _ChildJob(pipe.decode_job(body), self, number)
+            self._incoming[number] = _ChildJob(pipe.decode_job(body), self, number, self._contexts.pop(number, b""))
             if tag == pipe.JOB:
                 self._active, self._incoming = self._incoming, {}
                 self.calls.put(list(self._active.values()))
+        elif tag == pipe.CONTEXT:
+            self._contexts[number] = body
         elif tag == pipe.CLOSE:
             self.calls.put([])
         elif number in self._active:  # ignore messages about earlier jobs
@@ -168,9 +175,10 @@ class _PipeLogHandler(logging.Handler):
             self.handleError(record)
 
 
-def serve(connection: Connection, settings: ChildSettings, log_level: int) -> None:
+def serve(connection: Connection, dumps: Connection, settings: ChildSettings, log_level: int) -> None:
     """Run jobs until the pipe closes or the worker sends CLOSE."""
     _install_signal_handlers()
+    faulthandler.register(STACK_SIGNAL, dumps.fileno(), all_threads=False)
     try:
         channel = _Channel(connection, track_descendants())
         channel.send(pipe.encode_message(pipe.HELLO, pipe.NO_JOB, b"%d" % channel.group))
@@ -188,6 +196,7 @@ class _Runner:
         self._channel = channel
         self._settings = settings
         self._invoker = Invoker(settings.hooks, settings.rules, None, LoopThread())
+        self._telemetry = self._invoker.telemetry
         self._tasks: dict[str, AnyTask] = {}
 
     def run(self) -> None:
@@ -200,9 +209,13 @@ class _Runner:
             flush_output()
             for job, outcome in zip(call, outcomes, strict=True):
                 job.close()
+                if job._context and isinstance(outcome, Failed):
+                    self._channel.send(pipe.encode_message(pipe.CONTEXT, job.number, self._telemetry.export(job)))
+                self._telemetry.end(job, outcome)
                 self._channel.send(pipe.encode_outcome(job.number, outcome))
             call = self._channel.calls.get()
         self._invoker.lifespan.close()
+        flush_telemetry()
         flush_output()
 
     def _call(self, jobs: list[_ChildJob]) -> list[Outcome]:
@@ -217,6 +230,10 @@ class _Runner:
             self._invoker.lifespan.open()
         except ConfigError as error:  # the jobs are not at fault, so the rules do not apply
             return [Failed(f"the process could not start: {format_error(error)}")] * len(jobs)
+        if is_observed() or jobs[0]._context:
+            self._telemetry.capture_base()  # importing the task may have added to it
+            for job in jobs:
+                self._telemetry.receive(job, job._context or b"{}")
         if kind in self._settings.timed_kinds:
             task._warm_up()
             self._channel.send(pipe.encode_message(pipe.HELLO, jobs[0].number))

@@ -25,6 +25,8 @@ JOB, BATCHED_JOB, REPLY, LOST, CLOSE = b"j", b"b", b"r", b"l", b"x"
 # Child to worker. HELLO is sent at startup and, with a job number, just before a handler that has a timeout.
 HELLO, CHECKPOINT, STATS, PROGRESS, COST, LOG = b"h", b"c", b"s", b"p", b"t", b"o"
 DONE, FAILED, REQUEUED = b"d", b"f", b"g"
+# Both directions: the telemetry context of a job, before the job and before its failure.
+CONTEXT = b"e"
 
 NO_JOB = 0
 """Job number of messages that concern no job. Jobs are numbered from 1 in each child."""

@@ -23,14 +23,17 @@ from multiprocessing.connection import Connection, wait
 from multiprocessing.process import BaseProcess
 from multiprocessing.reduction import ForkingPickler
 from queue import SimpleQueue
+from traceback import FrameSummary
 from weakref import WeakSet
 
 from telha_queue._internal.process import describe_exit, pidfd_open, reserve_standard_descriptors
 from telha_queue.errors import ConfigError, JobError
 from telha_queue.worker.execution.outcome import Failed, Outcome, Requeued, format_error
 from telha_queue.worker.execution.running_job import RunningJob
+from telha_queue.worker.execution.stacks import process_stack
 from telha_queue.worker.hooks import CLOSE_TIMEOUT_SECS, NO_HOOKS, Hooks
 from telha_queue.worker.logs import current_job
+from telha_queue.worker.monitoring.telemetry import is_observed
 from telha_queue.worker.processes import pipe
 from telha_queue.worker.processes.child_process import SIGNALS, ChildSettings, serve
 from telha_queue.worker.processes.descendants import kill_with_descendants
@@ -47,7 +50,14 @@ _MAIN_GUARD_HINT = 'a script that starts workers needs `if __name__ == "__main__
 class ProcessPool:
     """The child processes of one worker, started on demand. `Slots` limits how many run at once. Thread-safe."""
 
-    def __init__(self, tasks: Sequence[AnyTask], rules: ErrorRules, hooks: Hooks = NO_HOOKS) -> None:
+    def __init__(
+        self,
+        tasks: Sequence[AnyTask],
+        rules: ErrorRules,
+        hooks: Hooks = NO_HOOKS,
+        on_context: Callable[[RunningJob, bytes], None] = lambda job, body: None,
+    ) -> None:
+        self._on_context = on_context
         task_paths = {
             task.kind: (*pipe.task_path(task), task._process_state) for task in tasks if task.limits.is_process
         }
@@ -67,7 +77,12 @@ class ProcessPool:
             protect_standard_modules()
             _live_pools.add(self)
 
-    def run(self, holder: RunningJob, on_start: Callable[[RunningJob], None] = lambda holder: None) -> list[Outcome]:
+    def run(
+        self,
+        holder: RunningJob,
+        on_start: Callable[[RunningJob], None] = lambda holder: None,
+        contexts: dict[RunningJob, bytes] | None = None,
+    ) -> list[Outcome]:
         """Run a job or a batch in a child process, and return the outcome of each of its `jobs`.
 
         Blocks until the handler finishes or the child dies. If the task has a timeout, `on_start` is called once the
@@ -88,11 +103,17 @@ class ProcessPool:
                 fallback = Failed(f"no process could be started: {format_error(error)}")
             else:
                 try:
-                    child.run(holder, bodies, outcomes, on_start)
+                    child.run(holder, bodies, contexts or {}, outcomes, on_start)
                 except Exception as error:  # noqa: BLE001  # the child may have sent malformed data
                     fallback = child.failure_outcome(error)
                 self._release(child)
         return [outcomes.get(job, fallback) for job in holder.jobs]
+
+    def stack(self, holder: RunningJob) -> list[FrameSummary]:
+        """Return where a running handler is. Raises OSError if its process has just exited."""
+        with self._lock:
+            children = list(self._all)
+        return [frame for child in children for frame in child.stack(holder)]
 
     @property
     def pids(self) -> list[int]:
@@ -112,7 +133,7 @@ class ProcessPool:
             children, idle = list(self._all), list(self._idle)
             self._all.clear()
             self._idle.clear()
-        closing = idle if self._settings.hooks.lifespan else []
+        closing = idle if self._settings.hooks.lifespan or is_observed() else []
         for child in children:
             if child in closing:
                 child.request_exit()
@@ -138,13 +159,13 @@ class ProcessPool:
                     return child
                 self._all.discard(child)
                 child.close()
-            child = _Child(self._settings)
+            child = _Child(self._settings, self._on_context)
             self._all.add(child)
             return child
 
     def _release(self, child: _Child) -> None:
         with self._lock:
-            discard = child.is_killed or self._is_stopped
+            discard = child.is_killed or child.is_interrupted or self._is_stopped
             if discard:
                 self._all.discard(child)
             else:
@@ -177,16 +198,18 @@ def _stop_all() -> None:
 class _Child:
     """One child process and its pipe. A dedicated thread writes to the pipe, so senders never block.
 
-    Owned by the thread that acquired it from the pool. Other threads may only call `kill`.
+    Owned by the thread that acquired it from the pool. Other threads may only call `kill` and `stack`.
     """
 
-    def __init__(self, settings: ChildSettings) -> None:
+    def __init__(self, settings: ChildSettings, on_context: Callable[[RunningJob, bytes], None]) -> None:
+        self._on_context = on_context
         reserve_standard_descriptors()
         context = multiprocessing.get_context("spawn")
         self._connection, child_end = context.Pipe()
+        self._dumps, dump_end = context.Pipe(duplex=False)
         self._process = context.Process(
             target=serve,
-            args=(child_end, settings, logging.getLogger().getEffectiveLevel()),
+            args=(child_end, dump_end, settings, logging.getLogger().getEffectiveLevel()),
             daemon=False,  # daemonic processes cannot have children
             name="telha-task",
         )
@@ -198,6 +221,8 @@ class _Child:
         self._group = 0
         self._exit_reason = ""
         self.is_killed = False
+        self.is_interrupted = False
+        """The signal of `stack` may have made the handler return, which must not spare its descendants."""
         self.closed = threading.Event()
         self._writer = threading.Thread(target=self._write, daemon=True, name="telha-pipe")
         try:
@@ -206,9 +231,11 @@ class _Child:
         except BaseException:
             self._outbox.put(None)
             self._connection.close()
+            self._dumps.close()
             raise
         finally:
             child_end.close()
+            dump_end.close()
         assert self._process.pid is not None
         self.pid = self._process.pid
         self._exit_fd = _open_exit_fd(self._process)
@@ -217,6 +244,7 @@ class _Child:
         self,
         holder: RunningJob,
         bodies: dict[RunningJob, bytes],
+        contexts: dict[RunningJob, bytes],
         outcomes: dict[RunningJob, Outcome],
         on_start: Callable[[RunningJob], None],
     ) -> None:
@@ -226,10 +254,18 @@ class _Child:
         holder.kill_process = lambda: self._stop(holder)
         try:
             if not holder.has_outcome:  # a timeout or shutdown may have decided the outcome before `stop` was set
-                self._receive(self._send(bodies), outcomes, partial(on_start, holder))
+                self._receive(self._send(bodies, contexts), outcomes, partial(on_start, holder))
         finally:
             with self._lock:
                 self._job = None
+
+    def stack(self, holder: RunningJob) -> list[FrameSummary]:
+        """Return the child's stack if it is running this job."""
+        with self._lock:
+            if self._job is not holder or self.is_killed:
+                return []
+            self.is_interrupted = True
+            return process_stack(self.pid, self._dumps)
 
     def request_exit(self) -> None:
         """Ask an idle child to close its resources and exit."""
@@ -272,6 +308,7 @@ class _Child:
             self._writer.join()
             with self._lock:
                 self._connection.close()
+                self._dumps.close()
             if self._exit_fd != self._process.sentinel:
                 os.close(self._exit_fd)
             self._process.join(0)
@@ -296,11 +333,13 @@ class _Child:
             if self._job is job:
                 self.kill()
 
-    def _send(self, bodies: dict[RunningJob, bytes]) -> dict[int, RunningJob]:
+    def _send(self, bodies: dict[RunningJob, bytes], contexts: dict[RunningJob, bytes]) -> dict[int, RunningJob]:
         """Send the jobs for one call of the handler, and return them by number."""
         jobs = dict(enumerate(bodies, self._job_number + 1))
         self._job_number += len(jobs)
         for number, job in jobs.items():
+            if job in contexts:
+                self._outbox.put(pipe.encode_message(pipe.CONTEXT, number, contexts[job]))
             tag = pipe.JOB if number == self._job_number else pipe.BATCHED_JOB
             self._outbox.put(pipe.encode_message(tag, number, bodies[job]))
         for number, job in jobs.items():
@@ -335,6 +374,9 @@ class _Child:
     def _handle_request(self, job: RunningJob, number: int, tag: bytes, content: bytes) -> None:
         if tag == pipe.PROGRESS:
             job._report_progress(pipe.decode_progress(content))
+            return
+        if tag == pipe.CONTEXT:
+            self._on_context(job, content)
             return
         if tag == pipe.COST:
             job.report_cost(int(content))

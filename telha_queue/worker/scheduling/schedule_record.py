@@ -18,6 +18,7 @@ from telha_queue.config import CONTROL_KINDS, HARD_PAYLOAD_BYTES, MAX_ATTEMPTS, 
 from telha_queue.errors import ConfigError, InvalidArgument, InvalidType, PayloadTooLarge, short_repr
 from telha_queue.facade import arguments as check
 from telha_queue.job import UNTIL_DONE, JobRecord, JobSpec, Unique
+from telha_queue.worker.monitoring.tracing import PropagatedHeaders
 from telha_queue.worker.scheduling.cron import Cron, Interval, Schedule, check_misfire
 
 NAME_HEADER, TIME_HEADER = "telha-schedule-name", "telha-scheduled-at"
@@ -194,7 +195,8 @@ def _validated_job(job: JobSpec, skips_overlap: bool) -> JobSpec:
             raise InvalidArgument("skipping overlaps uses the job's unique key; remove one of the two options")
     # A trace context differs in every program run, and would join all runs to one trace.
     dropped = (*TRACE_HEADERS, NAME_HEADER, TIME_HEADER)
-    headers = {name: value for name, value in (job.headers or {}).items() if name not in dropped}
+    own = job.headers.own if isinstance(job.headers, PropagatedHeaders) else job.headers or {}
+    headers = {name: value for name, value in own.items() if name not in dropped}
     return job._replace(payload=bytes(job.payload), headers=headers or None)
 
 

@@ -1,0 +1,62 @@
+"""Finds where a running handler is, from another thread. Stacks list the outermost frame first."""
+
+from __future__ import annotations
+
+import asyncio
+import os
+import re
+import signal
+import sys
+import time
+import traceback
+from itertools import dropwhile
+from multiprocessing.connection import Connection, wait
+from traceback import FrameSummary
+from typing import Any
+
+from telha_queue.worker.execution.outcome import RUNTIME_DIRS
+
+STACK_SIGNAL = getattr(signal, "SIGRTMAX", signal.SIGUSR2)
+"""Makes `faulthandler` dump the stack of a task process, even while native code holds its GIL."""
+_DUMP_SECS = 0.25
+_MAX_FRAMES = 50
+
+
+def thread_stack(thread_id: int) -> list[FrameSummary]:
+    """Return a thread's stack, which is empty if it has ended."""
+    frame = sys._current_frames().get(thread_id)
+    return [] if frame is None else traceback.extract_stack(frame)
+
+
+def task_stack(task: Any, thread_id: int) -> list[FrameSummary]:
+    """Follow what an asyncio task awaits. `Task.get_stack` returns only the outermost coroutine."""
+    frames: list[FrameSummary] = []
+    while isinstance(task, asyncio.Task) and len(frames) < _MAX_FRAMES:
+        coroutine: Any = task.get_coro()
+        if getattr(coroutine, "cr_running", False):
+            return thread_stack(thread_id)
+        while frame := getattr(coroutine, "cr_frame", None):
+            frames += traceback.extract_stack(frame, 1)
+            coroutine = coroutine.cr_await
+        task = getattr(task, "_fut_waiter", None)
+    return frames
+
+
+def process_stack(pid: int, dumps: Connection) -> list[FrameSummary]:
+    """Ask a task process for its stack, and wait briefly. Raises OSError if it has exited."""
+    os.kill(pid, STACK_SIGNAL)
+    dump, deadline = b"", time.monotonic() + _DUMP_SECS
+    while b" in spawn_main\n" not in dump and wait([dumps], max(deadline - time.monotonic(), 0)):
+        if not (part := os.read(dumps.fileno(), 65536)):
+            break
+        dump += part
+    found = re.findall(r'File "(.*)", line (\d+) in (.*)', dump.decode(errors="replace"))
+    return [FrameSummary(path, int(line), name) for path, line, name in reversed(found)]
+
+
+def format_stack(frames: list[FrameSummary]) -> str:
+    """Format a stack like a traceback that starts at the handler."""
+    invoker = os.path.join(os.path.dirname(__file__), "invoker.py")
+    start = max((index for index, frame in enumerate(frames) if frame.filename == invoker), default=0)
+    own = [*dropwhile(lambda frame: frame.filename.startswith(RUNTIME_DIRS), frames[start:])]
+    return "".join(traceback.format_list(own[-_MAX_FRAMES:]))

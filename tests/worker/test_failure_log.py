@@ -1,0 +1,97 @@
+"""The log and Sentry learn where an attempt failed."""
+
+import asyncio
+import json
+import re
+import subprocess
+import sys
+from datetime import datetime
+from pathlib import Path
+
+import pytest
+
+from telha_queue import Scope
+from telha_queue.worker import task
+from telha_queue.worker.logs import JsonFormatter
+from telha_queue.worker.monitoring import failure_log
+
+
+def culprit(job):
+    job.progress(0.5)
+    if job.payload == b"wait":
+        job.lost.wait()
+    if job.payload == b"hold the GIL":
+        re.match("(a+)+b", "a" * 99)
+    raise KeyError("total")
+
+
+async def async_culprit(job):
+    job.progress(0.5)
+    if job.payload == b"await":
+        await asyncio.Event().wait()
+    culprit(job)
+
+
+async def coroutine(job):
+    await async_culprit(job)
+
+
+in_process = task("x", process=True)(culprit)
+
+
+@pytest.mark.parametrize(
+    ("handler", "payload"),
+    [
+        (task("x")(culprit), b""),
+        (task("x")(coroutine), b""),
+        *(
+            pytest.param(*case, marks=pytest.mark.matrix)
+            for case in [
+                (task("x")(culprit), b"wait"),
+                (task("x")(coroutine), b"wait"),
+                (task("x")(coroutine), b"await"),
+                (in_process, b""),
+                (in_process, b"hold the GIL"),
+            ]
+        ),
+    ],
+)
+def test_record_has_place_job_and_next_retry(queue, clock, start_worker, wait_until, caplog, handler, payload):
+    job = handler.enqueue(queue, Scope.SYSTEM, payload)
+    worker = start_worker(handler, timeout_secs=5)
+    if payload:
+        wait_until(lambda: queue.get(job.scope, job.job_id).progress)
+        clock.advance(5)
+    wait_until(lambda: "will be retried" in caplog.text)
+    worker.stop()
+    fields = json.loads(JsonFormatter().format(next(each for each in caplog.records if "retried" in each.msg)))
+    assert "culprit\n" in fields["error"]
+    assert "invoker.py" not in fields["error"]
+    assert (fields["job"], fields["attempt"]) == (str(job.job_id), 1)
+    due_secs = queue.get(job.scope, job.job_id).not_before / 1e6
+    assert datetime.fromisoformat(fields["retry_at"]).timestamp() == pytest.approx(due_secs, abs=0.01)
+    assert not worker._executor.telemetry.open
+
+
+def test_storm_is_bounded_but_hides_no_other_error(queue, start_worker, caplog, monkeypatch):
+    monkeypatch.setattr(failure_log, "MAX_LINES", 5)
+    common, rare = task("common")(culprit), task("rare")(culprit)
+    queue.enqueue_many(Scope.SYSTEM, [common.spec()] * 22 + [rare.spec()])
+    worker = start_worker(common, rare, concurrency=1)
+    assert worker.wait_idle()
+    worker.stop()
+    has_traceback = [bool(each.exc_info) for each in caplog.records if "retried" in each.msg]
+    assert has_traceback == [True] * 10 + [False] * 5 + [True]
+    assert "7 more failed attempts" in caplog.text
+
+
+@pytest.mark.matrix
+def test_sentry_gets_one_event_per_dead_job(tmp_path):
+    pytest.importorskip("sentry_sdk")
+    program = Path(__file__).with_name("sentry_program.py")  # Sentry patches the standard library for good
+    output = subprocess.check_output([sys.executable, program], cwd=tmp_path, timeout=50)
+    assert sorted(json.loads(output)) == [
+        [kind, "timeout" if kind == "slow" else "KeyError", True, [f"{kind} {n}", "started", "telha.kind"]]
+        for kind in ("coroutine", "process", "slow")
+        for n in (1, 2)
+    ] + [["thread", "KeyError", True, ["started", "telha.kind", f"thread {n}"]] for n in (1, 2)]
