@@ -56,6 +56,19 @@ class LazyGroup(click.Group):
             )
 
 
+class ListingGroup(LazyGroup):
+    """A group whose default command is `list`."""
+
+    def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
+        """Insert `list`, unless the group's own options ask for help or are followed by a command."""
+        try:
+            _, rest, _ = self.make_parser(ctx).parse_args([*args])
+            is_list = not rest and set(ctx.help_option_names).isdisjoint(args) and not ctx.resilient_parsing
+        except click.NoSuchOption:
+            is_list = True
+        return super().parse_args(ctx, ["list", *args] if is_list else args)
+
+
 def _suggest(ctx: click.Context, unknown: str, siblings: Mapping[str, str]) -> str | None:
     """Return the command with this name in another group, or else the closest spelling."""
     root, paths = ctx.find_root(), {name: f"{ctx.command_path} {name}" for name in siblings}
@@ -154,6 +167,7 @@ def _print_version(ctx: click.Context, param: click.Parameter, requested: bool) 
     context_settings={"help_option_names": ["--help", "-h"]},
     import_paths={
         "jobs": "telha_queue.cli.app:jobs",
+        "dev": "telha_queue.cli.dev:dev",
         "worker": "telha_queue.cli.worker:worker",
         "workers": "telha_queue.cli.workers:list_workers",
         "schedules": "telha_queue.cli.app:schedules",
@@ -186,7 +200,7 @@ def telha() -> None:
     """Inspect and operate a job queue.
 
     Most commands accept --path DIR (or TELHA_QUEUE_PATH) and --json. For a queue on PostgreSQL, pass its URL with
-    --server (or TELHA_SERVER).
+    --server (or TELHA_SERVER). --app tasks:app (or TELHA_APP) selects an App's queue and scope.
 
     \b
     Exit codes:
@@ -218,7 +232,7 @@ def token() -> None:
 
 
 @click.group(
-    cls=LazyGroup,
+    cls=ListingGroup,
     invoke_without_command=True,
     import_paths={
         "list": "telha_queue.cli.limits:list_limits",
@@ -234,17 +248,15 @@ def token() -> None:
     },
 )
 @group_options
-@click.pass_context
-def limits(ctx: click.Context) -> None:
+def limits() -> None:
     """Manage concurrency, rate, cost and backlog limits, their overrides and cooldowns, and fairness weights.
 
     Without a command, list the limits.
     """
-    _list_by_default(ctx)
 
 
 @click.group(
-    cls=LazyGroup,
+    cls=ListingGroup,
     invoke_without_command=True,
     import_paths={
         "list": "telha_queue.cli.schedules:list_all",
@@ -255,20 +267,11 @@ def limits(ctx: click.Context) -> None:
     },
 )
 @group_options
-@click.pass_context
-def schedules(ctx: click.Context) -> None:
+def schedules() -> None:
     """Manage stored schedules, and list them with the periodic tasks.
 
     Without a command, list them.
     """
-    _list_by_default(ctx)
-
-
-def _list_by_default(ctx: click.Context) -> None:
-    assert isinstance(ctx.command, LazyGroup)
-    if ctx.invoked_subcommand is None and (command := ctx.command.get_command(ctx, "list")):
-        with command.make_context("list", [], parent=ctx) as child:  # ctx.invoke would skip option callbacks
-            command.invoke(child)
 
 
 @click.group(

@@ -51,6 +51,8 @@ class BulkRequest:
         """Return True for a selection by filter and False for one by ID. Raises CommandError for both or neither."""
         names = (*_FILTER_PARAMS, "archived", *_EXECUTION_PARAMS)
         present = [name for name in names if _is_set(self.options.get(name))]
+        if click.get_current_context().get_parameter_source("scope") is not click.core.ParameterSource.COMMANDLINE:
+            present = [name for name in present if name != "scope"]  # the app's scope only narrows a selection
         if job_ids and present:
             raise CommandError(f"pass job IDs or {filters.flag_of(present[0])}, not both")
         if not job_ids and not any(name in _FILTER_PARAMS for name in present):

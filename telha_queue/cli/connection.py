@@ -8,19 +8,20 @@ import re
 import shlex
 import sys
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, ExitStack, contextmanager
 from typing import TYPE_CHECKING, Any, Literal
 
 import click
 
-from telha_queue._internal.postgres_url import is_postgres_url
+from telha_queue._internal.postgres_url import is_postgres_url, redact
 from telha_queue._internal.text import environment_value, unquote
 from telha_queue.cli import exits
 from telha_queue.cli.exits import CommandError
 from telha_queue.errors import CorruptionError, InvalidPath, ServerUnreachable, Unauthenticated, UnsupportedVersion
 
 if TYPE_CHECKING:
+    from telha_queue.config import QueueConfig
     from telha_queue.queue import Queue
 
 PATH_VARIABLE = "TELHA_QUEUE_PATH"
@@ -29,6 +30,7 @@ TOKEN_VARIABLE = "TELHA_TOKEN"
 TLS_CA_VARIABLE = "TELHA_TLS_CA"
 SERVER_KEY = "telha_queue.cli.server"  # holds the --server value in click's Context.meta
 CLOCK_KEY = "telha_queue.cli.clock"  # likewise, the clock of a queue on PostgreSQL
+LOCATION_KEY = "telha_queue.cli.location"  # likewise, the Location of the app, if it selects the queue
 
 _SOCKET_NAME = "telha.sock"  # the server's default socket, in the queue directory
 SERVER_TIMEOUT_SECS = 5.0  # short, so that interactive commands fail quickly
@@ -53,6 +55,36 @@ def settings_queue(path: str | None, *, create: bool) -> AbstractContextManager[
 def worker_queue(path: str | None, *, create: bool = False) -> AbstractContextManager[Queue]:
     """Open the queue for a worker, waiting without a time limit for a configured server."""
     return _open(path, create, "worker")
+
+
+def open_and_log(address: str, is_directory: bool, create: bool, opener: Callable[[bool], Queue]) -> Queue:
+    """Open a worker's queue with `opener(create)`, and log where it is and whether it is new."""
+    if is_postgres_url(address):
+        try:
+            queue, is_new = opener(False), False
+        except InvalidPath:
+            if not create:
+                raise
+            queue, is_new = opener(True), True
+        address = redact(address)
+    else:
+        is_new = is_directory and _is_missing_or_empty(address)
+        queue = opener(create)
+    place = os.path.abspath(address) if is_directory else address
+    logging.getLogger("telha_queue.cli").info("%s queue at %s", "created a new" if is_new else "using the", place)
+    return queue
+
+
+def app_config() -> QueueConfig | None:
+    """Return the `config` of the app that selects the queue, if there is one."""
+    location = click.get_current_context().meta.get(LOCATION_KEY)
+    return location.config if location else None
+
+
+def has_queue_flag() -> bool:
+    """Return whether --path or --server was passed on the command line."""
+    sources = map(click.get_current_context().get_parameter_source, ("path", "server"))
+    return click.core.ParameterSource.COMMANDLINE in sources
 
 
 @contextmanager
@@ -95,7 +127,7 @@ def _open_database(url: str, create: bool, use: str) -> Queue:
     options: dict[str, Any] = {"patience_secs": SERVER_TIMEOUT_SECS} if use == "brief" else {}
     while True:
         try:
-            return connect(url, create=create, **options)
+            return connect(url, config=app_config(), create=create, **options)
         except ServerUnreachable as error:
             if use != "worker":
                 raise
@@ -204,10 +236,12 @@ def server_at(directory: str) -> str | None:
 
 def require_path(path: str | None) -> str:
     """Return `path`, or raise CommandError if none was configured."""
-    if not path and environment_value(SERVER_VARIABLE):  # only commands that cannot use a server get here
+    if not path and LOCATION_KEY in click.get_current_context().meta:  # only commands that cannot use a server get here
+        raise directory_required("an app that uses a server")
+    if not path and environment_value(SERVER_VARIABLE):
         raise directory_required(SERVER_VARIABLE)
     if not path:
-        raise CommandError(f"no queue specified; pass --path DIR or set {PATH_VARIABLE}")
+        raise CommandError(f"no queue specified; pass --path DIR or set {PATH_VARIABLE}, or pass --app MODULE:NAME")
     return path
 
 
@@ -225,9 +259,11 @@ def configured_tls() -> str | bool:
 def _connect(server: str) -> Queue:
     from telha_queue import connect
 
-    token = environment_value(TOKEN_VARIABLE)
+    token, tls = environment_value(TOKEN_VARIABLE), configured_tls()
+    if location := click.get_current_context().meta.get(LOCATION_KEY):
+        token, tls = location.token or token, location.tls or tls
     try:
-        return connect(server, token=token, tls=configured_tls(), patience_secs=SERVER_TIMEOUT_SECS)
+        return connect(server, token=token, tls=tls, patience_secs=SERVER_TIMEOUT_SECS)
     except Unauthenticated as error:
         message = f"{error}; check {TOKEN_VARIABLE}"
         if not token:
@@ -258,6 +294,8 @@ def _path_hint(path: str) -> str:
             return f"; run: mkdir -p {shlex.quote(parent)}"
     elif "create" in ctx.params and _is_missing_or_empty(path):
         return "; pass --create to create the queue"
+    if LOCATION_KEY in ctx.meta:
+        return "; the path is from the app"
     from_environment = ctx.get_parameter_source("path") is click.core.ParameterSource.ENVIRONMENT
     return f"; the path is from {PATH_VARIABLE if from_environment else 'the command line'}"
 

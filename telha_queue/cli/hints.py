@@ -12,11 +12,11 @@ from telha_queue.cli.connection import SERVER_KEY
 from telha_queue.render.scopes import label
 from telha_queue.scope import Scope
 
-_QUEUE_PARAMS = ("path", "server")
+_QUEUE_PARAMS = ("path", "server", "app")
 
 
 def command_hint(*args: object) -> str:
-    """Return a `telha` command line that repeats the current --path or --server option."""
+    """Return a `telha` command line that repeats the current --path, --server and --app options."""
     return shlex.join(["telha", *map(str, args), *_explicit_options(lambda name: name in _QUEUE_PARAMS)])
 
 

@@ -142,7 +142,7 @@ def enqueue(
         from telha_queue.cli.importing import import_jobs
 
         for name in explicit:
-            if name not in (*_IMPORT_PARAMS, *_IMPORT_DEFAULTS, "path", "as_json", "create"):
+            if name not in (*_IMPORT_PARAMS, *_IMPORT_DEFAULTS, "path", "app", "as_json", "create"):
                 raise exits.CommandError(f"{flag_of(name)} cannot be used with --jsonl; set the field in each line")
         defaults = {name: ctx.params[name] for name in _IMPORT_DEFAULTS if ctx.params[name] is not None}
         import_jobs(

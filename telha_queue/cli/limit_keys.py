@@ -12,7 +12,7 @@ from telha_queue.cli import arguments, tables
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.hints import command_hint
 from telha_queue.cli.limits import named_limit, override_table, require_rule, rule_options
-from telha_queue.cli.options import Command, limit_option, queue_options
+from telha_queue.cli.options import Command, ExplicitScope, limit_option, queue_options
 from telha_queue.limits import Limit, LimitOverride
 from telha_queue.render import limits, overrides, scopes
 from telha_queue.render.text import duration, printable
@@ -23,7 +23,13 @@ def _key_options(command: Command) -> Command:
     """Add the queue options, the argument NAME and the options that name a key."""
     options = (
         click.argument("name"),
-        click.option("--scope", metavar="SCOPE", type=arguments.scope, help="The key of a limit by scope or by group."),
+        click.option(
+            "--scope",
+            cls=ExplicitScope,
+            metavar="SCOPE",
+            type=arguments.scope,
+            help="The key of a limit by scope or by group.",
+        ),
         click.option("--group", metavar="GROUP", help="With --scope: the key of a limit by group."),
         click.option("--kind", metavar="KIND", help="The key of a limit by kind."),
     )

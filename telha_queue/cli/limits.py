@@ -12,7 +12,7 @@ import click
 from telha_queue.cli import arguments, exits, tables
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.hints import command_hint
-from telha_queue.cli.options import Command, create_option, integer_option, queue_options
+from telha_queue.cli.options import Command, ExplicitScope, create_option, integer_option, queue_options
 from telha_queue.errors import UnsupportedByEngine
 from telha_queue.job import Exact
 from telha_queue.limits import LIMIT_KEYS, MAX_LIMIT_JOBS, MAX_WEIGHT, Limit, LimitOverride, LimitUsage
@@ -127,7 +127,7 @@ def override_table(entries: Iterable[tuple[Limit, LimitOverride]]) -> tables.Tab
 @click.command("set")
 @queue_options
 @click.argument("name")
-@click.option("--scope", metavar="SCOPE", type=arguments.scope, help="Match only this scope.")
+@click.option("--scope", cls=ExplicitScope, metavar="SCOPE", type=arguments.scope, help="Match only this scope.")
 @click.option("--kind", "prefixes", multiple=True, metavar="PREFIX", help="Match kinds with this prefix; repeatable.")
 @click.option("--exact-kind", "exact_kinds", multiple=True, metavar="KIND", help="Match this kind; repeatable.")
 @click.option(

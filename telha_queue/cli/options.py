@@ -2,17 +2,19 @@
 
 from __future__ import annotations
 
+import functools
 import getpass
 import io
 import sys
 from collections.abc import Callable
-from typing import Any, TypeVar
+from typing import Any, TypeVar, cast
 
 import click
 
 from telha_queue._internal.postgres_url import is_postgres_url
 from telha_queue._internal.text import environment_value
 from telha_queue.cli import arguments
+from telha_queue.cli.app_setting import APP_VARIABLE, adopt_app
 from telha_queue.cli.connection import PATH_VARIABLE, SERVER_KEY, SERVER_VARIABLE, directory_required
 
 Command = TypeVar("Command", bound=Callable[..., Any])
@@ -28,6 +30,10 @@ class EnvironmentOption(click.Option):
     def resolve_envvar_value(self, ctx: click.Context) -> str | None:
         """Return the variable's value, or None if it is unset or empty."""
         return environment_value(str(self.envvar))
+
+
+class ExplicitScope(click.Option):
+    """A --scope that does not default to the app's."""
 
 
 def _save_group_value(ctx: click.Context, param: click.Parameter, value: Any) -> None:
@@ -75,7 +81,15 @@ path_option = click.option(
     callback=_inherit,
     help=f"Queue directory (or ${PATH_VARIABLE}).",
 )
-server_option = click.option(
+_app_option = click.option(
+    "--app",
+    metavar="MODULE[:NAME]",
+    cls=EnvironmentOption,
+    envvar=APP_VARIABLE,
+    callback=_inherit,
+    help=f"The App to use (or ${APP_VARIABLE}, or app under [tool.telha] in pyproject.toml).",
+)
+_server_option = click.option(
     "--server",
     metavar="ADDRESS",
     cls=EnvironmentOption,
@@ -84,7 +98,7 @@ server_option = click.option(
     expose_value=False,  # open_queue() reads it from the context
     help=f"Server to use instead of a directory: unix:PATH, HOST:PORT or postgresql://... (or ${SERVER_VARIABLE}).",
 )
-database_option = click.option(
+_database_option = click.option(
     "--server",
     metavar="URL",
     cls=EnvironmentOption,
@@ -120,8 +134,45 @@ def limit_option(*names: str, default: int | None = None, help: str) -> Callable
     )
 
 
+def _with_app(command: Command) -> Command:
+    """Add --app, which supplies the queue and the default of a --scope that the command already has."""
+    options = getattr(command, "__click_params__", ())
+    scope = next((each for each in options if "--scope" in each.opts and not isinstance(each, ExplicitScope)), None)
+
+    @functools.wraps(command)
+    def run(**_: Any) -> Any:
+        ctx = click.get_current_context()
+        app, params = adopt_app(ctx), ctx.params
+        if scope and ctx.get_parameter_source(scope.name) is click.core.ParameterSource.COMMANDLINE:
+            if params.get("any_scope"):
+                raise click.UsageError("pass --scope or --all-scopes, not both")
+        elif scope and app and app.scope and not params.get("any_scope"):
+            params[scope.name] = app.scope
+        return command(**{name: value for name, value in params.items() if name not in ("app", "any_scope")})
+
+    if scope and not isinstance(scope.default, str):
+        click.option("--all-scopes", "any_scope", is_flag=True, help="Do not default to the app's scope.")(run)
+    return cast("Command", _app_option(run))
+
+
+def server_option(command: Command) -> Command:
+    """Add --server and --app."""
+    return _server_option(_with_app(command))
+
+
+def database_option(command: Command) -> Command:
+    """Add --app, and a --server that accepts only a PostgreSQL URL."""
+    return _database_option(_with_app(command))
+
+
+def target_options(command: Command) -> Command:
+    """Add --path, --server, --app and the argument that replaces it, to a command that runs tasks."""
+    target = click.argument("target", metavar="[MODULE[:NAME]]", required=False)
+    return path_option(_server_option(_app_option(target(command))))
+
+
 def queue_options(command: Command) -> Command:
-    """Add --path, --server and --json."""
+    """Add --path, --server, --app and --json."""
     return path_option(server_option(json_option(command)))
 
 
@@ -136,9 +187,10 @@ def storage_options(command: Command) -> Command:
 
 
 def group_options(group: Command) -> Command:
-    """Accept --path, --server and --json before the command name, as in `telha --path DIR jobs list`."""
+    """Accept --path, --server, --app and --json before the command name, as in `telha --path DIR jobs list`."""
     attributes: dict[str, Any] = {"callback": _save_group_value, "expose_value": False, "hidden": True}
     group = click.option("--path", type=arguments.path, **attributes)(group)
+    group = click.option("--app", **attributes)(group)
     group = click.option("--server", **attributes)(group)
     return click.option("--json", "as_json", is_flag=True, **attributes)(group)
 

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 import click
 
 from telha_queue.cli import arguments
-from telha_queue.cli.connection import database_url, explain_open_errors, open_queue, require_path, server_at
+from telha_queue.cli.connection import app_config, database_url, explain_open_errors, open_queue, require_path, server_at
 from telha_queue.cli.exits import LOCKED, CommandError, code_of, print_error
 from telha_queue.cli.options import configure_logging, create_option, log_option, storage_option
 from telha_queue.errors import InvalidPath, StoreLocked
@@ -102,7 +102,7 @@ def _open(path: str, create: bool) -> Queue:
         with explain_open_errors(path):
             from telha_queue.shared.owner import take_over
 
-            return take_over(path, create=create)
+            return take_over(path, app_config(), create=create)
     except StoreLocked as error:
         from telha_queue.cli.sharing import is_shared
 

@@ -10,7 +10,7 @@ import click
 from telha_queue.cli import arguments, tables
 from telha_queue.cli.connection import database_url, open_queue, require_path
 from telha_queue.cli.exits import REJECTED, CommandError
-from telha_queue.cli.options import storage_option, storage_options
+from telha_queue.cli.options import ExplicitScope, storage_option, storage_options
 from telha_queue.errors import InvalidArgument
 from telha_queue.render.text import timestamp
 from telha_queue.server.access import Permission
@@ -25,7 +25,13 @@ if TYPE_CHECKING:
 @storage_options
 @click.argument("name")
 @click.option(
-    "--scope", "scopes", metavar="SCOPE", type=arguments.scope, multiple=True, help="Scope to grant; repeatable."
+    "--scope",
+    "scopes",
+    cls=ExplicitScope,
+    metavar="SCOPE",
+    type=arguments.scope,
+    multiple=True,
+    help="Scope to grant; repeatable.",
 )
 @click.option("--all-scopes", is_flag=True, help="Grant every scope, including system; for workers and operators.")
 @click.option(

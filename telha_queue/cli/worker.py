@@ -12,7 +12,8 @@ from typing import TYPE_CHECKING, Any
 import click
 
 from telha_queue.cli import arguments
-from telha_queue.cli.connection import worker_queue
+from telha_queue.cli.app_setting import require_target
+from telha_queue.cli.connection import open_and_log, require_path, required_server, worker_queue
 from telha_queue.cli.exits import LOCKED, CommandError
 from telha_queue.cli.options import (
     Command,
@@ -20,10 +21,9 @@ from telha_queue.cli.options import (
     configure_logging,
     create_option,
     log_option,
-    path_option,
-    server_option,
+    target_options,
 )
-from telha_queue.cli.worker_imports import import_reference, import_target
+from telha_queue.cli.worker_imports import import_reference
 from telha_queue.config import ENV_PREFIX, QueueConfig
 from telha_queue.errors import ConfigError, StoreLocked
 
@@ -142,8 +142,7 @@ def _worker_arguments(options: Mapping[str, Any], module_name: str) -> dict[str,
 
 
 @click.command()
-@path_option
-@server_option
+@target_options
 @create_option
 @click.option("--scope", metavar="SCOPE", type=arguments.scope, help="Lease only jobs in this scope.")
 @click.option("--processes", type=int, metavar="N", help="Run N worker processes, and restart any that exit.")
@@ -183,7 +182,6 @@ def _worker_arguments(options: Mapping[str, Any], module_name: str) -> dict[str,
 )
 @_policy_options
 @log_option
-@click.argument("target", metavar="MODULE[:NAME]")
 def worker(
     path: str | None,
     create: bool,
@@ -192,7 +190,7 @@ def worker(
     wait_for_limits: bool,
     max_tasks: int | None,
     log_format: str,
-    target: str,
+    target: str | None,
     **options: Any,
 ) -> None:
     """Run the tasks of a module until SIGTERM, SIGHUP or Ctrl-C.
@@ -207,6 +205,7 @@ def worker(
     from telha_queue.worker.logs import enable_loggers
     from telha_queue.worker.processes.supervisor_link import SupervisorLink, current_link
 
+    found = require_target(target, options.pop("app"))
     configure_logging(log_format)
     QueueConfig.from_env()  # reject misspelled variables, which connecting to a server would not check
     if max_tasks is not None and max_tasks < 1:
@@ -219,12 +218,11 @@ def worker(
     if processes is not None and link is None:
         raise click.exceptions.Exit(_supervise(processes))
     current_link.set(link)
-    source = import_target(target)
-    settings = _worker_arguments(options, target.partition(":")[0])
+    app, source = found.load()
+    settings = _worker_arguments(options, found.name.partition(":")[0])
     enable_loggers()
     with ExitStack() as stack:
-        app, source = _split_app(source)
-        queue = _open(stack, app, path, create, target)
+        queue = _open(stack, app, path, create, found.name)
         instance = _build_worker(queue, app, source, settings, _explicit_flags(options))
         current_link.set(None)
         if link is None:
@@ -259,24 +257,17 @@ def _run_supervised(instance: Worker, link: SupervisorLink) -> int:
     return code
 
 
-def _split_app(source: object) -> tuple[App | None, object]:
-    """Return the target's App, if any, and what else it has."""
-    from telha_queue.app import App, BoundTask
-
-    members = source if isinstance(source, (list, tuple)) else [source]
-    if bound := [member for member in members if isinstance(member, BoundTask)]:
-        raise CommandError(f"task {bound[0].kind} belongs to an App; name the App, as in tasks:app")
-    app = next((member for member in members if isinstance(member, App)), None)
-    return app, source if app is None else [member for member in members if member is not app]
-
-
 def _open(stack: ExitStack, app: App | None, path: str | None, create: bool, target: str) -> Queue:
-    from telha_queue.cli.worker_app import open_app_queue
+    from telha_queue.cli.worker_app import app_location, open_app_queue
 
     try:
         if app is not None:
-            return open_app_queue(stack, app, path, create)
-        return stack.enter_context(worker_queue(path, create=create))
+            return open_app_queue(stack, app, *app_location(app, path, create))
+        server = required_server(path)
+        address = server or require_path(path)
+        return open_and_log(
+            address, not server, create, lambda new: stack.enter_context(worker_queue(path, create=new))
+        )
     except StoreLocked as error:
         if error.pid != os.getpid():
             raise

@@ -1,4 +1,4 @@
-"""Opens the queue of an `App` for `telha worker`."""
+"""Opens the queue of an `App` for `telha worker` and `telha dev`."""
 
 from __future__ import annotations
 
@@ -8,8 +8,6 @@ import time
 from contextlib import ExitStack
 from dataclasses import replace
 from pathlib import Path
-
-import click
 
 from telha_queue._internal.postgres_url import is_postgres_url
 from telha_queue._internal.text import environment_value
@@ -24,13 +22,13 @@ from telha_queue.queue import Queue
 log = logging.getLogger("telha_queue.cli")
 
 
-def open_app_queue(stack: ExitStack, app: App, path: str | None, create: bool) -> Queue:
-    """Open the queue that --path or --server names, or else the app's, and make the app's handlers use it.
+def app_location(app: App, path: str | None, create: bool) -> tuple[Location, bool]:
+    """Return the queue that --path or --server names, or else the app's, and whether it may be created.
 
     The variables of those flags do not apply, because the processes that enqueue through the app ignore them too.
     """
-    context, location = click.get_current_context(), app._source.location
-    if click.core.ParameterSource.COMMANDLINE in map(context.get_parameter_source, ("path", "server")):
+    location = app._source.location
+    if connection.has_queue_flag():
         location = _flag_location(path, location.config)
     else:
         create = True
@@ -42,7 +40,12 @@ def open_app_queue(stack: ExitStack, app: App, path: str | None, create: bool) -
     if location.is_server:
         token = location.token or environment_value(TOKEN_VARIABLE)
         location = replace(location, token=token, tls=location.tls or connection.configured_tls())
-    queue = _open(stack, location, create)
+    return location, create
+
+
+def open_app_queue(stack: ExitStack, app: App, location: Location, create: bool) -> Queue:
+    """Open a queue, and make the app's handlers use it."""
+    queue = open_location(stack, location, create)
     app._source.relocate(location, queue)
     stack.callback(app.close)
     return queue
@@ -55,8 +58,14 @@ def _flag_location(path: str | None, config: QueueConfig | None) -> Location:
     return Location.parse(Path(connection.require_path(path)), None, False, config)
 
 
-def _open(stack: ExitStack, location: Location, create: bool) -> Queue:
-    """Open the queue, waiting for a server or a database without a time limit."""
+def open_location(stack: ExitStack, location: Location, create: bool, *, waits: bool = True) -> Queue:
+    """Open and log the queue. With `waits`, wait for a server or a database without a time limit."""
+    return connection.open_and_log(
+        location.address, location.is_directory, create, lambda create: _open(stack, location, create, waits)
+    )
+
+
+def _open(stack: ExitStack, location: Location, create: bool, waits: bool) -> Queue:
     if location.is_directory:
         with connection.explain_open_errors(location.address):
             if location.config is None:
@@ -67,7 +76,8 @@ def _open(stack: ExitStack, location: Location, create: bool) -> Queue:
         try:
             return location.open(create=create)
         except ServerUnreachable as error:
-            if location.is_server and time.monotonic() < deadline:  # it gives up early if waiting cannot help
+            # The client gives up early if waiting cannot help.
+            if not waits or (location.is_server and time.monotonic() < deadline):
                 raise
             log.warning("waiting for the queue: %s", error)
             time.sleep(1)

@@ -1,4 +1,4 @@
-"""Imports the application's objects that `telha worker` is given by name."""
+"""Imports the application's objects that a command is given by name."""
 
 from __future__ import annotations
 
@@ -9,9 +9,13 @@ from contextlib import suppress
 from importlib import import_module
 from traceback import extract_tb
 from types import ModuleType
+from typing import TYPE_CHECKING
 
 from telha_queue.cli.exits import CommandError, code_of
 from telha_queue.errors import JobError
+
+if TYPE_CHECKING:
+    from telha_queue.app import App
 
 
 def import_target(target: str) -> object:
@@ -29,6 +33,17 @@ def import_target(target: str) -> object:
     if len(apps := [name for value, name in found.items() if isinstance(value, App)]) > 1:
         raise CommandError(f"module {module_name} has {len(apps)} apps; name one, as in {module_name}:{apps[0]}")
     return list(found)
+
+
+def split_app(source: object) -> tuple[App | None, object]:
+    """Return the target's App, if any, and what else it has."""
+    from telha_queue.app import App, BoundTask
+
+    members = source if isinstance(source, (list, tuple)) else [source]
+    if bound := [member for member in members if isinstance(member, BoundTask)]:
+        raise CommandError(f"task {bound[0].kind} belongs to an App; name the App, as in tasks:app")
+    app = next((member for member in members if isinstance(member, App)), None)
+    return app, source if app is None else [member for member in members if member is not app]
 
 
 def import_reference(reference: str, default_module: str) -> tuple[str, object]:

@@ -14,7 +14,7 @@ import click
 from telha_queue.cli import arguments, exits, tables
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.hints import command_hint
-from telha_queue.cli.options import queue_options
+from telha_queue.cli.options import ExplicitScope, queue_options
 from telha_queue.errors import PermissionDenied
 from telha_queue.render import describe, scopes, workflows
 from telha_queue.render.text import duration, size, timestamp
@@ -126,7 +126,11 @@ def _summary(value: workflows.Value) -> str:
 @click.argument("name")
 @click.argument("text", metavar="[VALUE]", default="true")
 @click.option(
-    "--scope", metavar="SCOPE", type=arguments.scope, help="The workflow's scope, for a token that may not read jobs."
+    "--scope",
+    cls=ExplicitScope,
+    metavar="SCOPE",
+    type=arguments.scope,
+    help="The workflow's scope, for a token that may not read jobs.",
 )
 @click.option("--idempotency-key", metavar="KEY", help="Send nothing if a job in the scope has this key.")
 def signal(

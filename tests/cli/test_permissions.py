@@ -77,7 +77,7 @@ READ_ONLY = {
 }
 SCHEDULE_CHANGES = {f"schedules {name}" for name in ("add", "edit", "pause", "resume", "run", "remove")}
 """These need several permissions, which tests/schedules/test_permissions.py checks."""
-LONG_RUNNING = {"worker", "mcp"}
+LONG_RUNNING = {"dev", "worker", "mcp"}
 CHECKS = {"doctor"}
 """Its exit code reports findings. Its own tests cover tokens with few rights."""
 

@@ -175,6 +175,7 @@ def test_top_shows_worker_once_started(
     assert result.exit_code == 4  # type: ignore[attr-defined]
     assert result.stderr.startswith(f"telha: no worker answers at {address}: ")  # type: ignore[attr-defined]
     process = telha_process("worker", "--create", "--health", address, f"{module}:tasks")
+    assert "created a new queue" in process.stderr.readline()  # type: ignore[attr-defined]
     assert "works on other" in process.stderr.readline()  # type: ignore[attr-defined]
     output = telha("top", "--once", address).stdout  # type: ignore[attr-defined]
     for word in ("ready", "healthy", "general", "other"):

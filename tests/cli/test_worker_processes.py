@@ -189,7 +189,7 @@ def test_startup_error_is_reported_once(queue, start, source, args, code, messag
     Path("app.py").write_text(source)
     job = queue.enqueue(ACME, "hold")
     process = start(*args, "app").process
-    [line] = process.communicate(timeout=60)[1].splitlines()
+    [line] = [line for line in process.communicate(timeout=60)[1].splitlines() if "using the queue at" not in line]
     assert (process.returncode, message in line) == (code, True), line
     assert queue.get(ACME, job.job_id) == job
 

@@ -18,6 +18,7 @@ from telha_queue.worker.slots import Load
 
 MAX_LIST_ITEMS = 100
 """Limit on each list in the status: running jobs (oldest first), scopes (busiest first) and pauses."""
+_STATUS_SECS = 10
 
 
 class WorkerView(Protocol):
@@ -46,18 +47,24 @@ class WorkerView(Protocol):
 
 
 class StatusLine:
-    """A one-line summary on stderr, redrawn in place. Does nothing unless stderr is a terminal."""
+    """Prints a one-line summary when it changes, if stderr is a terminal.
+
+    It never redraws a line, because handlers and their child processes write to the same terminal.
+    """
+
+    is_enabled = True
 
     def __init__(self, worker: WorkerView) -> None:
         self._worker = worker
-        self._width = 0
+        self._text = ""
+        self._due = time.monotonic() + _STATUS_SECS
         try:
-            self.is_shown = sys.stderr.isatty()
+            self.is_shown = self.is_enabled and sys.stderr.isatty()
         except (AttributeError, ValueError):  # a daemon's stderr may be None or closed
             self.is_shown = False
 
     def refresh(self) -> None:
-        if not self.is_shown:
+        if not self.is_shown or time.monotonic() < self._due:
             return
         counters, load = self._worker.counters, self._worker.load().values()
         used, permits = sum(share.used for share in load), sum(share.permits for share in load)
@@ -67,12 +74,12 @@ class StatusLine:
                 text += f", {count:,} {ending}"
         if self._worker.store_error is not None:
             text += ", storage error"
-        _write(f"\r{text.ljust(self._width)}")
-        self._width = len(text)
+        if text != self._text:
+            _write(f"\n{text}\n" if used else f"{text}\n")  # a running handler may be in the middle of a line
+            self._text, self._due = text, time.monotonic() + _STATUS_SECS
 
     def close(self) -> None:
-        if self._width:
-            _write("\n")
+        self.is_shown = False
 
 
 def _write(text: str) -> None:

@@ -1,0 +1,93 @@
+"""Finds the application that --app, TELHA_APP or pyproject.toml names, and makes its queue the command's."""
+
+from __future__ import annotations
+
+import os
+import sys
+from contextlib import chdir, nullcontext, redirect_stdout
+from pathlib import Path
+from typing import TYPE_CHECKING, NamedTuple
+
+import click
+from click.core import ParameterSource
+
+from telha_queue._internal.text import environment_value
+from telha_queue.cli.connection import LOCATION_KEY, PATH_VARIABLE, SERVER_KEY, SERVER_VARIABLE, has_queue_flag
+from telha_queue.cli.exits import CommandError
+
+if TYPE_CHECKING:
+    from telha_queue.app import App
+
+APP_VARIABLE = "TELHA_APP"
+
+
+class Target(NamedTuple):
+    """A MODULE[:NAME], and the directory of the pyproject.toml that names it, if one does."""
+
+    name: str
+    root: Path | None = None
+
+    def load(self) -> tuple[App | None, object]:
+        """Import the target, resolving relative paths from `root`. Returns its App, if any, and what else it has."""
+        from telha_queue.cli.worker_imports import import_target, split_app
+
+        with chdir(self.root) if self.root else nullcontext():
+            return split_app(import_target(self.name))
+
+    def load_app(self) -> tuple[App, object]:
+        """Like `load`, but raise CommandError if there is no App."""
+        app, rest = self.load()
+        if app is None:
+            raise CommandError(f"{self.name} is not an App; name one, as in tasks:app")
+        return app, rest
+
+
+def require_target(argument: str | None, app: str | None) -> Target:
+    """Return what `telha worker` or `telha dev` runs, given its argument and the value of --app."""
+    is_flag = click.get_current_context().get_parameter_source("app") is ParameterSource.COMMANDLINE
+    if is_flag and argument not in (None, app):
+        raise CommandError(f"pass {argument} or --app {app}, not both")
+    if (name := app if argument is None else argument) is not None:
+        return Target(name)
+    if (target := _project_target()) is None:
+        raise CommandError(f"no tasks specified; pass MODULE[:NAME], such as tasks:app, or set {APP_VARIABLE}")
+    return target
+
+
+def adopt_app(ctx: click.Context) -> App | None:
+    """Import the app, unless a setting that outranks it names a queue, and put its queue in the context."""
+    params = ctx.params
+    has_queue = has_queue_flag() or params.get("directory") or params.get("locations", ())[1:]  # fsck, snapshot
+    if has_queue and ctx.get_parameter_source("app") is not ParameterSource.COMMANDLINE:
+        return None
+    if not params["app"] and any(map(environment_value, (PATH_VARIABLE, SERVER_VARIABLE))):
+        return None
+    if (target := Target(params["app"]) if params["app"] else _project_target()) is None:
+        return None
+    with redirect_stdout(sys.stderr):  # the command's output may be parsed
+        app, _ = target.load_app()
+    app.close()  # if the module opened the queue, a command that needs it exclusively would fail
+    if not has_queue:
+        location = ctx.meta[LOCATION_KEY] = app._source.location
+        ctx.meta[SERVER_KEY] = None if location.is_directory else location.address
+        if "path" in params:
+            params["path"] = location.address if location.is_directory else None
+    return app
+
+
+def _project_target() -> Target | None:
+    """Read `app` under [tool.telha] in the nearest pyproject.toml."""
+    import tomllib
+
+    try:
+        file = next(filter(os.path.isfile, (each / "pyproject.toml" for each in (Path.cwd(), *Path.cwd().parents))))
+        name = tomllib.loads(file.read_text("utf-8-sig"))["tool"]["telha"]["app"]
+    except (StopIteration, FileNotFoundError, KeyError):
+        return None
+    except (OSError, ValueError, TypeError) as error:
+        raise CommandError(f"cannot read [tool.telha] in {file}: {error}") from None
+    if not isinstance(name, str):
+        raise CommandError(f'tool.telha.app in {file} must be a string such as "tasks:app", not {name!r}')
+    if file.lstat().st_uid not in (0, os.geteuid()):  # anyone can leave one in /tmp
+        raise CommandError(f"{file} belongs to another user; to import its app, pass --app {name}")
+    return Target(name, file.parent)

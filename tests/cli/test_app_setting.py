@@ -1,0 +1,79 @@
+"""Commands that take their queue and scope from an App."""
+
+from __future__ import annotations
+
+import json
+import sys
+from pathlib import Path
+
+import pytest
+
+from telha_queue import Queue
+from telha_queue.server import Server, ServerSettings
+from telha_queue.server.access import Permission
+from telha_queue.server.tokens import Tokens
+from tests.cli.conftest import ACME
+from tests.polling import TIMEOUT_SECS
+
+MODULE = "from telha_queue import App\nprint('noise')\napp = App({}, scope='acme')\napp.task('x')(lambda: 0)"
+
+
+@pytest.fixture
+def run(telha, tmp_path: Path, monkeypatch):
+    (tmp_path / "shop.py").write_text(MODULE.format("'queue'"))
+    (tmp_path / "pyproject.toml").write_text("[tool.telha]\napp = 'shop:app'")
+    monkeypatch.delenv("TELHA_QUEUE_PATH")
+    monkeypatch.setattr(sys, "path", [*sys.path])
+    monkeypatch.chdir(tmp_path)
+    yield lambda words, **options: telha(*words.split(), **options)
+    sys.modules.pop("shop", None)
+
+
+def test_project_gives_queue_and_scope(run, path: Path, monkeypatch) -> None:
+    Path("sub").mkdir()
+    monkeypatch.chdir("sub")
+    job = json.loads(run("jobs enqueue x --create --json").stdout)
+    assert (job["scope_name"], path.exists()) == ("acme", True)
+    run("jobs enqueue x --scope globex")
+    assert "no jobs selected" in run("jobs cancel").stderr
+    assert run("jobs cancel --all").stdout == "1 cancelled\n"
+    assert run(f"jobs retry {job['job_id']}").exit_code == 0
+    assert run("jobs cancel --all --all-scopes").stdout == "2 cancelled\n"
+
+
+def test_precedence(run, monkeypatch) -> None:
+    monkeypatch.setenv("TELHA_QUEUE_PATH", "elsewhere")
+    assert "from TELHA_QUEUE_PATH" in run("stats").stderr
+    monkeypatch.setenv("TELHA_APP", "missing")
+    assert "module missing not found" in run("stats").stderr
+    assert "from the app" in run("--app shop stats").stderr
+    for words in "stats --path other", "fsck other", "snapshot other copy", "stats --app shop --path other":
+        assert "from the command line" in run(words).stderr
+
+
+def test_options_of_list_work_without_it(run) -> None:
+    run("schedules add nightly x --scope list --cron @daily --create")
+    assert "nightly" not in run("schedules").stdout
+    assert "nightly" in run("schedules --json --scope list").stdout
+    assert "Commands:" in run("schedules -h").stdout
+
+
+@pytest.mark.matrix
+def test_apps_token_is_used(run, path: Path) -> None:
+    with Queue.open(path) as queue, Server(queue, path, ServerSettings(http=None)):
+        token = Tokens(path).create("producer", [ACME], [Permission.READ, Permission.ENQUEUE])
+        Path("shop.py").write_text(MODULE.format(f"'unix:queue/telha.sock', token={token!r}"))
+        assert run("jobs enqueue x --app shop --jsonl -", stdin=b"{}").exit_code == 0
+        assert run("pause").exit_code == 1
+        assert "needs the queue directory" in run("info").stderr
+
+
+@pytest.mark.matrix
+@pytest.mark.parametrize("engine", ["directory", "postgres"])
+def test_worker_names_its_queue(run, telha_process, engine: str, request) -> None:
+    if engine == "postgres":
+        url = request.getfixturevalue("postgres_url").replace("schema=", "schema=new_")
+        Path("shop.py").write_text(MODULE.format(repr(url)))
+    for message in "created a new queue at", "using the queue at":
+        assert message in telha_process("worker", "--batch").communicate(timeout=TIMEOUT_SECS)[1]
+    assert run("stats").exit_code == 0
