@@ -133,6 +133,14 @@ class Flow(_BaseFlow):
         received = self.wait_any(name, [name], value_type, timeout_secs=timeout_secs)
         return None if received is None else received[1]
 
+    @overload
+    def wait_any(
+        self, name: str, signals: Sequence[str], value_type: Any = Any, *, timeout_secs: None = None
+    ) -> tuple[str, Any]: ...
+    @overload
+    def wait_any(
+        self, name: str, signals: Sequence[str], value_type: Any = Any, *, timeout_secs: float | None
+    ) -> tuple[str, Any] | None: ...
     def wait_any(
         self, name: str, signals: Sequence[str], value_type: Any = Any, *, timeout_secs: float | None = None
     ) -> tuple[str, Any] | None:
@@ -196,6 +204,14 @@ class AsyncFlow(_BaseFlow):
         received = await self.wait_any(name, [name], value_type, timeout_secs=timeout_secs)
         return None if received is None else received[1]
 
+    @overload
+    async def wait_any(
+        self, name: str, signals: Sequence[str], value_type: Any = Any, *, timeout_secs: None = None
+    ) -> tuple[str, Any]: ...
+    @overload
+    async def wait_any(
+        self, name: str, signals: Sequence[str], value_type: Any = Any, *, timeout_secs: float | None
+    ) -> tuple[str, Any] | None: ...
     async def wait_any(
         self, name: str, signals: Sequence[str], value_type: Any = Any, *, timeout_secs: float | None = None
     ) -> tuple[str, Any] | None:
