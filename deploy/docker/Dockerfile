@@ -13,7 +13,7 @@ RUN scripts/system-packages.sh bundled && scripts/build-rocksdb.sh
 
 FROM rocksdb AS build
 ARG EXTRAS=cli,metrics,postgres,server,typed,worker
-COPY pyproject.toml setup.py README.md LICENSE ./
+COPY pyproject.toml setup.py _telha_kombu.py README.md LICENSE ./
 COPY ext ext
 COPY telha_queue telha_queue
 RUN python -m venv /opt/telha && TELHA_ROCKSDB=bundled /opt/telha/bin/pip install --no-cache-dir ".[${EXTRAS}]"

@@ -81,7 +81,7 @@ def test_install_commands_use_a_clone() -> None:
         for path in PAGES
         for target in re.findall(r"pip install '?(?:\S+ @ )?([^\s'`]+)", path.read_text())
     }
-    assert (ROOT / "docs/guides/installation.md", ".[cli,typed]") in installs
+    assert (ROOT / "docs/guides/installation.md", ".") in installs
     extras = "|".join(re.findall(r"^(\w+) = \[", page("pyproject.toml"), re.MULTILINE))
     allowed = re.compile(
         rf"(\.|\./\S+\.tar\.gz|dist/\S+\.whl)(\[({extras})(,({extras}))*\])?|git\+file://localhost/\S+"

@@ -33,6 +33,8 @@ def require_importable(subject: str, module_name: str) -> None:
     spec = getattr(module, "__spec__", None)
     if module_name != "__main__":
         is_importable = module is None or spec is not None
+    elif getattr(sys, "frozen", False):  # the child runs the program as far as `freeze_support`
+        is_importable = True
     elif spec is not None:  # python -m; `multiprocessing` does not run the __main__.py of a package or zipapp again
         is_importable = spec.name.rpartition(".")[2] != "__main__"
     else:
