@@ -257,6 +257,7 @@ class App:
                 call_directly(declared, function)
             elif adapt is workflow_handler:
                 tolerate_removed_fields(declared)
+            self._source.quick_kinds.discard(chosen)  # a new definition may have other validators
             bound = self._declared[chosen] = classes[is_async_callable(function)](self._source, declared, function)
             return bound
 
