@@ -186,7 +186,10 @@ def command_facts(path, command):
         yield from (f"{path} {option.opts[0]} may be {choice}" for choice in choices)
     arguments = [each for each in command.params if isinstance(each, click.Argument)]
     for position, argument in enumerate(arguments):
-        yield f"{path} argument {position}{'...' * (argument.nargs < 0)}{' (required)' * argument.required}"
+        fact = f"{path} argument {position}{'...' * (argument.nargs < 0)}"
+        yield f"{fact} (required)"  # also true of an optional argument, for a program that always passes it
+        if not argument.required:
+            yield fact
     if isinstance(command, click.Group):
         context = click.Context(command)
         for name in command.list_commands(context):
