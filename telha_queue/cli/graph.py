@@ -18,7 +18,7 @@ from telha_queue.cli.options import integer_option, limit_option, queue_options
 from telha_queue.cli.tables import now_us
 from telha_queue.errors import JobNotFound
 from telha_queue.job import JobRecord, JobState
-from telha_queue.render import describe, scopes
+from telha_queue.render import describe, scopes, workflows
 from telha_queue.render.waiting import count_dead_dependencies
 
 if TYPE_CHECKING:
@@ -54,6 +54,11 @@ def graph(path: str | None, as_json: bool, id_text: str, depth: int, limit: int)
         below = list(islice(_branches(queue, job, _dependents, depth, limit, set()), _MAX_LINES))
         jobs = {node.job_id: node for node in (job, *(branch.job for branch in above + below)) if node is not None}
         dead = count_dead_dependencies(queue, jobs.values())
+        now = now_us()
+        notes = {
+            job_id: describe.status_note(node, now, dead.get(job_id, 0), workflows.listed_wait(queue, node, now))
+            for job_id, node in jobs.items()
+        }
         names = scopes.ScopeNames.of(queue)
     if as_json:
         edges = [(str(on), str(other.job_id)) for other in jobs.values() for on in other.depends_on if on in jobs]
@@ -61,19 +66,17 @@ def graph(path: str | None, as_json: bool, id_text: str, depth: int, limit: int)
         click.echo(json.dumps({"job_id": str(job.job_id), "jobs": documents, "edges": edges}))
         return
     flipped = [branch._replace(prefix=branch.prefix.replace("└", "┌")) for branch in reversed(above)]
-    now = now_us()
-    rows = [_row(branch, dead, now) for branch in (*flipped, Branch("", job.job_id, job), *below)]
+    rows = [_row(branch, notes) for branch in (*flipped, Branch("", job.job_id, job), *below)]
     tables.show(tables.Table(("ID", "STATE", "JOB"), rows, state=1))
 
 
-def _row(branch: Branch, dead: dict[UUID, int], now: int) -> tables.Row:
+def _row(branch: Branch, notes: dict[UUID, str]) -> tables.Row:
     if branch.job_id is None:
         return tables.Row(("", "", branch.prefix))
     if branch.job is None:
         return tables.Row((str(branch.job_id), "removed", branch.prefix.rstrip()))
     job = branch.job
-    parts = describe.status_note(job, now, dead.get(job.job_id, 0)), describe.error_line(job)
-    note = "; ".join(filter(None, parts))
+    note = "; ".join(filter(None, (notes[job.job_id], describe.error_line(job))))
     text = f"{branch.prefix}{job.kind}" + (f": {note}" if note else "")
     return tables.Row((str(job.job_id), describe.state_of(job), text))
 

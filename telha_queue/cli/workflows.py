@@ -29,17 +29,19 @@ _VALUE_CHARS = 60
 
 
 class WorkflowParts(NamedTuple):
-    """What `telha jobs show` adds for workflows. All are None for an ordinary job."""
+    """What `telha jobs show` adds for workflows. All are empty for an ordinary job."""
 
     parent_id: UUID | None
     status: workflows.WorkflowStatus | None
     children: workflows.Children | None
+    waits: dict[UUID, str]
+    """What each listed child waits for, if it is a workflow."""
 
     @classmethod
     def read(cls, queue: Queue, job: JobRecord, step: int | None, first_child: int) -> WorkflowParts:
         """Read the steps from number `step`, and its children. By default, the last steps and the open one's."""
         if step is None and job.idempotency_key is None and not workflows.has_rows(queue, job):
-            return cls(None, None, None)
+            return cls(None, None, None, {})
         from telha_queue.workflows import parent_id
         from telha_queue.workflows.status import read_children, read_status
 
@@ -50,7 +52,9 @@ class WorkflowParts(NamedTuple):
         if step is not None and status is not None:
             first = status.steps[0]
             children = read_children(queue, job, first.number, first_child) if first.type == "gather" else None
-        return cls(parent_id(job), status, children)
+        listed = children.rows[:_LISTED_CHILDREN] if children else []
+        waits = {row.job.job_id: workflows.listed_wait(queue, row.job, tables.now_us()) for row in listed if row.job}
+        return cls(parent_id(job), status, children, waits)
 
     def as_json(self, scope: Scope) -> dict[str, Any]:
         """Return the fields to add to the job's JSON."""
@@ -77,7 +81,7 @@ class WorkflowParts(NamedTuple):
             return []
         steps = [*map(_step_row, self.status.steps)]
         listed = self.children.rows if self.children else []
-        children = [_child_row(child, now_us) for child in listed[:_LISTED_CHILDREN]]
+        children = [_child_row(child, now_us, self.waits) for child in listed[:_LISTED_CHILDREN]]
         if len(listed) > _LISTED_CHILDREN:
             children.append(tables.Row((), f"and {len(listed) - _LISTED_CHILDREN} more, which --json lists"))
         signals = [tables.Row((name, timestamp(at), _summary(value))) for name, at, value in self.status.signals]
@@ -109,10 +113,10 @@ def _step_row(step: workflows.StepStatus) -> tables.Row:
     return tables.Row((str(step.number), step.type, step.name, step.state, took, detail), step.error or "")
 
 
-def _child_row(child: workflows.Child, now_us: int) -> tables.Row:
+def _child_row(child: workflows.Child, now_us: int, waits: dict[UUID, str]) -> tables.Row:
     if (job := child.job) is None:
         return tables.Row((str(child.position), "", child.state, ""))
-    note = "; ".join(filter(None, (describe.status_note(job, now_us), describe.error_line(job))))
+    note = "; ".join(filter(None, (describe.status_note(job, now_us, wait=waits[job.job_id]), describe.error_line(job))))
     return tables.Row((str(child.position), str(job.job_id), child.state, job.kind), note)
 
 

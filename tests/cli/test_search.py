@@ -187,3 +187,4 @@ def test_retrying_jobs_and_waiting_workflows(telha, open_queue, clock):
     for option, note in {"--retrying": "relay is down", "--signal=approved": "waits for signal approved"}.items():
         _, row = telha("jobs", "list", option).stdout.splitlines()
         assert note in row
+        assert note in telha("jobs", "graph", row.split()[0]).stdout
