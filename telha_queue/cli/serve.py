@@ -10,7 +10,14 @@ from typing import TYPE_CHECKING, Any
 import click
 
 from telha_queue.cli import arguments
-from telha_queue.cli.connection import app_config, database_url, explain_open_errors, open_queue, require_path, server_at
+from telha_queue.cli.connection import (
+    app_config,
+    database_url,
+    explain_open_errors,
+    open_queue,
+    require_path,
+    server_at,
+)
 from telha_queue.cli.exits import LOCKED, CommandError, code_of, print_error
 from telha_queue.cli.options import configure_logging, create_option, log_option, storage_option
 from telha_queue.errors import InvalidPath, StoreLocked

@@ -116,7 +116,8 @@ def _step_row(step: workflows.StepStatus) -> tables.Row:
 def _child_row(child: workflows.Child, now_us: int, waits: dict[UUID, str]) -> tables.Row:
     if (job := child.job) is None:
         return tables.Row((str(child.position), "", child.state, ""))
-    note = "; ".join(filter(None, (describe.status_note(job, now_us, wait=waits[job.job_id]), describe.error_line(job))))
+    status = describe.status_note(job, now_us, wait=waits[job.job_id])
+    note = "; ".join(filter(None, (status, describe.error_line(job))))
     return tables.Row((str(child.position), str(job.job_id), child.state, job.kind), note)
 
 
