@@ -1,22 +1,21 @@
 """Runs an `async def` handler that is hidden behind a plain decorator.
 
-Such a decorator usually returns the coroutine, but it may block, or run the coroutine itself. Only a call shows which,
-so it is never called on the event loop.
+Such a decorator usually returns the coroutine, but it may block, or run the coroutine itself. It is therefore
+never called on the event loop. One that may run the coroutine makes a sync handler, whose middleware shares its thread.
 """
 
 from __future__ import annotations
 
+import ast
 import asyncio
 import inspect
 from collections.abc import Callable
 from contextvars import copy_context
 from functools import update_wrapper
+from textwrap import dedent
 from typing import Any
 
 from telha_queue.worker.codecs.signatures import is_async_callable
-
-_RUNNERS = frozenset(("run", "run_until_complete", "run_coroutine_threadsafe", "async_to_sync"))
-"""A decorator that uses one of these names makes a sync handler, whose middleware must stay in its thread."""
 
 
 def awaiting(function: Callable[..., Any], *, is_process: bool = False) -> Callable[..., Any]:
@@ -39,4 +38,26 @@ def awaiting(function: Callable[..., Any], *, is_process: bool = False) -> Calla
 
 
 def _decides_mode(layer: Callable[..., Any]) -> bool:
-    return is_async_callable(layer) or (inspect.isfunction(layer) and not _RUNNERS.isdisjoint(layer.__code__.co_names))
+    return is_async_callable(layer) or not _passes_through(layer)
+
+
+def _passes_through(wrapper: Any) -> bool:
+    """Whether a wrapper's source shows that it only ever returns what the wrapped function returns."""
+    try:
+        nodes = list(ast.walk(ast.parse(dedent(inspect.getsource(wrapper.__code__)))))
+        closure = inspect.getclosurevars(wrapper).nonlocals
+    except (AttributeError, OSError, SyntaxError, TypeError, ValueError):
+        return False
+    if sum(isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef)) for node in nodes) != 1:
+        return False
+
+    def is_wrapped_call(value: ast.expr | None) -> bool:
+        return isinstance(value, ast.Call) and closure.get(ast.unparse(value.func)) is wrapper.__wrapped__
+
+    def is_its_result(value: ast.expr | None) -> bool:
+        if not isinstance(value, ast.Name):
+            return is_wrapped_call(value)
+        stores = [n for n in nodes if isinstance(n, ast.Name) and n.id == value.id and isinstance(n.ctx, ast.Store)]
+        return any(isinstance(n, ast.Assign) and n.targets == stores and is_wrapped_call(n.value) for n in nodes)
+
+    return {is_its_result(node.value) for node in nodes if isinstance(node, ast.Return)} == {True}

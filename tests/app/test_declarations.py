@@ -76,6 +76,28 @@ def test_decorator_that_runs_the_coroutine_stays_sync(app):
         assert blocking.enqueue().result(0) == blocking() == threading.get_ident()
 
 
+def test_only_a_wrapper_that_returns_the_coroutine_becomes_async():
+    function, finish = thread_id, asyncio.run
+
+    def through_helper():
+        return finish(function())
+
+    def reassigned():
+        value = function()
+        if inspect.isawaitable(value):
+            value = finish(value)
+        return value
+
+    def through_variable():
+        value = function()
+        label.set("called")
+        return value
+
+    for wrapper in through_helper, reassigned:
+        assert awaiting(wraps(function)(wrapper))() == threading.get_ident()
+    assert inspect.iscoroutinefunction(awaiting(wraps(function)(through_variable)))
+
+
 def test_process_handler_runs_the_returned_coroutine():
     assert awaiting(labelled(thread_id), is_process=True)() == threading.get_ident()
 
