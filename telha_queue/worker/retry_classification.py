@@ -88,7 +88,7 @@ def _store_delay(error: Retry | Released, message: _Message, delay: _Delay) -> _
     """Set the exception's delay, and return its message. Raises ValueError for a delay of an unsupported type."""
     delay = None if isinstance(delay, _Default) else delay
     if delay is None and isinstance(message, (Number, timedelta)) and not isinstance(message, bool):
-        message, delay = "", message
+        delay = message
     if isinstance(delay, bool) or not isinstance(delay, (SupportsFloat, timedelta, str, bytes, type(None))):
         raise ValueError(
             f"delay_secs must be a number from 0 to {_max_secs(error)}, a timedelta or a Retry-After value, "

@@ -36,3 +36,7 @@ def test_delay_is_never_dropped(cls):
 
 def test_positional_string_is_a_message(cls):
     assert (str(cls("7")), delay_of(cls("7"))) == ("7", cls.delay_secs)
+
+
+def test_positional_number_stays_in_the_message(cls):
+    assert "503" in str(cls(503))
