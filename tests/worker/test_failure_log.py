@@ -95,3 +95,18 @@ def test_sentry_gets_one_event_per_dead_job(tmp_path):
         for kind in ("coroutine", "process", "slow")
         for n in (1, 2)
     ] + [["thread", "KeyError", True, ["started", "telha.kind", f"thread {n}"]] for n in (1, 2)]
+
+
+def test_error_that_cannot_be_formatted_is_logged(queue, start_worker, wait_until, caplog):
+    class ApiError(Exception):
+        def __getattr__(self, name):
+            raise KeyError(name)
+
+    @task("x")
+    def handler(job):
+        raise ApiError("refused")
+
+    handler.enqueue(queue, Scope.SYSTEM, b"")
+    start_worker(handler)
+    wait_until(lambda: "will be retried" in caplog.text)
+    assert "ApiError" in caplog.text

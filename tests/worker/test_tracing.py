@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import sys
 from contextlib import contextmanager
 
 import pytest
@@ -139,6 +140,14 @@ def test_handler_has_baggage_of_its_producer_and_worker_only(queue, start_worker
     for job, span, names in zip(queue.list(), spans.get_finished_spans()[:2], expected, strict=True):
         assert f"{names} {span.context.span_id}" in [event.detail for event in job.events]
         assert span.parent is None
+
+
+def test_missing_propagator_does_not_fail_an_enqueue(queue, spans, monkeypatch):
+    monkeypatch.setenv("OTEL_PROPAGATORS", "missing")
+    monkeypatch.delitem(sys.modules, "opentelemetry.propagate", raising=False)
+    monkeypatch.delattr("opentelemetry.propagate", raising=False)
+    with trace.get_tracer("test").start_as_current_span("request"):
+        assert not task("x")(lambda job: None).enqueue(queue, ACME, b"").headers
 
 
 def test_baggage_stays_out_of_full_headers_and_schedules(queue, spans):

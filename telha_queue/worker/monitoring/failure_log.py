@@ -54,8 +54,11 @@ class FailureLog:
         record = _record(stored, job_fields(leased), summary)
         if has_traceback:
             if error is not None and error.__traceback__ and len(error_message(error)) < MAX_ERROR_CHARACTERS:
-                record.exc_info = type(error), error, skip_worker_frames(error.__traceback__)
-            elif details:
+                info = type(error), error, skip_worker_frames(error.__traceback__)
+                with suppress(Exception):  # a handler would lose the record if `traceback` cannot format the error
+                    logging.Formatter().formatException(info)
+                    record.exc_info = info
+            if details and not record.exc_info:
                 record.exc_text = failed.error.replace("\n  File ", "\nTraceback (most recent call last):\n  File ", 1)
         if log.isEnabledFor(record.levelno):
             with suppress(Exception):  # an application's log filter must not stop the writer

@@ -62,7 +62,10 @@ def current_headers(*, for_child: bool = False) -> dict[str, str] | None:
 
 def _propagators(for_child: bool) -> list[Any]:
     """A task process may be configured differently from its worker, so both also use the W3C formats."""
-    from opentelemetry import propagate
+    try:
+        from opentelemetry import propagate
+    except ValueError:  # OTEL_PROPAGATORS names one that is not installed
+        return []
 
     if not for_child:
         return [propagate]
