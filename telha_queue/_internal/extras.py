@@ -17,7 +17,10 @@ _DISTRIBUTION = "telha-queue"
 MISSING_METRICS_BODY = b"the metrics extra is required: pip install prometheus-client\n"
 """Response of /metrics without its extra. The message of MissingExtra would reveal a local path to the client."""
 MINIMUMS = {"click": "8.2.1", "cronsim": "2.6", "pydantic": "2.12", "rich": "13.9.4", "watchfiles": "0.21"}
-"""Of the base dependencies. They are declared without bounds, because a program that uses only `Queue` needs none."""
+"""Of the base dependencies. They are declared without bounds, because a program that uses only `Queue` needs none.
+
+A minimum must not exceed what a release required, although an extra may ask for more.
+"""
 
 
 class MissingExtra(ImportError):

@@ -6,7 +6,7 @@ import os
 import sys
 from contextlib import chdir, nullcontext, redirect_stdout
 from pathlib import Path
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 import click
 from click.core import ParameterSource
@@ -34,7 +34,7 @@ class Target(NamedTuple):
         with chdir(self.root) if self.root else nullcontext():
             return split_app(import_target(self.name))
 
-    def load_app(self) -> tuple[App, object]:
+    def load_app(self) -> tuple[App, Any]:
         """Like `load`, but raise CommandError if there is no App."""
         app, rest = self.load()
         if app is None:

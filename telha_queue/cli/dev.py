@@ -25,6 +25,9 @@ from telha_queue.cli.options import create_option, target_options
 from telha_queue.errors import JobError
 
 if TYPE_CHECKING:
+    from collections.abc import Iterator
+    from types import ModuleType
+
     from telha_queue.app.location import Location
     from telha_queue.queue import Queue
 
@@ -61,15 +64,7 @@ def dev(
     is_code, roots = watchfiles.PythonFilter(), [str(found.root or os.getcwd()), *watch]
     say(f"watching {', '.join(roots)}; press Ctrl-C to stop")
     with ShutdownSignals() as signals, closing(_Reloader(http)) as reloader:
-        # With a filter, `watch` would not yield while other files, such as the queue's, keep changing.
-        batches = watchfiles.watch(
-            *roots,
-            watch_filter=None,
-            debounce=300,
-            rust_timeout=50,
-            yield_on_timeout=True,
-            ignore_permission_denied=True,
-        )
+        batches = _changes(watchfiles, roots)
         next(batches)  # starts watching, so that no change after the import is missed
         reloader.restart()
         for changes in batches:
@@ -82,6 +77,25 @@ def dev(
                         os.unlink(cache_from_source(file))
                 reloader.restart()
             reloader.poll()
+
+
+def _changes(watchfiles: ModuleType, roots: list[str]) -> Iterator[set[tuple[int, str]]]:
+    """Yield the changed files, or an empty set after a short time without any."""
+    while True:
+        try:
+            # With a filter, `watch` would not yield while other files, such as the queue's, keep changing.
+            yield from watchfiles.watch(
+                *roots,
+                watch_filter=None,
+                debounce=300,
+                rust_timeout=50,
+                yield_on_timeout=True,
+                ignore_permission_denied=True,
+            )
+        except RuntimeError as error:
+            if "Unable to decode path" not in str(error):  # a name that is not UTF-8 ends the watch
+                raise
+            yield set()
 
 
 class _Reloader:

@@ -102,13 +102,13 @@ def _has_just_failed(job: JobRecord) -> bool:
     return job.events[-1].transition in ("failed", "dead")
 
 
-def print_outcome(job: JobRecord) -> None:
+def print_outcome(job: JobRecord, stack: str) -> None:
     """Print one line for an attempt, followed by its traceback if it failed."""
     ended_us = job.events[-1].at
     name, took = f"{printable(job.kind)} {job.job_id}", duration(ended_us - leased_at(job))
     note = describe.status_note(job, ended_us) or "due now"
     if _has_just_failed(job):
-        error = "\n".join(map(printable, (job.last_error or "").splitlines()))
+        error = "\n".join(map(printable, (job.last_error or "").splitlines() + stack.splitlines()))
         state = "dead," if job.state is JobState.DEAD else "retry"
         say(f"{name} failed in {took} (attempt {job.attempts}; {state} {note}): {error}", "red")
     elif job.kind in CONTROL_KINDS:

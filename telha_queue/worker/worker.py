@@ -281,8 +281,8 @@ class Worker:
         except BaseException:
             self._keeper.close()
             raise
-        self._on_outcome: Callable[[JobRecord], None] | None = None
-        """Receives the stored record of every written outcome. It must not block."""
+        self._on_outcome: Callable[[JobRecord, str], None] | None = None
+        """Receives the stored record of every written outcome, and a timed-out handler's stack. It must not block."""
         self.store_error: StorageError | None = None
         """The error that currently prevents leasing, or None."""
 
@@ -652,7 +652,7 @@ class Worker:
             for job in batch:
                 if isinstance(job.write_result, JobRecord):
                     with suppress(Exception):  # a closed terminal must not stop the writer
-                        self._on_outcome(job.write_result)
+                        self._on_outcome(job.write_result, self._executor.telemetry.of(job).stack)
         for job in self.counters.add(batch):
             if isinstance(job.write_result, JobRecord):
                 if isinstance(job.outcome, Failed):

@@ -9,7 +9,7 @@ from urllib.request import urlopen
 import pytest
 
 from telha_queue import Queue
-from telha_queue.cli.dev_worker import retry_failed
+from telha_queue.cli.dev_worker import print_outcome, retry_failed
 from telha_queue.search import JobFilter
 from telha_queue.testing import memory_queue
 from telha_queue.worker import Worker
@@ -43,6 +43,7 @@ def test_job_survives_edits_until_it_succeeds(telha_process, tmp_path: Path) -> 
     module.write_text(MODULE.format("{}['bug']"))
     process = telha_process("dev", "tasks:app", "--http", "127.0.0.1:0", cwd=tmp_path)
     read_until(process, f"created a new queue at {tmp_path}/jobs")
+    (tmp_path / "caf\udce9.txt").touch()  # not UTF-8
     url = read_until(process, "dashboard at").split()[-1]
     with Queue.open(tmp_path / "jobs", shared=True) as queue:
         job = queue.enqueue(ACME, "work", b"{}")
@@ -86,6 +87,13 @@ def test_reload_retries_only_its_own_failures() -> None:
         queue.cancel(ACME, queue.fail(lease("cancelled"), "bug").job_id)
         assert retry_failed(queue, JobFilter(worker="dev-")) == 2
         assert {job.kind for job in queue.list(ready=True)} == {"backoff", "dead"}
+
+
+def test_timeout_shows_where_the_handler_was(capsys) -> None:
+    with memory_queue() as queue:
+        queue.enqueue(ACME, "slow")
+        print_outcome(queue.fail(queue.lease_next(ACME, worker_id="w"), "timeout"), "  line 8, in work")
+    assert capsys.readouterr().err.endswith("timeout\n  line 8, in work\n")
 
 
 def test_status_is_a_whole_line_and_is_not_repeated(capsys, monkeypatch) -> None:
