@@ -83,6 +83,8 @@ def _state_of(error: Any, room_bytes: int, depth: int) -> Iterator[tuple[str, An
             del details[len(details) * 3 // 4 :]
         yield from [("title", error.title), ("errors", details)]
     else:
+        if not _fits(error.args, room_bytes // 8, depth):  # the full form replaces this one if there is room
+            yield "args", tuple(_storable_argument(each, _MIN_CHARACTERS, depth + 1) for each in error.args)
         yield "args", tuple(_storable_argument(each, room_bytes, depth + 1) for each in error.args)
         for owner in type(error).__mro__:
             for name, slot in vars(owner).items():

@@ -177,6 +177,7 @@ def test_what_fits_of_a_large_error_is_kept():
     assert stored(ValueError(42, print)).args == (42, repr(print))
     assert stored(ExceptionGroup("many", [*map(ValueError, range(300)), KeyError()])).subgroup(KeyError)
     assert str(stored(ValueError("x" * 40_000))) == "x" * 40_000
+    assert stored(ValueError(42, "x" * 40_000, "y" * 40_000)).args == (42, "x" * 1000, "y" * 1000)
 
 
 def test_exit_in_a_step_is_not_masked_by_the_next_step(queue):
