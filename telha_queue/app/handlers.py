@@ -81,7 +81,8 @@ def call_directly(task: Task[..., Any], function: Callable[..., Any]) -> None:
 
 def workflow_handler(function: Callable[..., Any]) -> Callable[..., Any]:
     """Return a handler that takes the job in place of the function's flow."""
-    function = awaiting(function)
+    first = next(iter(signature_of(function).parameters.values()), None)
+    function = awaiting(function, is_async=first is not None and AsyncFlow.__name__ in str(first.annotation))
 
     def call(job: Job, /, **arguments: Any) -> Any:
         _running.set(job)
@@ -92,7 +93,6 @@ def workflow_handler(function: Callable[..., Any]) -> Callable[..., Any]:
         return await run_workflow_async(job, function, arguments)
 
     handler = update_wrapper(call_async if is_async_handler(function) else call, function, updated=())
-    first = next(iter(signature_of(function).parameters.values()), None)
     if first is None or first.kind not in (Parameter.POSITIONAL_ONLY, Parameter.POSITIONAL_OR_KEYWORD):
         raise ConfigError(f"workflow {handler.__qualname__} must take its flow first, as in def run(flow: Flow)")
     try:

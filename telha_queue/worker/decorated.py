@@ -18,14 +18,17 @@ from typing import Any
 from telha_queue.worker.codecs.signatures import is_async_callable
 
 
-def awaiting(function: Callable[..., Any], *, is_process: bool = False) -> Callable[..., Any]:
-    """Return a handler that awaits what the decorator returns. Any other kind of function is returned unchanged."""
+def awaiting(function: Callable[..., Any], *, is_process: bool = False, is_async: bool = False) -> Callable[..., Any]:
+    """Return a handler that awaits what the decorator returns. Any other kind of function is returned unchanged.
+
+    `is_async` says that the caller knows the handler to be async, whatever its wrappers show.
+    """
     if is_async_callable(function) or not is_async_callable(inspect.unwrap(function, stop=is_async_callable)):
         return function
 
     def call(*args: Any, **kwargs: Any) -> Any:
         value = function(*args, **kwargs)
-        return asyncio.run(value) if inspect.iscoroutine(value) else value
+        return asyncio.run(value) if inspect.iscoroutine(value) and asyncio._get_running_loop() is None else value
 
     async def call_async(*args: Any, **kwargs: Any) -> Any:
         value, context = await asyncio.to_thread(lambda: (function(*args, **kwargs), copy_context()))
@@ -33,7 +36,7 @@ def awaiting(function: Callable[..., Any], *, is_process: bool = False) -> Calla
             variable.set(setting)
         return await value if inspect.isawaitable(value) else value
 
-    is_sync = is_process or not is_async_callable(inspect.unwrap(function, stop=_decides_mode))
+    is_sync = is_process or not (is_async or is_async_callable(inspect.unwrap(function, stop=_decides_mode)))
     return update_wrapper(call if is_sync else call_async, function)
 
 

@@ -98,6 +98,19 @@ def test_only_a_wrapper_that_returns_the_coroutine_becomes_async():
     assert inspect.iscoroutinefunction(awaiting(wraps(function)(through_variable)))
 
 
+def test_wrapper_that_hides_the_coroutine(app):
+    def bounded(function):
+        return wraps(function)(lambda *args: asyncio.wait_for(function(*args), 60))
+
+    @app.workflow
+    @bounded
+    async def parent(flow: AsyncFlow) -> bool:
+        return isinstance(flow, AsyncFlow) and await awaiting(bounded(thread_id))() == threading.get_ident()
+
+    with app.testing():
+        assert parent.enqueue().result(60) is True
+
+
 def test_process_handler_runs_the_returned_coroutine():
     assert awaiting(labelled(thread_id), is_process=True)() == threading.get_ident()
 
