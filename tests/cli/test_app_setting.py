@@ -20,13 +20,13 @@ MODULE = "from telha_queue import App\nprint('noise')\napp = App({}, scope='acme
 
 @pytest.fixture
 def run(telha, tmp_path: Path, monkeypatch):
-    (tmp_path / "shop.py").write_text(MODULE.format("'queue'"))
-    (tmp_path / "pyproject.toml").write_text("[tool.telha]\napp = 'shop:app'")
+    (tmp_path / "outlet.py").write_text(MODULE.format("'queue'"))
+    (tmp_path / "pyproject.toml").write_text("[tool.telha]\napp = 'outlet:app'")
     monkeypatch.delenv("TELHA_QUEUE_PATH")
     monkeypatch.setattr(sys, "path", [*sys.path])
     monkeypatch.chdir(tmp_path)
     yield lambda words, **options: telha(*words.split(), **options)
-    sys.modules.pop("shop", None)
+    sys.modules.pop("outlet", None)
 
 
 def test_project_gives_queue_and_scope(run, path: Path, monkeypatch) -> None:
@@ -46,8 +46,8 @@ def test_precedence(run, monkeypatch) -> None:
     assert "from TELHA_QUEUE_PATH" in run("stats").stderr
     monkeypatch.setenv("TELHA_APP", "missing")
     assert "module missing not found" in run("stats").stderr
-    assert "from the app" in run("--app shop stats").stderr
-    for words in "stats --path other", "fsck other", "snapshot other copy", "stats --app shop --path other":
+    assert "from the app" in run("--app outlet stats").stderr
+    for words in "stats --path other", "fsck other", "snapshot other copy", "stats --app outlet --path other":
         assert "from the command line" in run(words).stderr
 
 
@@ -62,8 +62,8 @@ def test_options_of_list_work_without_it(run) -> None:
 def test_apps_token_is_used(run, path: Path) -> None:
     with Queue.open(path) as queue, Server(queue, path, ServerSettings(http=None)):
         token = Tokens(path).create("producer", [ACME], [Permission.READ, Permission.ENQUEUE])
-        Path("shop.py").write_text(MODULE.format(f"'unix:queue/telha.sock', token={token!r}"))
-        assert run("jobs enqueue x --app shop --jsonl -", stdin=b"{}").exit_code == 0
+        Path("outlet.py").write_text(MODULE.format(f"'unix:queue/telha.sock', token={token!r}"))
+        assert run("jobs enqueue x --app outlet --jsonl -", stdin=b"{}").exit_code == 0
         assert run("pause").exit_code == 1
         assert "needs the queue directory" in run("info").stderr
 
@@ -73,7 +73,7 @@ def test_apps_token_is_used(run, path: Path) -> None:
 def test_worker_names_its_queue(run, telha_process, engine: str, request) -> None:
     if engine == "postgres":
         url = request.getfixturevalue("postgres_url").replace("schema=", "schema=new_")
-        Path("shop.py").write_text(MODULE.format(repr(url)))
+        Path("outlet.py").write_text(MODULE.format(repr(url)))
     for message in "created a new queue at", "using the queue at":
         assert message in telha_process("worker", "--batch").communicate(timeout=TIMEOUT_SECS)[1]
     assert run("stats").exit_code == 0
