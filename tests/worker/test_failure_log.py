@@ -110,3 +110,15 @@ def test_error_that_cannot_be_formatted_is_logged(queue, start_worker, wait_unti
     start_worker(handler)
     wait_until(lambda: "will be retried" in caplog.text)
     assert "ApiError" in caplog.text
+
+
+def test_without_logging_only_the_failing_line_is_printed(queue, start_worker, wait_until, monkeypatch, capsys):
+    monkeypatch.setattr(failure_log.log, "propagate", False)
+    handler = task("x")(culprit)
+    job = handler.enqueue(queue, Scope.SYSTEM, b"")
+    worker = start_worker(handler)
+    wait_until(lambda: queue.get(job.scope, job.job_id).last_error)
+    worker.stop()
+    error, place = capsys.readouterr().err.splitlines()
+    assert "KeyError" in error
+    assert place.endswith("in culprit")

@@ -60,6 +60,8 @@ class FailureLog:
                     record.exc_info = info
             if details and not record.exc_info:
                 record.exc_text = failed.error.replace("\n  File ", "\nTraceback (most recent call last):\n  File ", 1)
+            if frames and not log.hasHandlers():  # on bare stderr, a traceback would look like a crash of the program
+                record.exc_text = '  File "{}", line {}, in {}'.format(*frames[-1])
         if log.isEnabledFor(record.levelno):
             with suppress(Exception):  # an application's log filter must not stop the writer
                 log.handle(record)
