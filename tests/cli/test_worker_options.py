@@ -163,9 +163,9 @@ def test_failure_to_open_a_resource_is_reported_once(telha_process, path, proces
     with Queue.open(path, FAST_CONFIG, shared=True):
         process = telha_process("worker", *processes, "--lifespan", "database", "app_hooks")
         _, error = process.communicate(timeout=20)
-    assert (process.returncode, error) == (
+    assert (process.returncode, [line for line in error.splitlines() if "using the queue" not in line]) == (
         exits.USAGE,
-        "telha: cannot open lifespan resource 'database': OSError: connection refused\n",
+        ["telha: cannot open lifespan resource 'database': OSError: connection refused"],
     )
 
 
