@@ -14,12 +14,11 @@ import click
 from telha_queue.cli import tables
 from telha_queue.cli.by_id import find_job_or_task
 from telha_queue.cli.connection import open_queue
+from telha_queue.cli.listing import status_notes
 from telha_queue.cli.options import integer_option, limit_option, queue_options
-from telha_queue.cli.tables import now_us
 from telha_queue.errors import JobNotFound
 from telha_queue.job import JobRecord, JobState
-from telha_queue.render import describe, scopes, workflows
-from telha_queue.render.waiting import count_dead_dependencies
+from telha_queue.render import describe, scopes
 
 if TYPE_CHECKING:
     from telha_queue.queue import Queue
@@ -53,12 +52,7 @@ def graph(path: str | None, as_json: bool, id_text: str, depth: int, limit: int)
         above = list(islice(_branches(queue, job, _dependencies, depth, limit, set()), _MAX_LINES))
         below = list(islice(_branches(queue, job, _dependents, depth, limit, set()), _MAX_LINES))
         jobs = {node.job_id: node for node in (job, *(branch.job for branch in above + below)) if node is not None}
-        dead = count_dead_dependencies(queue, jobs.values())
-        now = now_us()
-        notes = {
-            job_id: describe.status_note(node, now, dead.get(job_id, 0), workflows.listed_wait(queue, node, now))
-            for job_id, node in jobs.items()
-        }
+        notes = {} if as_json else status_notes(queue, [*jobs.values()])
         names = scopes.ScopeNames.of(queue)
     if as_json:
         edges = [(str(on), str(other.job_id)) for other in jobs.values() for on in other.depends_on if on in jobs]

@@ -53,7 +53,7 @@ def list_jobs(path: str | None, as_json: bool, limit: int, after: str | None, re
         view = without_internal(queue)
         page = _search(view, which, limit, after) if is_search else _list(view, which, ready, limit, after_id)
         tasks = {job.job_id: framework_tasks.listed_task(job) for job in page.jobs}
-        statuses = {} if as_json else _statuses(queue, page.jobs)
+        statuses = {} if as_json else status_notes(queue, page.jobs)
         waits = {} if as_json else waiting.notes(queue, page.jobs)
         names = scopes.ScopeNames.of(queue)
     if as_json:
@@ -123,7 +123,8 @@ def _search(queue: Queue, which: JobFilter, limit: int, after: str | None) -> Jo
             return JobPage(jobs, after, scanned)
 
 
-def _statuses(queue: Queue, jobs: list[JobRecord]) -> dict[UUID, str]:
+def status_notes(queue: Queue, jobs: list[JobRecord]) -> dict[UUID, str]:
+    """Return each job's `status_note`, including dead dependencies and what a workflow waits for."""
     dead, now = waiting.count_dead_dependencies(queue, jobs), now_us()
     return {
         job.job_id: describe.status_note(job, now, dead.get(job.job_id, 0), workflows.listed_wait(queue, job, now))
