@@ -146,6 +146,16 @@ def record(target, scratch):
         path.unlink()
 
 
+def write_recording(target, record):
+    """Create `target` with a queue that `record` has filled."""
+    target.mkdir()
+    with Queue.open(target / "queue", CONFIG, ManualClock(START_US)) as recorded:
+        record(recorded)
+    for path in target.glob("queue/OPTIONS-*"):  # large, and never read
+        path.unlink()
+    (target / "queue/telha.lock").write_bytes(b"")  # it identifies the recording process
+
+
 if __name__ == "__main__":
     with TemporaryDirectory() as directory:
         record(STORED / sys.argv[1], Path(directory))

@@ -5,10 +5,9 @@
 
 import json
 
-from telha_queue import Exact, JobRecord, JobSpec, Lease, Queue
-from telha_queue.testing import START_US, ManualClock
+from telha_queue import Exact, JobRecord, JobSpec, Lease
 from tests.compat.stored_limits import add_limits
-from tests.compat.stored_queue import ACME, CONFIG, STORED, as_json, lease, start
+from tests.compat.stored_queue import ACME, STORED, as_json, lease, start, write_recording
 
 RECORDING = STORED / "format_1_receipts"
 SEQUENCE = 2**62
@@ -80,9 +79,4 @@ def record(queue):
 
 
 if __name__ == "__main__":
-    RECORDING.mkdir()
-    with Queue.open(RECORDING / "queue", CONFIG, ManualClock(START_US)) as recorded:
-        record(recorded)
-    for path in RECORDING.glob("queue/OPTIONS-*"):  # large, and never read
-        path.unlink()
-    (RECORDING / "queue/telha.lock").write_bytes(b"")  # it identifies the recording process
+    write_recording(RECORDING, record)

@@ -3,11 +3,11 @@
 `stored/format_1_workflows` was written by release 0.2.0 (fd8212e4). Never regenerate it, or change these steps.
 """
 
-from telha_queue import App, AsyncFlow, Flow, Queue
+from telha_queue import App, AsyncFlow, Flow
 from telha_queue.schedules import set_schedule
-from telha_queue.testing import START_US, ManualClock, run_due
+from telha_queue.testing import run_due
 from telha_queue.workflows import send_signal
-from tests.compat.stored_queue import ACME, CONFIG, STORED
+from tests.compat.stored_queue import ACME, STORED, write_recording
 
 RECORDING = STORED / "format_1_workflows"
 
@@ -68,9 +68,4 @@ def record(queue):
 
 
 if __name__ == "__main__":
-    RECORDING.mkdir()
-    with Queue.open(RECORDING / "queue", CONFIG, ManualClock(START_US)) as recorded:
-        record(recorded)
-    for path in RECORDING.glob("queue/OPTIONS-*"):  # large, and never read
-        path.unlink()
-    (RECORDING / "queue/telha.lock").write_bytes(b"")  # it identifies the recording process
+    write_recording(RECORDING, record)
