@@ -46,7 +46,8 @@ class Retry(Exception):
     """Raise in a handler to retry after `delay_secs`, or after the normal backoff. Uses up an attempt.
 
     A delay is a number, a `timedelta` or the value of a Retry-After header, and is clamped to the valid range. A
-    missing or malformed header gives the default. A number or `timedelta` in place of the message is the delay.
+    missing or malformed header gives the default. A `timedelta`, or a number of up to one day, in place of the
+    message is also the delay.
     """
 
     delay_secs: float | None = None  # for a subclass that does not call __init__
@@ -87,7 +88,7 @@ class Throttled(Released):
 def _store_delay(error: Retry | Released, message: _Message, delay: _Delay) -> _Message:
     """Set the exception's delay, and return its message. Raises ValueError for a delay of an unsupported type."""
     delay = None if isinstance(delay, _Default) else delay
-    if delay is None and isinstance(message, (Number, timedelta)) and not isinstance(message, bool):
+    if delay is None and _is_delay(error, message):
         delay = message
     if isinstance(delay, bool) or not isinstance(delay, (SupportsFloat, timedelta, str, bytes, type(None))):
         raise ValueError(
@@ -97,6 +98,15 @@ def _store_delay(error: Retry | Released, message: _Message, delay: _Delay) -> _
     if (secs := _to_secs(error, delay)) is not None:
         error.delay_secs = secs
     return message
+
+
+def _is_delay(error: Retry | Released, message: _Message) -> bool:
+    """Whether a positional argument is a delay. Earlier releases took any number as a message, such as an id."""
+    if isinstance(message, bool) or not isinstance(message, Number):
+        return isinstance(message, timedelta)
+    if is_too_long := (_to_secs(error, message) or 0) > MAX_THROTTLE_SECS:
+        log.warning("%s: a number above one day is only a message; to wait, pass delay_secs", type(error).__name__)
+    return not is_too_long
 
 
 def _max_secs(error: Retry | Released) -> float:

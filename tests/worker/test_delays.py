@@ -40,3 +40,7 @@ def test_positional_string_is_a_message(cls):
 
 def test_positional_number_stays_in_the_message(cls):
     assert "503" in str(cls(503))
+
+
+def test_id_as_a_message_does_not_postpone_the_job_for_years(cls):
+    assert delay_of(cls(123_456_789)) == (86_400 if cls is Throttled else cls.delay_secs)
