@@ -16,6 +16,7 @@ from textwrap import dedent
 from typing import Any
 
 from telha_queue.worker.codecs.signatures import is_async_callable
+from telha_queue.worker.job import Job
 
 
 def awaiting(function: Callable[..., Any], *, is_process: bool = False, is_async: bool = False) -> Callable[..., Any]:
@@ -28,7 +29,8 @@ def awaiting(function: Callable[..., Any], *, is_process: bool = False, is_async
 
     def call(*args: Any, **kwargs: Any) -> Any:
         value = function(*args, **kwargs)
-        return asyncio.run(value) if inspect.iscoroutine(value) and asyncio._get_running_loop() is None else value
+        is_unawaited = inspect.iscoroutine(value) and asyncio._get_running_loop() is None
+        return asyncio.run(value) if is_unawaited and not (args and _is_direct_call(function, args[0])) else value
 
     async def call_async(*args: Any, **kwargs: Any) -> Any:
         value, context = await asyncio.to_thread(lambda: (function(*args, **kwargs), copy_context()))
@@ -38,6 +40,12 @@ def awaiting(function: Callable[..., Any], *, is_process: bool = False, is_async
 
     is_sync = is_process or not (is_async or is_async_callable(inspect.unwrap(function, stop=_decides_mode)))
     return update_wrapper(call if is_sync else call_async, function)
+
+
+def _is_direct_call(function: Callable[..., Any], first: object) -> bool:
+    """Whether a test or another handler has called `task.run(job)`, and so expects the coroutine."""
+    job = first[0] if isinstance(first, list) and first else first
+    return isinstance(job, Job) and inspect.unwrap(job._task) is not inspect.unwrap(function)
 
 
 def _decides_mode(layer: Callable[..., Any]) -> bool:

@@ -16,7 +16,7 @@ from typing_extensions import TypeAliasType
 from telha_queue import AsyncFlow, current_job
 from telha_queue.app import WorkerOptions
 from telha_queue.errors import ConfigError
-from telha_queue.worker import Worker
+from telha_queue.worker import Job, Worker, task
 from telha_queue.worker.decorated import awaiting
 
 T = TypeVar("T")
@@ -109,6 +109,16 @@ def test_wrapper_that_hides_the_coroutine(app):
 
     with app.testing():
         assert parent.enqueue().result(60) is True
+
+
+def test_direct_call_gets_the_coroutine_that_a_worker_runs(app):
+    async def echo(job):
+        return job.payload
+
+    hidden = task("echo", keeps_result=True)(wraps(echo)(lambda job: asyncio.wait_for(echo(job), 60)))
+    with app.testing(tasks=[hidden]) as queue:
+        assert asyncio.run(hidden.run(Job(hidden.enqueue(queue, app.scope, b"a")))) == b"a"
+        assert queue.run_due()[0].result == b"a"
 
 
 def test_process_handler_runs_the_returned_coroutine():

@@ -237,6 +237,8 @@ class _Runner:
         if kind in self._settings.timed_kinds:
             task._warm_up()
             self._channel.send(pipe.encode_message(pipe.HELLO, jobs[0].number))
+        for job in jobs:
+            job._task = task
         return self._invoker.call(task, jobs)
 
 
