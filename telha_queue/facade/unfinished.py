@@ -27,12 +27,12 @@ class Suspension(NamedTuple):
 
 def is_retrying(job: JobRecord) -> bool:
     """Whether a job's last attempt has failed, and the next one is pending or running."""
-    return job.attempts > 0 and job.state not in FINISHED_STATES and not _was_released(job)
+    return job.attempts > 0 and job.state not in FINISHED_STATES and last_interruption(job) != "released"
 
 
 def suspension_of(job: JobRecord, steps: Data) -> Suspension | None:
     """Return a workflow's wait for signals or children, or None. Reads one row of `STEPS_FAMILY` for a released job."""
-    if job.state != JobState.PENDING or not job.lease_generation or not _was_released(job):
+    if job.state != JobState.PENDING or not job.lease_generation or last_interruption(job) != "released":
         return None
     row = steps.get(job.scope.key + job.job_id.bytes + _OPEN_STEP) or b"{}"
     with suppress(ValueError, RecursionError):
@@ -47,6 +47,6 @@ def suspension_of(job: JobRecord, steps: Data) -> Suspension | None:
     return None
 
 
-def _was_released(job: JobRecord) -> bool:
-    ends = (event.transition for event in reversed(job.events) if event.transition in _ATTEMPT_ENDS)
-    return next(ends, None) == "released"
+def last_interruption(job: JobRecord) -> str | None:
+    """Return the transition that last made a job pending again, if its trail has one."""
+    return next((event.transition for event in reversed(job.events) if event.transition in _ATTEMPT_ENDS), None)

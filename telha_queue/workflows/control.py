@@ -17,6 +17,7 @@ from telha_queue.config import MAX_IDEMPOTENCY_KEY_BYTES, SIGNAL_KIND, WAKE_KIND
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import InvalidArgument, InvalidTransition, JobNotFound
 from telha_queue.facade import arguments as check
+from telha_queue.facade.unfinished import last_interruption
 from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec, JobState, Unique
 from telha_queue.model.key_ownership import owns_idempotency_key
 from telha_queue.worker import JSON, BadPayload, Job, Permanent, task
@@ -27,7 +28,6 @@ from telha_queue.workflows.steps import Step, decode_step, encode_step, read_ope
 RECHECK_SECS = 86_400
 """How long a workflow waits for signals or children before it checks for itself, in case a control job was removed."""
 _MAX_ATTEMPTS = 100
-_DELAY_EVENTS = ("released", "failed", "reaped", "retried")
 _GATHER_HEADER = "telha-gather"
 
 
@@ -119,8 +119,7 @@ def is_signal_to(job: JobRecord, workflow: UUID) -> bool:
 
 def is_released(workflow: JobRecord) -> bool:
     """Whether a job is pending at its own request, and not in a backoff."""
-    causes = (event.transition for event in reversed(workflow.events) if event.transition in _DELAY_EVENTS)
-    return workflow.state is JobState.PENDING and next(causes, "released") == "released"
+    return workflow.state is JobState.PENDING and last_interruption(workflow) in ("released", None)
 
 
 class StoredSignal(NamedTuple):
