@@ -27,7 +27,8 @@ cdef class JobBase:
     cdef public object _task
     cdef public object _lost
     cdef public object _resources
-    cdef public object _progress_filter
+    cdef public object _workflow
+    cdef public object _output
 
     def __init__(self, JobRecord record not None, queue=None, task=None):
         self.record, self._queue, self._task = record, queue, task

@@ -27,8 +27,10 @@ class JobBase:
     _task: Any
     _lost: Any
     _resources: Any
-    _progress_filter: Callable[[tuple[float, str | None]], bool] | None
-    """Sees each report of progress, and returns whether to write it."""
+    _workflow: Any
+    """The `Replay` of a running workflow."""
+    _output: Any
+    """The writer of the job's output, while a handler that declares output runs."""
     def __init__(self, record: JobRecord, queue: Any = None, task: Any = None) -> None: ...
 
 @disjoint_base

@@ -178,6 +178,8 @@ class Job(JobBase):
     @property
     def attempt(self) -> int:
         """The attempt number, starting at 1."""
+        if self._workflow is not None:
+            self._workflow.note_attempt_read()
         return self.record.attempts + 1
 
     @property
@@ -250,7 +252,7 @@ class Job(JobBase):
         elif text is not None:
             raise InvalidArgument("progress text requires a fraction, as in job.progress(0.5, text)")
         update = None if fraction is None else (float(fraction), text)
-        is_held_back = update is not None and self._progress_filter is not None and not self._progress_filter(update)
+        is_held_back = update is not None and self._workflow is not None and not self._workflow.filter_progress(update)
         self._report_progress(None if is_held_back else update)
 
     def report_cost(self, cost: int) -> None:

@@ -4,6 +4,9 @@ from __future__ import annotations
 
 from collections import deque
 from collections.abc import Callable, Iterator
+from contextlib import suppress
+from functools import cache
+from importlib import import_module
 from operator import is_
 from typing import Any
 
@@ -70,6 +73,16 @@ class OrderedFrozenSet(_Ordered, frozenset[Any]):
     """A `frozenset` in a workflow."""
 
 
+@cache
+def _register_with_yaml() -> None:
+    """These libraries look up the exact type of a value. A step may import one later, so it is imported now."""
+    for library in "yaml", "ruamel.yaml":
+        with suppress(ImportError, AttributeError):
+            module = import_module(f"{library}.representer")
+            for representer in module.SafeRepresenter, module.Representer:
+                representer.add_multi_representer(OrderedSet, lambda dumper, members: dumper.represent_data({*members}))
+
+
 class SetOrderer:
     """Replaces the sets in one decoded value."""
 
@@ -83,6 +96,7 @@ class SetOrderer:
             return value
         if type(value) in (set, frozenset):
             self.has_found = True
+            _register_with_yaml()
             return (OrderedSet if type(value) is set else OrderedFrozenSet)(map(self.apply, value))
         if isinstance(value, (list, tuple)) and _SCALARS.issuperset(map(type, value)):
             return value

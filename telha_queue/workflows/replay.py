@@ -98,6 +98,7 @@ class Replay:
         """By name and input, the number of each stored step that this run has given to another input."""
         self._strays: set[tuple[str, str]] = set()
         """The names and inputs of the calls that received those steps."""
+        self._first_attempts = job.record.attempts
         self._has_ordered_sets = self._has_stored = self._has_warned = False
         self._progress: tuple[float, str | None] | None = None
         self._is_progress_due = False
@@ -106,7 +107,7 @@ class Replay:
             if (rewind := self.rows.get(self.rows.rewind)) is not None:
                 self._discard_from(int.from_bytes(rewind))
             self._history.load()
-        job._progress_filter = self._filter_progress
+        job._workflow = self
 
     def _discard_from(self, number: int) -> None:
         """Delete steps that must run again, the last one first, and then the request to do so."""
@@ -216,6 +217,11 @@ class Replay:
                 f"to another input; sort the items of the loop, and {DETERMINISM_HINT}"
             )
 
+    def note_attempt_read(self) -> None:
+        """A stored step resets `job.attempt`, so an input made from it can recur without any reordering."""
+        if self._active is None and self.job.record.attempts != self._first_attempts:
+            self._displaced.clear()
+
     def _mismatch(self, action: str) -> StepMismatch:
         step = self._ahead[0]
         return StepMismatch(
@@ -260,7 +266,7 @@ class Replay:
 
     # Progress
 
-    def _filter_progress(self, update: tuple[float, str | None]) -> bool:
+    def filter_progress(self, update: tuple[float, str | None]) -> bool:
         """Hold back the reports that a replay repeats."""
         self._progress, self._is_progress_due = update, False
         return not self._ahead
@@ -443,7 +449,7 @@ class Replay:
         self._end_span(reason)
         self._history.close(may_resume=reason is not None)
         self._halt, self._handled, self._failed = Suspended(), [], None  # their tracebacks refer to this object
-        self.job._progress_filter = None
+        self.job._workflow = None
         if reason is None or isinstance(reason, Suspended):
             return value if reason is None else None
         if isinstance(reason, StepMismatch) and self._check is not None:

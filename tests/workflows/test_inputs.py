@@ -5,6 +5,7 @@ from functools import partial
 from uuid import UUID
 
 import pytest
+import yaml
 
 from telha_queue import JobState
 from telha_queue.worker import JSON, task
@@ -50,6 +51,25 @@ def test_input_that_only_differs_is_a_warning(queue, clock, caplog):
     run.result()
     assert "step 'stamp' has a different input" in caplog.text
     assert "poll" not in caplog.text
+
+
+def test_attempt_as_an_input_is_not_a_reordering(queue, clock):
+    errors = [None, OSError(), None, None]
+
+    def poll(attempt):
+        if error := errors.pop(0):
+            raise error
+        return attempt
+
+    run = Run(queue, lambda flow: [flow.step("poll", poll, flow.job.attempt) for _ in range(3)])
+    run.run()
+    clock.advance(10)
+    assert run.result() == [1, 2, 1]
+
+
+@pytest.mark.parametrize("dump", [yaml.safe_dump, yaml.dump])
+def test_yaml_writes_an_ordered_set_as_a_set(dump):
+    assert dump(SetOrderer().apply({"tags": {"a", "b"}})) == dump({"tags": {"a", "b"}})
 
 
 def test_digest_is_fixed_and_ignores_only_order_and_objects():
