@@ -27,11 +27,16 @@ from telha_queue.scope import Scope
 # The worker runtime is slow to import and engines.rocks loads RocksDB, so both are imported on first use.
 if TYPE_CHECKING:
     from telha_queue.app import App, current_job, current_jobs
+    from telha_queue.output import Item, Reset
     from telha_queue.workflows import AsyncFlow, Flow
 else:  # hidden from type checkers, which would otherwise accept any name
 
     def __getattr__(name: str) -> object:
-        packages = {"app": ("App", "current_job", "current_jobs"), "workflows": ("AsyncFlow", "Flow")}
+        packages = {
+            "app": ("App", "current_job", "current_jobs"),
+            "workflows": ("AsyncFlow", "Flow"),
+            "output": ("Item", "Reset"),
+        }
         package = next((package for package, names in packages.items() if name in names), None)
         if package is None:
             raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
@@ -44,6 +49,7 @@ __all__ = [
     "Exact",
     "Failure",
     "Flow",
+    "Item",
     "JobEvent",
     "JobRecord",
     "JobSpec",
@@ -53,6 +59,7 @@ __all__ = [
     "Queue",
     "QueueConfig",
     "ReapReport",
+    "Reset",
     "Scope",
     "Unique",
     "__version__",

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 from telha_queue.config import MAX_BATCH_BYTES
 from telha_queue.engines.interface import Engine
 from telha_queue.errors import InvalidArgument
@@ -11,7 +13,7 @@ MAX_FAMILY_BYTES = 64
 MAX_KEY_BYTES = 1024
 MAX_SCAN = 1000
 STEPS_FAMILY = "telha.steps"
-"""The rows of workflows. Each key starts with the scope's key and the id of the job that owns the row."""
+"""Steps and output. Each key starts with the scope's key and the id of the job that owns the row."""
 
 Rows = list[tuple[bytes, bytes]]
 
@@ -68,3 +70,11 @@ class Data:
         max_rows = check.integer("limit", limit, 1, MAX_SCAN)
         rows = self._engine.data_scan(stored_prefix, after_key, max_rows, MAX_BATCH_BYTES)
         return [(key[len(self._prefix) :], value) for key, value in rows]
+
+    def _rows(self, prefix: bytes, page_rows: int, after: bytes | None) -> Iterator[tuple[bytes, bytes]]:
+        """Yield all the rows that `scan` pages through, keeping none that has been yielded."""
+        while page := self.scan(prefix, after=after, limit=page_rows):
+            after = page[-1][0]
+            page.reverse()
+            while page:
+                yield page.pop()

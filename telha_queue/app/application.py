@@ -28,8 +28,8 @@ from telha_queue.worker.execution.backoff import Backoff
 from telha_queue.worker.execution.inline_loop import InlineLoop
 from telha_queue.worker.leasing.permissions import (
     may_enqueue,
-    require_workflow_permissions,
-    require_workflow_support,
+    require_permissions,
+    require_support,
     scope_for_token,
 )
 from telha_queue.worker.scheduling.cron import Recurrence
@@ -161,19 +161,20 @@ class App:
 
         Without `scope` it serves all scopes, or the app's if its token is limited to some. `tasks` adds tasks that
         were declared with `@task`. It runs stored schedules unless the token cannot enqueue. Raises ConfigError if the
-        token lacks a permission that workflows need, or if the server or the queue's owner is too old for them.
+        token lacks a permission that workflows or output need, or if the server or the queue's owner is too old.
         """
         if not self._declared and not options.get("tasks"):
             raise ConfigError("the app has no tasks; import the modules that declare them before starting a worker")
         queue, scope = self.queue, _optional_scope(scope)
+        feature = "workflows" if self._has_workflows else "output" if any(each.output for each in self.tasks) else None
         if self._source.location.is_server:
             scope = scope or scope_for_token(queue, self.scope)
-            if self._has_workflows:
-                require_workflow_permissions(queue, scope)
+            if feature:
+                require_permissions(queue, scope, feature)
             if "stored_schedules" not in options:
                 options["stored_schedules"] = may_enqueue(queue, scope)
-        if self._has_workflows:
-            require_workflow_support(queue, scope)
+        if feature:
+            require_support(queue, scope, feature)
         return Worker(queue, **self._worker_options(scope=scope, **options))
 
     @contextmanager

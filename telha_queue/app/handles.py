@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import AsyncGenerator, Generator, Iterator
 from contextlib import suppress
 from typing import Any, Generic, TypeVar
 from uuid import UUID
@@ -13,9 +13,12 @@ from telha_queue.errors import InvalidType, JobFailed, NotEnded
 from telha_queue.facade import arguments as check
 from telha_queue.facade.unfinished import is_retrying
 from telha_queue.job import JobRecord, JobState, shown_error
+from telha_queue.output import Item, OutputReader, Reset
+from telha_queue.queue import Queue
 from telha_queue.render import describe, waiting
 from telha_queue.render.workflows import WorkflowStatus, wait_of
 from telha_queue.scope import Scope
+from telha_queue.worker.emitting import OutputType
 from telha_queue.worker.task import Task
 from telha_queue.workflows import Step, read_steps, retry_from, send_signal
 from telha_queue.workflows.status import read_status
@@ -109,6 +112,33 @@ class Handle(Generic[R_co]):
     def _load_result(self, record: JobRecord) -> R_co:
         self._source.note_codec(self._task)
         return self._result_of(record)
+
+    def output(self, after: int = 0, *, timeout_secs: float | None = None) -> Generator[Item | Reset]:
+        """Yield the job's output from after a position, until the job is completed or dead; `result` says which.
+
+        On a `Reset`, discard the items above its `to`. To resume, pass the position of the last event. Raises NotEnded
+        if no event arrives for `timeout_secs`, which during `App.testing` is a day of the manual clock by default.
+        """
+        inline = self._source.inline
+        reader = self._output_reader(self._source.queue(), after, timeout_secs)
+        return reader.follow(timeout_secs) if inline is None else inline._follow(reader, timeout_secs)
+
+    async def output_async(self, after: int = 0, *, timeout_secs: float | None = None) -> AsyncGenerator[Item | Reset]:
+        """Like `output`, for `async for`. Any number of readers share two threads."""
+        source = self._source
+        if source.inline is not None:
+            events = self.output(after, timeout_secs=timeout_secs)
+            while event := await source.in_own_thread(lambda: next(events, None)):
+                yield event
+        else:
+            reader = self._output_reader(await source.poll(source.queue), after, timeout_secs)
+            async for event in reader.follow_async(timeout_secs, source.poll):
+                yield event
+
+    def _output_reader(self, queue: Queue, after: int, timeout_secs: float | None) -> OutputReader:
+        if timeout_secs is not None:
+            check.duration_us("timeout_secs", timeout_secs)
+        return OutputReader(queue, self.scope, self.job_id, after, (self._task.output or OutputType(Any)).decode)
 
     def _explain(self, record: JobRecord) -> Iterator[str]:
         """Yield the reasons why the job has not ended."""

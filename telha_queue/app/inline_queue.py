@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import os
 import threading
-from collections.abc import Callable
+from collections.abc import Callable, Generator
 from concurrent.futures import ThreadPoolExecutor
 from contextvars import ContextVar, copy_context
 from typing import TypeVar
@@ -16,6 +16,7 @@ from telha_queue.engines.memory import MemoryEngine
 from telha_queue.errors import NotEnded
 from telha_queue.facade import arguments as check
 from telha_queue.job import FINISHED_STATES, JobRecord
+from telha_queue.output import Item, OutputReader, Reset
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.testing import ManualClock
@@ -24,6 +25,8 @@ from telha_queue.worker.logs import current_job as running_record
 from telha_queue.workflows.replay_check import ReplayCheck
 
 T = TypeVar("T")
+
+_OUTPUT_TIMEOUT_SECS = 86_400
 
 _blocks_loop = ContextVar("blocks_loop", default=False)
 """True during an async handler's blocking wait. The jobs that it runs need another event loop."""
@@ -65,6 +68,21 @@ class InlineQueue(Queue):
         if record.state not in FINISHED_STATES:
             raise NotEnded(job_id, state=record.state, waited_secs=timeout_secs)
         return record
+
+    def _follow(self, reader: OutputReader, timeout_secs: float | None) -> Generator[Item | Reset]:
+        """Like `OutputReader.follow`, but run jobs instead of waiting."""
+        timeout_secs = _OUTPUT_TIMEOUT_SECS if timeout_secs is None else timeout_secs
+        events: list[Item | Reset] = []
+
+        def has_news() -> bool:
+            events[:] = reader.read()
+            return bool(events) or reader.has_ended
+
+        while not reader.has_ended:
+            self._run_until(check.duration_us("timeout_secs", timeout_secs), has_news)
+            if not (events or reader.has_ended):
+                raise NotEnded(reader.job_id, state=reader.state, waited_secs=timeout_secs)
+            yield from events
 
     def _close(self) -> None:
         try:

@@ -36,6 +36,7 @@ class _Executors:
     def __init__(self) -> None:
         self.shared = ThreadPoolExecutor(32, "telha-app")
         self.unqueued = ThreadPoolExecutor(10_000, "telha-app-own")
+        self.polling = ThreadPoolExecutor(2, "telha-output-read")
         self.calls: set[Future[Any]] = set()
         """Those of `shared` that have not ended. Their callers may have left."""
 
@@ -94,6 +95,10 @@ class QueueSource:
     def in_own_thread(self, function: Callable[..., T], /, *args: Any) -> asyncio.Future[T]:
         """Like `in_thread`, but never queue the call behind others, which may be waiting for it."""
         return asyncio.wrap_future(self._own_executors().unqueued.submit(copy_context().run, partial(function, *args)))
+
+    def poll(self, read: Callable[[], T]) -> asyncio.Future[T]:
+        """Like `in_thread`, for a read that is repeated. All callers share two threads, and so two connections."""
+        return asyncio.wrap_future(self._own_executors().polling.submit(read))
 
     def _own_executors(self) -> _Executors:
         return self._executors.get(os.getpid()) or self._executors.setdefault(os.getpid(), _Executors())

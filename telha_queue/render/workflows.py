@@ -115,7 +115,8 @@ class WorkflowStatus(NamedTuple):
 def has_rows(queue: Any, job: JobRecord) -> bool:
     """Return whether a job has steps or signals that the caller of this queue or session may read. Costs one read."""
     try:
-        return bool(queue.data(STEPS_FAMILY).scan(job.scope.key + job.job_id.bytes, limit=1))
+        owner = job.scope.key + job.job_id.bytes
+        return any(key < owner + b"t" for key, _ in queue.data(STEPS_FAMILY).scan(owner, limit=1))  # output sorts later
     except (PermissionDenied, UnsupportedByEngine):  # an older server denies a tenant all application data
         return False
 

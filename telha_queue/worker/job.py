@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import asyncio
 import logging
+import os
 import threading
 from collections.abc import Callable, Generator, Iterator, Mapping
 from contextlib import contextmanager, suppress
@@ -15,12 +16,13 @@ from typing import Any
 from uuid import UUID
 
 from telha_queue._internal._worker import JobBase
-from telha_queue.errors import InvalidArgument, JobError, JobNotFound, LeaseConflict, UnsupportedByEngine
+from telha_queue.errors import ConfigError, InvalidArgument, JobError, JobNotFound, LeaseConflict, UnsupportedByEngine
 from telha_queue.facade.arguments import progress
 from telha_queue.facade.limit_arguments import reported_cost
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.transaction import Transaction
+from telha_queue.worker.output_writer import OutputWriter
 
 log = logging.getLogger("telha_queue.worker")
 
@@ -199,7 +201,7 @@ class Job(JobBase):
         with self.queue.transaction() as tx:
             tx.complete(self.record, result=result, late=self._task.limits.late)
             yield tx
-            self._flush_progress()  # progress cannot be written after the commit
+            self._flush()
         self._completed = tx.jobs[0]
         self.is_completed = True
 
@@ -217,7 +219,7 @@ class Job(JobBase):
             with self.queue.transaction() as tx:
                 yield tx
                 tx.release(self.record, delay_secs=delay_secs)
-                self._flush_progress()  # progress cannot be written after the commit
+                self._flush()
                 self._release_ended = ended
             self._released = tx.jobs[-1]
         finally:
@@ -231,10 +233,50 @@ class Job(JobBase):
     def checkpoint(self, continuation: bytes, *, durable: bool = False) -> None:
         """Save the handler's position until this lease ends or, if `durable`, until the job is completed.
 
-        Counts as progress. Raises LeaseConflict if the lease is lost.
+        Counts as progress. Raises LeaseConflict if the lease is lost. A durable checkpoint also makes the output so far
+        final, unless it is between the steps of a workflow.
         """
-        self.queue.checkpoint(self.record, continuation, durable=durable)
+        output, workflow = self._output, self._workflow
+        if durable and output is not None and (workflow is None or workflow.is_in_step):
+            with self.queue.transaction() as tx:
+                tx.checkpoint(self.record, continuation, durable=durable)
+                output.finalize(tx, output.mark(), is_checkpoint=True)
+        else:
+            self.queue.checkpoint(self.record, continuation, durable=durable)
         self._report_progress(None)
+
+    def emit(self, value: object) -> None:
+        """Append a value to the job's live output. The task must declare its type, as in `output=str`. Thread-safe.
+
+        Values are stored every 50 ms, which counts as progress, and before the job ends. The call blocks, even in a
+        coroutine, only while the queue is 256 KiB or more behind. After a lost lease, and while a workflow replays its
+        stored steps, the value is dropped. Raises InvalidType, or PayloadTooLarge above `max_payload_bytes`.
+        """
+        if self._task is None or self._task.output is None:
+            raise ConfigError(f"task {self.kind!r} declares no output; give it the type of its items, as in output=str")
+        if (output := self._output) is None or output.pid != os.getpid():
+            raise JobError(f"job {self.job_id} can emit only while its handler runs, and in that handler's process")
+        output.add(self._task.output.encode(value))
+
+    def _new_output(self) -> object:
+        return OutputWriter(self)
+
+    @contextmanager
+    def _fenced(self, *, resets_attempts: bool = False) -> Iterator[Transaction]:
+        """Open a transaction that commits only while the lease is held, and counts as progress."""
+        combiner = self.queue._combiner and self.queue._combiner()
+        with (combiner or self.queue).transaction() as tx:
+            tx.extend(self.record, resets_attempts=resets_attempts)
+            yield tx
+        if resets_attempts and self.record.attempts:
+            self.record = tx.jobs[0]
+        self._report_progress(None)
+
+    def _flush(self) -> None:
+        """Write what cannot be written once the lease has ended."""
+        if self._output is not None:
+            self._output.flush()
+        self._flush_progress()
 
     def stats(self, detail: str) -> None:
         """Append a "stats" event to the job's event trail. Raises LeaseConflict if the lease is lost."""

@@ -31,6 +31,7 @@ from telha_queue.scope import Scope
 from telha_queue.worker.codecs import BadPayload, Codec, CodecFactory, ResultCodec
 from telha_queue.worker.codecs.signatures import is_async_handler, payload_signature, single_job_function
 from telha_queue.worker.decorated import awaiting
+from telha_queue.worker.emitting import OutputType, with_output
 from telha_queue.worker.execution.backoff import Backoff
 from telha_queue.worker.job import Job
 from telha_queue.worker.monitoring import tracing
@@ -128,6 +129,8 @@ class _Task(Generic[R]):
         """Keyword arguments of `Queue.enqueue`."""
         self.keeps_result = keeps_result
         """Whether the handler's return value is stored as the job's result."""
+        self.output: OutputType | None = None
+        """The type of the values that the handler emits, if any."""
         self.recurrence: Recurrence | None = None
         """The schedule set by `@periodic`, if any."""
         self._process_state: object = None
@@ -186,6 +189,7 @@ class _Task(Generic[R]):
             tracing.current_headers()
             if warm_up := getattr(getattr(self, "codec", None), "_warm_up", None):
                 warm_up(self.keeps_result)
+            _ = self.output and self.output.format
 
     def _spec(self, payload: bytes) -> JobSpec:
         """Build a `JobSpec`, adding the current trace context to its headers."""
@@ -354,6 +358,7 @@ class HandlerOptions(TypedDict, total=False):
     max_attempts: int | None
     cost: int
     keeps_result: bool
+    output: Any
 
 
 class _TaskOptions(HandlerOptions, total=False):
@@ -414,6 +419,7 @@ def task(
     keeps_result: bool = False,
     batch: int | None = None,
     batch_wait_secs: float | None = None,
+    output: Any = None,
 ) -> Any:
     """Declare a function as the handler for jobs of `kind`.
 
@@ -429,6 +435,7 @@ def task(
     batch: call the handler with a list of up to this many jobs, at most 1,000. It returns None, or a list with a result
         or an exception for each job. With a codec, each further parameter receives a list with one value per job.
     batch_wait_secs: how long a partial batch waits for more jobs; 0.05 by default.
+    output: the type of the values that the handler passes to `job.emit`, such as `str`.
 
     Raises ConfigError for invalid settings.
     """
@@ -447,9 +454,15 @@ def task(
         defaults = {"priority": priority, "max_attempts": max_attempts}
         if cost != 1:  # every argument slows down an enqueue
             defaults["cost"] = cost
+        common = kind, function, limits, defaults, keeps_result
         if codec is None:
-            return (BytesTask if batch is None else BytesBatchTask)(kind, function, limits, defaults, keeps_result)
-        return (Task if batch is None else BatchTask)(kind, function, limits, defaults, keeps_result, codec)
+            declared: AnyTask = (BytesTask if batch is None else BytesBatchTask)(*common)
+        else:
+            declared = (Task if batch is None else BatchTask)(*common, codec)
+        if output is not None:
+            declared.output = OutputType(output)
+            declared.function = with_output(declared.function, is_async=limits.is_async)
+        return declared
 
     if not isinstance(kind, str):
         raise ConfigError(f"@task requires a job kind, as in @task('ingest:pdf'), not {kind!r}")

@@ -5,7 +5,7 @@ from __future__ import annotations
 import inspect
 import sys
 from collections.abc import Callable, Collection
-from functools import cached_property
+from functools import cached_property, lru_cache
 from typing import TYPE_CHECKING, Any
 
 from telha_queue._internal.extras import import_extra
@@ -14,6 +14,8 @@ from telha_queue.worker.codecs.signatures import defining_function, evaluate, it
 
 if TYPE_CHECKING:
     from telha_queue.worker.codecs.typed_format import TypedFormat
+
+MAX_FORMATS = 4096
 
 
 class Typed:
@@ -45,12 +47,12 @@ class TypedCodec:
         try:
             return encode(arguments if type(arguments) is dict else dict(arguments))
         except ValueError as error:
-            failure = f"the arguments of {self._label}: {_explain(error)}"
+            failure = f"the arguments of {self._label}: {explain(error)}"
         for name, value in arguments.items():  # not every error has a location
             try:
                 encode({name: value})
             except ValueError as error:
-                failure = f"argument {name} of {self._label}: {_explain(error, 1)}"
+                failure = f"argument {name} of {self._label}: {explain(error, 1)}"
                 break
         raise InvalidType(failure)
 
@@ -59,7 +61,7 @@ class TypedCodec:
         try:
             arguments: dict[str, Any] = decode(payload)
         except ValueError as error:
-            raise ValueError(_explain(error)) from None
+            raise ValueError(explain(error)) from None
         return arguments
 
     def encode_result(self, value: Any) -> bytes:
@@ -67,7 +69,7 @@ class TypedCodec:
         try:
             return encode(value)
         except ValueError as error:
-            raise InvalidType(f"the return value of {self._label}: {_explain(error)}") from None
+            raise InvalidType(f"the return value of {self._label}: {explain(error)}") from None
 
     def decode_result(self, result: bytes) -> Any:
         return self.result_format.decode_stored(result)
@@ -125,10 +127,28 @@ def raw_annotations(function: Callable[..., Any]) -> dict[str, Any]:
     return inspect.get_annotations(function)
 
 
-def _explain(error: ValueError, skipped_levels: int = 0) -> str:
-    from telha_queue.worker.codecs.typed_format import explain
+def format_of(annotation: Any) -> TypedFormat:
+    """Return the format for a type. Raises ConfigError if that is unusable."""
+    try:
+        return _cached_format(annotation)
+    except TypeError:  # the metadata of an Annotated need not be hashable
+        return _cached_format.__wrapped__(annotation)
 
-    return explain(error, skipped_levels)
+
+@lru_cache(MAX_FORMATS)
+def _cached_format(annotation: Any) -> TypedFormat:
+    def value() -> None: ...
+
+    value.__qualname__, value.__annotations__ = "the value", {"return": annotation}
+    return TYPED.for_handler(value, ()).result_format
+
+
+def explain(error: ValueError, skipped_levels: int = 0) -> str:
+    """Summarize why a format rejected a value."""
+    import_extra("pydantic", "typed")
+    from telha_queue.worker.codecs import typed_format
+
+    return typed_format.explain(error, skipped_levels)
 
 
 TYPED = Typed()

@@ -8,11 +8,11 @@ from typing import TYPE_CHECKING, Any, Generic, TypeVar
 from uuid import UUID
 
 from telha_queue.errors import JobFailed
+from telha_queue.facade.batching import batches
 from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec, shown_error
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.worker import Permanent
-from telha_queue.workflows.rows import batches
 from telha_queue.workflows.steps import Step
 
 if TYPE_CHECKING:

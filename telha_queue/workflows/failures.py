@@ -24,7 +24,8 @@ from uuid import UUID
 
 from telha_queue.errors import short_repr
 from telha_queue.worker.execution.outcome import error_message
-from telha_queue.workflows.values import fields_of, format_of
+from telha_queue.worker.typed import format_of
+from telha_queue.workflows.values import fields_of
 
 MAX_ERROR_BYTES = 64 * 1024
 _MIN_CHARACTERS = 1000

@@ -12,13 +12,14 @@ from telha_queue.job import JobSpec
 from telha_queue.worker import Job
 from telha_queue.worker.execution.forks import ForkBoundary
 from telha_queue.worker.monitoring import tracing
+from telha_queue.worker.typed import explain
 from telha_queue.workflows import waits
 from telha_queue.workflows.children import TaskSpec
 from telha_queue.workflows.gather import gather
 from telha_queue.workflows.inputs import call_digest
 from telha_queue.workflows.replay import InvalidStep, Replay
 from telha_queue.workflows.steps import Step
-from telha_queue.workflows.values import explain, format_of_call
+from telha_queue.workflows.values import format_of_call
 
 if TYPE_CHECKING:
     from telha_queue.worker.codecs.typed_format import TypedFormat

@@ -11,16 +11,16 @@ from uuid import UUID
 
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import BacklogFull, IdempotencyConflict, InvalidTransition
+from telha_queue.facade.batching import batches
 from telha_queue.job import MAX_DEPENDENCIES, JobRecord, JobSpec, JobState, shown_error
 from telha_queue.scope import Scope
 from telha_queue.transaction import Transaction
+from telha_queue.worker.typed import explain
 from telha_queue.workflows.children import ChildFailed, TaskSpec, child_key, child_of, was_cancelled_with_parent
 from telha_queue.workflows.control import RECHECK_SECS, wake_after, watch
 from telha_queue.workflows.inputs import DIGEST_BYTES, child_digest, match_children, value_digest
 from telha_queue.workflows.replay import DETERMINISM_HINT, POLL_SECS, InvalidStep, Replay, StepMismatch
-from telha_queue.workflows.rows import batches
 from telha_queue.workflows.steps import Step
-from telha_queue.workflows.values import explain
 
 _ROW_DIGESTS = 32
 """Few enough for any `max_payload_bytes` in which a step fits."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 import logging
 import threading
 from collections.abc import Iterable, Iterator, Sequence
-from contextlib import contextmanager, suppress
+from contextlib import AbstractContextManager, contextmanager, suppress
 from copy import copy
 from types import TracebackType
 from typing import TYPE_CHECKING, Any, NoReturn, TypeVar
@@ -14,12 +14,15 @@ from telha_queue.config import MAX_SECS
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import BacklogFull, InvalidArgument, JobError, LeaseConflict, PayloadTooLarge
 from telha_queue.facade import arguments as check
+from telha_queue.facade.batching import batches
 from telha_queue.job import JobSpec
 from telha_queue.transaction import Transaction
 from telha_queue.worker import Job, Permanent, Released, Retry
 from telha_queue.worker.execution.outcome import DONE, Failed, Outcome, error_message, summarize
 from telha_queue.worker.monitoring import tracing
+from telha_queue.worker.output_writer import OutputWriter
 from telha_queue.worker.retry_classification import classify_exception
+from telha_queue.worker.typed import explain
 from telha_queue.workflows.children import cancel_children
 from telha_queue.workflows.failures import (
     MAX_ERROR_BYTES,
@@ -32,9 +35,8 @@ from telha_queue.workflows.history import PAGE_STEPS, History
 from telha_queue.workflows.inputs import value_digest
 from telha_queue.workflows.ordered_sets import SetOrderer
 from telha_queue.workflows.replay_check import ReplayCheck
-from telha_queue.workflows.rows import MAX_NAME_BYTES, Rows, batches
-from telha_queue.workflows.steps import Step, decode_step, encode_step
-from telha_queue.workflows.values import explain
+from telha_queue.workflows.rows import MAX_NAME_BYTES, Rows
+from telha_queue.workflows.steps import Step, decode_step, encode_step, read_steps
 from telha_queue.workflows.versions import Declarations, differs_in_0_2
 
 if TYPE_CHECKING:
@@ -102,6 +104,7 @@ class Replay:
         self._has_ordered_sets = self._has_stored = self._has_warned = False
         self._progress: tuple[float, str | None] | None = None
         self._is_progress_due = False
+        self._output: OutputWriter | None = job._output
         self._check: ReplayCheck | None = getattr(self.queue, "_replay_check", None)
         if job.record.lease_generation > 1:
             if (rewind := self.rows.get(self.rows.rewind)) is not None:
@@ -111,6 +114,9 @@ class Replay:
 
     def _discard_from(self, number: int) -> None:
         """Delete steps that must run again, the last one first, and then the request to do so."""
+        if self._output is not None:
+            kept = read_steps(self.queue, self.job.scope, self.job.job_id)
+            self._output.rewind(max((step.output for step in kept), default=0))
         keys = [self.rows.rewind]
         for key, row in self.rows.scan(self.rows.steps, PAGE_STEPS, self.rows.step(max(number - 1, 0))):
             keys.append(key)
@@ -174,6 +180,8 @@ class Replay:
                 self._active, self.span = name, tracing.start_step_span(step_type, name, step.number)
                 self._restore_progress()
                 self.job._flush_progress()  # the step may run for long
+                if self._output is not None:
+                    step, self._output.is_at_checkpoint = step._replace(output=self._output.mark()), False
             return step
 
     def _match(self, step_type: str, name: str, digest: str) -> Step:
@@ -264,7 +272,17 @@ class Replay:
         self._has_ordered_sets |= orderer.has_found
         return value
 
-    # Progress
+    # Progress and output
+
+    @property
+    def is_in_step(self) -> bool:
+        """Whether a step has begun and not ended."""
+        return self._active is not None
+
+    @property
+    def is_muted(self) -> bool:
+        """Whether to drop an emit, because an earlier run has made it final, or the function is being unwound."""
+        return bool(self._ahead or self._halt is not None or (self._output and self._output.is_at_checkpoint))
 
     def filter_progress(self, update: tuple[float, str | None]) -> bool:
         """Hold back the reports that a replay repeats."""
@@ -295,6 +313,8 @@ class Replay:
             except JobError as write_error:  # the step's own error matters more
                 if isinstance(write_error, LeaseConflict) or consumed_key is not None:
                     raise
+            if self._output is not None:
+                step = step._replace(output=self._output.retract(step.output))
             if self._is_retried(error):
                 self.halt(error)
             description = describe_error(error, min(MAX_ERROR_BYTES, self.queue.config.max_payload_bytes // 4))
@@ -355,10 +375,14 @@ class Replay:
 
     def end(self, step: Step, consumed_key: bytes | None = None) -> Step:
         """Store a step, which also resets the job's attempts, and delete the row of the signal that it consumed."""
+        if self._output is not None and step.exception is None:  # what follows a failure is emitted again on resuming
+            step = step._replace(output=self._output.mark())
         step, row = self._encode(step._replace(ended_at=self.queue.now_us()))
         try:
             with self.writing(is_progress=True) as tx:
                 tx.put(STEPS_FAMILY, self.rows.step(step.number), row)
+                if self._output is not None:
+                    self._output.finalize(tx, step.output)
                 if self._history.has_open_row:
                     tx.delete(STEPS_FAMILY, self.rows.open_step)
                 if consumed_key is not None:
@@ -408,17 +432,12 @@ class Replay:
         """Add the row of a step that has not ended to a transaction."""
         self._history.has_open_row = True
         tx.put(STEPS_FAMILY, self.rows.open_step, self._encode(step)[1])
+        if self._output is not None and step.type != "step":  # a later run replays up to this row
+            self._output.finalize(tx, step.output)
 
-    @contextmanager
-    def writing(self, *, is_progress: bool = False) -> Iterator[Transaction]:
+    def writing(self, *, is_progress: bool = False) -> AbstractContextManager[Transaction]:
         """Open a transaction that commits only while this run holds the lease."""
-        job, combiner = self.job, self.queue._combiner and self.queue._combiner()
-        with (combiner or self.queue).transaction() as tx:
-            tx.extend(job.record, resets_attempts=is_progress)
-            yield tx
-        if is_progress and job.record.attempts:
-            job.record = tx.jobs[0]
-        job.progress()
+        return self.job._fenced(resets_attempts=is_progress)
 
     # Ending the run
 

@@ -2,29 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator
-from typing import Any, TypeVar
+from collections.abc import Iterator
+from typing import Any
 from uuid import UUID
 
-from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS
-from telha_queue.data import MAX_SCAN, STEPS_FAMILY
+from telha_queue.data import MAX_SCAN, STEPS_FAMILY, Data
 from telha_queue.job import JobRecord
 from telha_queue.scope import Scope
 
-T = TypeVar("T")
-
 MAX_NAME_BYTES = 200
 """Of a step or a signal."""
-BATCH_ITEMS = MAX_BATCH_JOBS - 2
-"""Leaves room in a transaction for its fence and one more job or row."""
-_BATCH_BYTES = MAX_BATCH_BYTES // 2
 
 
 class Rows:
     """The keys of one workflow's rows, and a reader for them."""
 
     def __init__(self, queue: Any, scope: Scope, job_id: UUID) -> None:
-        self._data = queue.data(STEPS_FAMILY)
+        self._data: Data = queue.data(STEPS_FAMILY)
         self._job = scope.key + job_id.bytes
         self.steps = self._job + b"s"
         """The prefix of `rewind`, the stored steps and `open_step`, which sort in that order."""
@@ -61,30 +55,10 @@ class Rows:
 
     def get(self, key: bytes) -> bytes | None:
         """Return the value of a row, or None."""
-        value: bytes | None = self._data.get(key)
-        return value
+        return self._data.get(key)
 
     def scan(
         self, prefix: bytes, page_rows: int = MAX_SCAN, after: bytes | None = None
     ) -> Iterator[tuple[bytes, bytes]]:
         """Yield the rows with this prefix in key order, reading a page at a time."""
-        while page := self._data.scan(prefix, after=after, limit=page_rows):
-            after = page[-1][0]
-            page.reverse()
-            while page:
-                yield page.pop()
-
-
-def batches(items: Iterable[T], size_bytes: Callable[[T], int] = lambda item: 0) -> Iterator[list[T]]:
-    """Split items into lists that each fit in a transaction."""
-    batch: list[T] = []
-    total_bytes = 0
-    for item in items:
-        item_bytes = size_bytes(item)
-        if len(batch) == BATCH_ITEMS or (batch and total_bytes + item_bytes > _BATCH_BYTES):
-            yield batch
-            batch, total_bytes = [], 0
-        batch.append(item)
-        total_bytes += item_bytes
-    if batch:
-        yield batch
+        return self._data._rows(prefix, page_rows, after)

@@ -25,10 +25,11 @@ from telha_queue.facade import arguments as check
 from telha_queue.job import JobRecord, JobSpec, JobState
 from telha_queue.scope import Scope
 from telha_queue.worker import JSON
+from telha_queue.worker.typed import explain, format_of
 from telha_queue.workflows.control import deliver, is_signal_to, signal_key
 from telha_queue.workflows.ordered_sets import sort_key
 from telha_queue.workflows.rows import MAX_NAME_BYTES
-from telha_queue.workflows.values import explain, fields_of, format_of
+from telha_queue.workflows.values import fields_of
 
 if TYPE_CHECKING:
     from telha_queue.render.source import Source

@@ -66,6 +66,8 @@ class Step(NamedTuple):
     """The generation of the lease that stored the step, if known."""
     excludes_0_2: bool = False
     """Whether release 0.2.0 would replay the workflow differently, and so must not pass this step."""
+    output: int = 0
+    """The position of the job's output when the step ended; or, if it waits or has failed, when it began."""
 
 
 _FIELDS = frozenset(field_names(Step)) - {"value"}
@@ -100,7 +102,7 @@ def decode_step(row: bytes) -> Step:
 def _is_valid(step: Step) -> bool:
     """Any program can write to the family, and operators' views must not fail on what it wrote."""
     counts = step.number, step.children, step.enqueued, step.completed, step.retry_event
-    large = step.started_at, step.ended_at or 0, step.until or 0, step.generation
+    large = step.started_at, step.ended_at or 0, step.until or 0, step.generation, step.output
     texts = step.type, step.name, step.received or "", step.error or "", step.input, *step.signals
     return (
         all(type(each) is int and 0 <= each < 2**32 for each in counts)

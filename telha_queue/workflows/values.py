@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from contextlib import suppress
-from functools import cache, lru_cache, partial
+from functools import cache, partial
 from types import FunctionType, MethodType
 from typing import TYPE_CHECKING, Any, TypeVar, get_args, get_origin
 from weakref import WeakKeyDictionary
@@ -12,12 +12,10 @@ from weakref import WeakKeyDictionary
 from telha_queue._internal.extras import import_extra
 from telha_queue.errors import ConfigError, short_repr
 from telha_queue.worker.codecs.signatures import defining_function, evaluate, signature_of
-from telha_queue.worker.typed import TYPED, raw_annotations
+from telha_queue.worker.typed import MAX_FORMATS, TYPED, format_of, raw_annotations
 
 if TYPE_CHECKING:
     from telha_queue.worker.codecs.typed_format import TypedFormat
-
-_MAX_FORMATS = 4096
 
 _formats_by_function: WeakKeyDictionary[object, TypedFormat] = WeakKeyDictionary()
 _formats_by_code: dict[object, tuple[object, TypedFormat]] = {}
@@ -29,7 +27,7 @@ def format_of_call(function: Callable[..., Any], args: tuple[Any, ...], kwargs: 
     plain = function.__func__ if type(function) is MethodType else function
     if type(plain) is FunctionType:
         if plain.__name__ == "<lambda>":
-            return _cached_format(Any)
+            return format_of(Any)
         if (known := _formats_by_function.get(plain)) is not None:
             return known
     if isinstance(function, partial):
@@ -55,7 +53,7 @@ def _format_of_return(function: Callable[..., Any]) -> TypedFormat:
     key, annotation = (function.__module__, function.__code__), raw_annotations(function).get("return", Any)
     cached = _formats_by_code.get(key)
     if cached is None or cached[0] != annotation:
-        if len(_formats_by_code) >= _MAX_FORMATS:
+        if len(_formats_by_code) >= MAX_FORMATS:
             _formats_by_code.clear()
         cached = _formats_by_code[key] = annotation, TYPED.for_handler(function, ()).result_format
     return cached[1]
@@ -75,28 +73,6 @@ def _given_types(function: Callable[..., Any], args: tuple[Any, ...], kwargs: Ma
             if get_origin(hint) is type:
                 given.update(dict.fromkeys(get_args(hint), value))
     return given
-
-
-def format_of(annotation: Any) -> TypedFormat:
-    """Return the format for a type. Raises ConfigError if that is unusable."""
-    try:
-        return _cached_format(annotation)
-    except TypeError:  # the metadata of an Annotated need not be hashable
-        return _cached_format.__wrapped__(annotation)
-
-
-@lru_cache(_MAX_FORMATS)
-def _cached_format(annotation: Any) -> TypedFormat:
-    def value() -> None: ...
-
-    value.__qualname__, value.__annotations__ = "the value", {"return": annotation}
-    return TYPED.for_handler(value, ()).result_format
-
-
-def explain(error: ValueError) -> str:
-    """Summarize why a format rejected a value."""
-    summary: str = _typed_modules().typed_format.explain(error)
-    return summary
 
 
 def fields_of(value: object) -> dict[str, Any] | None:

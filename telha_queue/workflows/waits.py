@@ -11,12 +11,12 @@ from telha_queue.errors import ConfigError, InvalidArgument
 from telha_queue.facade import arguments as check
 from telha_queue.job import Exact, JobRecord, JobState, position_at
 from telha_queue.worker import BadPayload, Job
+from telha_queue.worker.typed import explain, format_of
 from telha_queue.workflows.control import RECHECK_SECS, is_signal_to, oldest_signal, wake_after
 from telha_queue.workflows.inputs import value_digest
 from telha_queue.workflows.replay import InvalidStep, Replay
 from telha_queue.workflows.rows import MAX_NAME_BYTES
 from telha_queue.workflows.steps import Step
-from telha_queue.workflows.values import explain, format_of
 
 if TYPE_CHECKING:
     from telha_queue.worker.codecs.typed_format import TypedFormat

@@ -86,7 +86,7 @@ def test_worker_rejects_a_queue_that_cannot_store_steps(app: App, monkeypatch: p
     with app.testing():
         app.worker()
         app.workflow()(approve)
-        with pytest.raises(ConfigError, match="cannot run workflows: the server is too old"):
+        with pytest.raises(ConfigError, match="does not support workflows: the server is too old"):
             app.worker()
 
 

@@ -34,26 +34,28 @@ def may_enqueue(queue: Queue, scope: Scope | None) -> bool:
     return not queue._engine.capabilities.remote or _denial(_probes(queue, scope)[Permission.ENQUEUE]) is None
 
 
-def require_workflow_permissions(queue: Queue, scope: Scope | None) -> None:
-    """Raise ConfigError unless the token may lease jobs, store steps and enqueue children."""
+def require_permissions(queue: Queue, scope: Scope | None, feature: str) -> None:
+    """Raise ConfigError unless the token may lease jobs and store rows, and for "workflows" enqueue children."""
     if denial := _denial(lambda: queue.ready_ticket(scope)):  # first, since the scope may be at fault
         raise ConfigError(str(denial))
     probes = _probes(queue, scope)
+    if feature != "workflows":
+        del probes[Permission.ENQUEUE]
     if missing := [permission for permission, probe in probes.items() if _denial(probe)]:
         raise ConfigError(
-            f"the token lacks {' and '.join(missing)}, but a worker with workflows needs {', '.join(probes)} and "
-            f"{Permission.LEASE}; create one that has all four with telha token create"
+            f"the token lacks {' and '.join(missing)}, but a worker with {feature} needs {', '.join(probes)} and "
+            f"{Permission.LEASE}; create one that has all of them with telha token create"
         )
 
 
-def require_workflow_support(queue: Queue, scope: Scope | None) -> None:
-    """Raise ConfigError if the server or the queue's owner cannot store steps. Otherwise a step would run first."""
+def require_support(queue: Queue, scope: Scope | None, feature: str) -> None:
+    """Raise ConfigError if the server or the queue's owner cannot store rows under a lease, before a job runs."""
     try:
         with queue.transaction() as tx:
             tx.extend(Lease(Scope((scope or Scope.SYSTEM).key), _NO_JOB, "probe", 1))
     except JobError as error:  # normally because the job does not exist
         if isinstance(error, UnsupportedByEngine):
-            raise ConfigError(f"this queue cannot run workflows: {error}") from None
+            raise ConfigError(f"this queue does not support {feature}: {error}") from None
 
 
 def _probes(queue: Queue, scope: Scope | None) -> dict[Permission, Callable[[], object]]:

@@ -83,6 +83,9 @@ class _ChildJob(Job):
         if not self._is_closed:
             self._channel.send(pipe.encode_message(pipe.COST, self.number, b"%d" % cost))
 
+    def _new_output(self) -> object:
+        return _ChildOutput(self)
+
     def deliver_reply(self, error: JobError | None) -> None:
         """Deliver the worker's reply to the waiting request. None means success."""
         self._replies.put(error)
@@ -101,6 +104,32 @@ class _ChildJob(Job):
             error = self._replies.get()
         if error is not None:
             raise error
+
+
+class _ChildOutput:
+    """Forwards to the worker's `OutputWriter`."""
+
+    def __init__(self, job: _ChildJob) -> None:
+        self._job = job
+        self._accepted_bytes = 0
+        self.pid = os.getpid()
+
+    def open(self) -> None:
+        self._job._request(pipe.OPEN_OUTPUT, b"")
+
+    def add(self, item: bytes) -> None:
+        """Only the worker knows the size limit, so wait for its reply if the item is the largest so far."""
+        if len(item) <= self._accepted_bytes:
+            self._job._channel.send(pipe.encode_message(pipe.EMIT, self._job.number, item))
+        else:
+            self._job._request(pipe.EMIT_CHECKED, item)
+            self._accepted_bytes = len(item)
+
+    def close(self) -> None:
+        self._job._request(pipe.CLOSE_OUTPUT, b"")
+
+    def stop(self) -> None:
+        """The worker stops its writer when the attempt ends."""
 
 
 def _finished_error() -> JobError:

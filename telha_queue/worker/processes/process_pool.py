@@ -28,6 +28,7 @@ from weakref import WeakSet
 
 from telha_queue._internal.process import describe_exit, pidfd_open, reserve_standard_descriptors
 from telha_queue.errors import ConfigError, JobError
+from telha_queue.worker.emitting import detach_output
 from telha_queue.worker.execution.outcome import Failed, Outcome, Requeued, format_error
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.execution.stacks import process_stack
@@ -258,6 +259,7 @@ class _Child:
         finally:
             with self._lock:
                 self._job = None
+            detach_output(bodies)
 
     def stack(self, holder: RunningJob) -> list[FrameSummary]:
         """Return the child's stack if it is running this job."""
@@ -381,18 +383,26 @@ class _Child:
         if tag == pipe.COST:
             job.report_cost(int(content))
             return
-        if tag not in (pipe.CHECKPOINT, pipe.STATS):
-            raise ValueError(f"no message begins with {tag!r}")
         error = b""
         try:
             if tag == pipe.CHECKPOINT:
                 continuation, durable = pipe.decode_checkpoint(content)
                 job.checkpoint(continuation, durable=durable)
-            else:
+            elif tag == pipe.STATS:
                 job.stats(content.decode())
+            elif tag in (pipe.EMIT, pipe.EMIT_CHECKED):
+                job._output.add(content)
+            elif tag == pipe.OPEN_OUTPUT:
+                job._output = job._new_output()
+                job._output.open()
+            elif tag == pipe.CLOSE_OUTPUT:
+                job._output.close()
+            else:
+                raise ValueError(f"no message begins with {tag!r}")
         except JobError as rejection:
             error = pipe.encode_error(rejection)
-        self._outbox.put(pipe.encode_message(pipe.REPLY, number, error))
+        if tag != pipe.EMIT:  # its item stays buffered, so a later flush reports the error
+            self._outbox.put(pipe.encode_message(pipe.REPLY, number, error))
 
     def _send_lost(self, job: RunningJob, number: int) -> None:
         self._outbox.put(pipe.encode_message(pipe.LOST, number, (job.lost.reason or "lost").encode()))

@@ -1,0 +1,156 @@
+"""The live output of a job: its events, its rows and their reader. docs/internals/format.md specifies the rows."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import time
+from collections.abc import AsyncGenerator, Awaitable, Callable, Generator, Iterator
+from itertools import islice
+from typing import TYPE_CHECKING, Any, NamedTuple
+from uuid import UUID
+
+from telha_queue.data import STEPS_FAMILY, Rows
+from telha_queue.errors import CorruptRecord, NotEnded
+from telha_queue.facade import arguments as check
+from telha_queue.facade.waiting import read_again
+from telha_queue.job import FINISHED_STATES, JobState
+from telha_queue.scope import Scope
+
+if TYPE_CHECKING:
+    from telha_queue.render.source import Source
+
+__all__ = ["Item", "OutputReader", "Reset"]
+
+MAX_POSITION = 2**63 - 1
+RESET = b"!"
+"""Starts the row of a reset. No JSON text does."""
+PAGE_ROWS = 64
+_PAGE_EVENTS = 1000
+_MIN_PAUSE_SECS, _MAX_PAUSE_SECS = 0.04, 0.25
+_PAUSE_SHARE = 0.05
+"""Of the time since the last event."""
+
+
+class Item(NamedTuple):
+    """A value that a job has emitted."""
+
+    position: int
+    """Increases with each event of the job, from 1, and is never reused."""
+    value: Any
+
+
+class Reset(NamedTuple):
+    """Discard the items whose position is above `to`: the work that emitted them has failed, or is running again."""
+
+    position: int
+    to: int
+
+
+class OutputKeys:
+    """The keys of one job's output in `STEPS_FAMILY`."""
+
+    def __init__(self, scope: Scope, job_id: UUID) -> None:
+        job = scope.key + job_id.bytes
+        self.head = job + b"u"
+        self.final = job + b"v"
+        self.events = job + b"w"
+
+    def row(self, position: int) -> bytes:
+        """Return the key of the row whose last event has this position."""
+        return self.events + position.to_bytes(8)
+
+
+class OutputReader:
+    """Reads the output of any job, after a position. Between reads it holds no thread or connection. Not thread-safe.
+
+    `decode` converts an item's JSON. Reads raise JobNotFound for an unknown or purged job.
+    """
+
+    def __init__(
+        self, queue: Source, scope: Scope, job_id: UUID, after: int = 0, decode: Callable[[bytes], Any] = json.loads
+    ) -> None:
+        check.uuid_bytes(job_id)
+        self.position = self._last_item = check.integer("after", after, 0, MAX_POSITION)
+        """That of the last event that has been read."""
+        self.state = JobState.PENDING
+        """That of the job, when a read last found nothing."""
+        self._queue: Any = queue
+        self._scope, self.job_id, self._decode = scope, job_id, decode
+        self._keys = OutputKeys(scope, job_id)
+        self._unread: Iterator[Item | Reset] = iter(())
+        self._is_behind = False
+        self._idle_since = time.monotonic()
+
+    @property
+    def has_ended(self) -> bool:
+        """Whether the job is completed or dead, and all of its output has been read."""
+        return self.state in FINISHED_STATES and not self._is_behind
+
+    @property
+    def pause_secs(self) -> float:
+        """How long to wait before the next read."""
+        pause_secs = (time.monotonic() - self._idle_since) * _PAUSE_SHARE
+        return 0 if self._is_behind else min(max(pause_secs, _MIN_PAUSE_SECS), _MAX_PAUSE_SECS)
+
+    def read(self) -> list[Item | Reset]:
+        """Return up to 1,000 further events, without waiting for any. An empty list means that no more are stored."""
+        while not (events := [*islice(self._unread, _PAGE_EVENTS)]):
+            if rows := read_again(self._scan):
+                self._unread, self._is_behind = self._events(rows), len(rows) > 2 or self.state in FINISHED_STATES
+                continue
+            # A job's last rows precede its end, and a purge follows it, so the last scan is between two reads of it.
+            earlier, self.state = self.state, read_again(self._queue.get, self._scope, self.job_id).state
+            if earlier in FINISHED_STATES or self.state not in FINISHED_STATES:
+                self._is_behind = False
+                return []
+        self._is_behind |= len(events) == _PAGE_EVENTS
+        self._idle_since = time.monotonic()
+        return events
+
+    def follow(self, timeout_secs: float | None = None) -> Generator[Item | Reset]:
+        """Yield events until the job has ended. Raises NotEnded if there is none for `timeout_secs`."""
+        while True:
+            yield from (events := self.read())
+            if self.has_ended:
+                return
+            time.sleep(self._checked_pause(None if events else timeout_secs))
+
+    async def follow_async(
+        self, timeout_secs: float | None = None, in_thread: Callable[[Any], Awaitable[Any]] = asyncio.to_thread
+    ) -> AsyncGenerator[Item | Reset]:
+        """Like `follow`. `in_thread` runs each read."""
+        while True:
+            for event in (events := await in_thread(self.read)):
+                yield event
+            if self.has_ended:
+                return
+            await asyncio.sleep(self._checked_pause(None if events else timeout_secs))
+
+    def _checked_pause(self, timeout_secs: float | None) -> float:
+        if timeout_secs is not None and time.monotonic() - self._idle_since >= timeout_secs:
+            raise NotEnded(self.job_id, state=self.state, waited_secs=timeout_secs)
+        return self.pause_secs
+
+    def _scan(self) -> Rows:
+        data = self._queue.data(STEPS_FAMILY)
+        rows: Rows = data.scan(self._keys.events, after=self._keys.row(self.position), limit=PAGE_ROWS)
+        return rows
+
+    def _events(self, rows: Rows) -> Iterator[Item | Reset]:
+        for key, row in rows:
+            if key != self._keys.row(last := int.from_bytes(key[-8:])):
+                raise CorruptRecord(
+                    f"a row of job {self.job_id} in {STEPS_FAMILY} is not output; only emit may add one"
+                )
+            if row.startswith(RESET):
+                self.position, to = last, int.from_bytes(row[1:9])
+                if to < self._last_item:  # otherwise this reader has nothing to discard
+                    self._last_item = to
+                    yield Reset(last, to)
+                continue
+            items = row.split(b"\n")
+            for position, encoded in enumerate(items, last - len(items) + 1):
+                if position > self.position:
+                    self.position = self._last_item = position
+                    yield Item(position, self._decode(encoded))

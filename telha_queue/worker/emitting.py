@@ -1,0 +1,106 @@
+"""Opens the output of a task that declares some, and stores its end. Other tasks do not pay for this."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager, suppress
+from functools import cached_property, update_wrapper
+from typing import TYPE_CHECKING, Any
+
+from telha_queue.errors import ConfigError, InvalidType, JobError, JobNotFound, LeaseConflict, short_repr
+from telha_queue.worker.execution.forks import ForkBoundary
+from telha_queue.worker.job import Job
+from telha_queue.worker.typed import explain, format_of
+
+if TYPE_CHECKING:
+    from telha_queue.worker.codecs.typed_format import TypedFormat
+
+
+class OutputType:
+    """Encodes and decodes a task's items. Its validator is built on first use, like those of the arguments."""
+
+    def __init__(self, annotation: Any) -> None:
+        if isinstance(annotation, (int, str, list, tuple, dict)):
+            raise ConfigError(f"output must be the type of the items, as in output=str, not {short_repr(annotation)}")
+        self._annotation = annotation
+
+    @cached_property
+    def format(self) -> TypedFormat:
+        """Raises ConfigError for an unusable type."""
+        return format_of(self._annotation)
+
+    def encode(self, value: object) -> bytes:
+        """Return a value's JSON, on one line. Raises InvalidType."""
+        encode = self.format.encode
+        try:
+            return encode(value)
+        except ValueError as error:
+            raise InvalidType(f"the emitted value does not match the task's output: {explain(error)}") from None
+
+    def decode(self, encoded: bytes) -> Any:
+        """Return the value of a stored item."""
+        return self.format.decode_stored(encoded)
+
+
+def with_output(function: Callable[..., Any], *, is_async: bool) -> Callable[..., Any]:
+    """Return a handler, of one job or a batch, in which `Job.emit` works."""
+
+    def call(given: Job | list[Job], /, **arguments: Any) -> Any:
+        with _writers(given) as writers:
+            _apply("open", writers)
+            try:
+                with ForkBoundary():
+                    value = function(given, **arguments)
+            except Exception:
+                with suppress(JobError):  # the handler's own error matters more
+                    _apply("close", writers)
+                raise
+            _apply("close", writers)
+            return value
+
+    async def call_async(given: Job | list[Job], /, **arguments: Any) -> Any:
+        with _writers(given) as writers:
+            if isinstance(given, list) or given.record.lease_generation > 1:
+                await asyncio.to_thread(_apply, "open", writers)
+            try:
+                with ForkBoundary():
+                    value = await function(given, **arguments)
+            except Exception:
+                with suppress(JobError):
+                    await asyncio.to_thread(_apply, "close", writers)
+                raise
+            if any(writer.mark() for writer in writers):
+                await asyncio.to_thread(_apply, "close", writers)
+            return value
+
+    return update_wrapper(call_async if is_async else call, function)
+
+
+@contextmanager
+def _writers(given: Job | list[Job]) -> Iterator[list[Any]]:
+    """Give each job a writer, unless a handler that has called this one has done so."""
+    jobs = [job for job in (given if isinstance(given, list) else [given]) if job._output is None]
+    for job in jobs:
+        job._output = job._new_output()
+    try:
+        yield [job._output for job in jobs]
+    finally:
+        detach_output(jobs)
+
+
+def detach_output(jobs: Iterable[Job]) -> None:
+    """Stop the writers of jobs whose handler has ended, without storing anything."""
+    for job in jobs:
+        if job._output is not None:
+            job._output.stop()
+            job._output = None
+
+
+def _apply(method: str, writers: list[Any]) -> None:
+    for writer in writers:
+        try:
+            getattr(writer, method)()
+        except (LeaseConflict, JobNotFound):
+            if len(writers) == 1:  # one lost job must not fail the rest of its batch
+                raise

@@ -1,0 +1,207 @@
+"""Stores what a handler emits, under its lease, and retracts the output of work that runs again."""
+
+from __future__ import annotations
+
+import os
+import struct
+import threading
+import time
+from collections import deque
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from itertools import takewhile
+from typing import TYPE_CHECKING
+
+from telha_queue.data import STEPS_FAMILY
+from telha_queue.errors import JobError, JobNotFound, LeaseConflict, PayloadTooLarge, StorageError, TooBusy
+from telha_queue.facade.batching import batches
+from telha_queue.output import PAGE_ROWS, RESET, OutputKeys
+from telha_queue.transaction import Transaction
+
+if TYPE_CHECKING:
+    from telha_queue.worker.job import Job
+
+FLUSH_SECS = 0.05
+MAX_OUTPUT_BYTES = 16 * 2**20
+"""Above this, the oldest rows are deleted until a sixteenth is free."""
+_ROW_BYTES = 16 * 1024
+_BUFFER_ROWS = 16
+"""With this many unwritten rows, an emit waits for them."""
+_IDLE_FLUSHES = 100
+"""The thread ends after this many intervals without output."""
+_RETRY_SECS = 30
+_HEAD = struct.Struct(">QQ")
+_FINAL = struct.Struct(">Q?")
+
+_Row = tuple[bytes, bytes]
+
+
+class OutputWriter:
+    """The output of one attempt. Thread-safe. Every write can be repeated, so an unknown outcome is harmless.
+
+    Output up to the *final position* survives the attempt. The next attempt begins by retracting the rest.
+    """
+
+    def __init__(self, job: Job) -> None:
+        self.is_at_checkpoint = False
+        """Whether the final position was that of a checkpoint when the attempt began."""
+        self._job = job
+        self._keys = OutputKeys(job.scope, job.job_id)
+        self._data = job.queue.data(STEPS_FAMILY)
+        self._max_item_bytes = job.queue._max_payload_bytes
+        self._max_row_bytes = min(_ROW_BYTES, self._max_item_bytes)
+        self.pid = os.getpid()
+        self._buffer_lock, self._write_lock = threading.Lock(), threading.RLock()
+        self._items: list[bytes] = []
+        self._unwritten: deque[_Row] = deque()
+        self._position = self._items_bytes = self._stored_bytes = 0
+        self._has_thread = False
+        self._stopped = threading.Event()
+
+    def open(self) -> None:
+        """Continue from the final position of the earlier attempts. Blocks only if there were any."""
+        record = self._job.record
+        if record.lease_generation > 1 and (head := self._data.get(self._keys.head)) is not None:
+            self._position, self._stored_bytes = _HEAD.unpack_from(head)
+            final, self.is_at_checkpoint = self._read_final()
+            if self.is_at_checkpoint and record.durable_continuation is None:  # the job has a new payload
+                self.rewind(0)
+            else:
+                self.retract(final)
+
+    def add(self, item: bytes) -> None:
+        """Buffer an item's JSON. If the queue has fallen behind, also flush; an error then leaves it buffered."""
+        if len(item) > self._max_item_bytes:
+            raise PayloadTooLarge("the emitted value", size_bytes=len(item), limit_bytes=self._max_item_bytes)
+        if self._stopped.is_set() or ((workflow := self._job._workflow) is not None and workflow.is_muted):
+            return
+        with self._buffer_lock:
+            if not self._has_thread:
+                threading.Thread(target=self._flush_periodically, name="telha-output", daemon=True).start()
+                self._has_thread = True
+            if self._items_bytes + len(item) > self._max_row_bytes:
+                self._end_row()
+            self._items.append(item)
+            self._items_bytes += len(item) + 1
+            self._position += 1
+        if len(self._unwritten) >= _BUFFER_ROWS:
+            with suppress(LeaseConflict, JobNotFound):
+                self.flush()
+
+    def mark(self) -> int:
+        """Return the current position, for `retract` or `finalize`. Does not block."""
+        with self._buffer_lock:
+            self._end_row()
+            return self._position
+
+    def _end_row(self) -> None:
+        if self._items:
+            self._unwritten.append((self._keys.row(self._position), b"\n".join(self._items)))
+            self._items, self._items_bytes = [], 0
+
+    def flush(self) -> None:
+        """Store everything that has been emitted."""
+        with self._write_lock:
+            with self._buffer_lock:
+                self._end_row()
+                rows, position = [*self._unwritten], self._position
+            for batch in batches(rows, _size_bytes):
+                self._commit(puts=batch)
+                for _ in batch:
+                    self._unwritten.popleft()
+            if self._stored_bytes > MAX_OUTPUT_BYTES:
+                self._delete(self._oldest_rows(position))
+
+    def finalize(self, tx: Transaction, position: int, *, is_checkpoint: bool = False) -> None:
+        """Flush, and make a marked position final if a transaction commits."""
+        if position:
+            self.flush()
+            tx.put(STEPS_FAMILY, self._keys.final, _FINAL.pack(position, is_checkpoint))
+
+    def retract(self, to: int) -> int:
+        """Discard the items above a marked position, unless they are final. Returns the position that remains."""
+        with self._write_lock:
+            if self._position <= to or self._position <= (to := max(to, self._read_final()[0])):
+                return to
+            with self._buffer_lock:
+                self._end_row()
+                reset = self._position = self._position + 1
+                self._unwritten.append((self._keys.row(reset), RESET + to.to_bytes(8)))
+            self.flush()  # first, so that readers are right even if the deletion is interrupted
+            self._delete(self._rows_between(to, reset))
+            return to
+
+    def rewind(self, to: int) -> None:
+        """Like `retract`, for final items too."""
+        if self._position > to:
+            with self._job._fenced() as tx:
+                tx.put(STEPS_FAMILY, self._keys.final, _FINAL.pack(to, False))
+            self.is_at_checkpoint = False
+            self.retract(to)
+
+    def close(self) -> None:
+        """Store the rest, unless the handler has ended its lease."""
+        self.stop()
+        if not (self._job.is_completed or self._job._released):
+            self.flush()
+
+    def stop(self) -> None:
+        """Drop further items. Does not block."""
+        self._stopped.set()
+
+    def _flush_periodically(self) -> None:
+        idle_flushes = 0
+        while not self._stopped.wait(FLUSH_SECS):
+            with self._buffer_lock:
+                idle_flushes = 0 if self._items or self._unwritten else idle_flushes + 1
+                if idle_flushes == _IDLE_FLUSHES:
+                    self._has_thread = False
+                    return
+            with suppress(JobError):  # the rows stay, so the handler's next flush raises it
+                self.flush()
+
+    def _read_final(self) -> tuple[int, bool]:
+        return _FINAL.unpack_from(self._data.get(self._keys.final) or bytes(_FINAL.size))
+
+    def _rows_between(self, after: int, before: int) -> Iterator[_Row]:
+        rows = self._data._rows(self._keys.events, PAGE_ROWS, self._keys.row(after))
+        return takewhile(lambda row: row[0] < self._keys.row(before), rows)
+
+    def _oldest_rows(self, position: int) -> Iterator[_Row]:
+        """Resets stay, because a reader that resumes may still hold their items."""
+        excess_bytes = self._stored_bytes - MAX_OUTPUT_BYTES * 15 // 16
+        for row in self._rows_between(0, position):
+            if size_bytes := _size_bytes(row):
+                yield row
+                if (excess_bytes := excess_bytes - size_bytes) <= 0:
+                    return
+
+    def _delete(self, rows: Iterator[_Row]) -> None:
+        for batch in batches(rows, _size_bytes):
+            self._commit(deletes=batch)
+
+    def _commit(self, puts: Sequence[_Row] = (), deletes: Sequence[_Row] = ()) -> None:
+        """Write rows with the head. A short outage must not fail a handler that has done its work."""
+        stored_bytes = max(self._stored_bytes + sum(map(_size_bytes, puts)) - sum(map(_size_bytes, deletes)), 0)
+        deadline = time.monotonic() + _RETRY_SECS
+        while True:
+            try:
+                with self._job._fenced() as tx:
+                    for key, value in (*puts, (self._keys.head, _HEAD.pack(self._position, stored_bytes))):
+                        tx.put(STEPS_FAMILY, key, value)
+                    for key, _ in deletes:
+                        tx.delete(STEPS_FAMILY, key)
+            except (LeaseConflict, JobNotFound):
+                self.stop()
+                raise
+            except (StorageError, TooBusy):
+                if self._job.queue._is_closed or time.monotonic() > deadline or self._job.lost.wait(4 * FLUSH_SECS):
+                    raise
+            else:
+                self._stored_bytes = stored_bytes
+                return
+
+
+def _size_bytes(row: _Row) -> int:
+    """Return what a row counts toward `MAX_OUTPUT_BYTES`."""
+    return 0 if row[1].startswith(RESET) else len(row[0]) + len(row[1])

@@ -1,0 +1,172 @@
+"""Live output of tasks, through an `App`."""
+
+import asyncio
+import os
+import threading
+from datetime import date
+
+import pytest
+
+from telha_queue import Item, QueueConfig, Reset, Unique, current_job, current_jobs
+from telha_queue.data import STEPS_FAMILY
+from telha_queue.errors import ConfigError, InvalidArgument, JobError, JobFailed, JobNotFound, NotEnded, StorageError
+from telha_queue.output import OutputReader
+from telha_queue.render.workflows import has_rows
+from telha_queue.worker import output_writer, task
+from telha_queue.worker.execution.backoff import Backoff
+from tests.output_events import surviving
+
+
+def emit(*values):
+    for value in values:
+        current_job().emit(value)
+
+
+@task("spell", process=True, output=str)
+def spell(job):
+    if not job.durable_continuation:
+        job.emit("a")
+        job.checkpoint(b"a", durable=True)
+        job.emit("x")
+        os._exit(1)
+    with pytest.raises(InvalidArgument, match="the emitted value is"):
+        job.emit("x" * 2**24)
+    job.emit("b")
+    job.emit("c")
+
+
+@pytest.mark.parametrize("is_async", [False, True])
+def test_reader_follows_a_running_job_across_a_retry(live_app, is_async):
+    seen = threading.Event()
+
+    def answer():
+        emit(date(2030, 1, current_job().attempt))
+        assert seen.wait(60)
+        assert current_job().attempt > 1
+
+    async def answer_async():
+        await asyncio.to_thread(answer)
+
+    async def follow():
+        return [seen.set() or event async for event in handle.output_async(timeout_secs=60)]
+
+    handle = live_app.task(output=date, backoff_base_secs=0.01)(answer_async if is_async else answer).enqueue()
+    with pytest.raises(NotEnded):
+        next(handle.output(timeout_secs=0))
+    with live_app.worker():
+        events = asyncio.run(follow()) if is_async else [seen.set() or each for each in handle.output(timeout_secs=60)]
+    assert events == [Item(1, date(2030, 1, 1)), Reset(2, 0), Item(3, date(2030, 1, 2))]
+    assert [[*handle.output(after)] for after in (0, 1, 3)] == [events[2:], events[1:], []]
+    assert not has_rows(live_app.queue, handle.record())
+    live_app.queue.purge(handle.scope, [handle.job_id])
+    assert live_app.queue.data(STEPS_FAMILY).scan() == []
+    with pytest.raises(JobNotFound):
+        next(handle.output())
+
+
+@pytest.mark.matrix
+def test_process_task_resumes_from_its_checkpoint(live_app, monkeypatch):
+    monkeypatch.setattr(spell.limits, "backoff", Backoff(0.01, None, None))
+    job = spell.enqueue(live_app.queue, live_app.scope)
+    with live_app.worker(tasks=[spell]):
+        assert surviving(OutputReader(live_app.queue, job.scope, job.job_id).follow(60)) == [*"abc"]
+
+
+@pytest.mark.parametrize("is_debounced", [False, True])
+def test_output_lasts_as_long_as_its_checkpoint(app, is_debounced):
+    @app.task(output=str)
+    def answer(text: str):
+        if current_job().attempt == 1:
+            emit("final")
+            current_job().checkpoint(b"1", durable=True)
+            emit("lost")
+            raise OSError
+
+    keyed = answer.options(unique=Unique("key", "done", "debounce", 60), delay_secs=0)
+    with app.testing() as queue:
+        handle = keyed.enqueue("a")
+        queue.run_due()
+        if is_debounced:
+            keyed.enqueue("b")
+        assert surviving(handle.output()) == ([] if is_debounced else ["final"])
+
+
+def test_output_is_stored_before_the_handler_completes_its_job(app):
+    @app.task(output=int)
+    def count():
+        with current_job().completing():
+            emit(*range(2500))
+
+    async def read(handle):
+        return [event async for event in handle.output_async(after=2498)]
+
+    with app.testing(config=QueueConfig(max_payload_bytes=100)):
+        handle = count.enqueue()
+        assert asyncio.run(read(handle)) == [Item(2499, 2498), Item(2500, 2499)]
+        assert surviving(handle.output()) == [*range(2500)]
+
+
+def test_lost_lease_stores_nothing_and_spares_its_batch(app):
+    @app.task(output=str, batch=2)
+    def echo(text: list[str]) -> None:
+        lost.cancel()
+        for job, each in zip(current_jobs(), text, strict=True):
+            job.emit(each)
+
+    with app.testing():
+        lost, kept = echo.enqueue("a"), echo.enqueue("b\n")
+        assert ([*lost.output()], [*kept.output()], kept.result(0)) == ([], [Item(1, "b\n")], None)
+
+
+def test_oldest_items_go_but_resets_stay(app, monkeypatch):
+    monkeypatch.setattr(output_writer, "MAX_OUTPUT_BYTES", 100_000)
+
+    @app.task(output=str)
+    def flood():
+        emit(*(f"{number:1000}" for number in range(500)))
+        assert current_job().attempt > 1
+
+    with app.testing():
+        (handle := flood.enqueue()).result(60)
+        reset, *items = handle.output(after=1)
+    assert reset == Reset(501, 0)
+    assert 70 < len(items) < 100
+    assert [int(item.value) for item in items] == [*range(500 - len(items), 500)]
+
+
+def test_write_with_an_unknown_outcome_is_repeated_without_duplicates(app, monkeypatch):
+    def commit_and_fail(*args):
+        monkeypatch.undo()
+        queue._engine.transact(*args)
+        failures.append(args)
+        raise StorageError("the connection was lost")
+
+    letters, failures = app.task("letters", output=str)(lambda: emit("a", "b")), []
+    with app.testing() as queue:
+        monkeypatch.setattr(queue._engine, "transact", commit_and_fail)
+        assert ([*letters.enqueue().output()], len(failures)) == ([Item(1, "a"), Item(2, "b")], 1)
+
+
+@pytest.mark.parametrize(
+    ("output", "value", "problem"),
+    [(None, "a", "declares no output"), (str, 1, "does not match the task's output"), (str, "a" * 999, "1001 bytes")],
+)
+def test_mistakes_fail_the_attempt(app, output, value, problem):
+    wrong = app.task("wrong", output=output, max_attempts=1)(lambda: emit(value))
+    with app.testing(config=QueueConfig(max_payload_bytes=1000)), pytest.raises(JobFailed, match=problem):
+        wrong.enqueue().result(0)
+
+
+def test_invalid_declarations_and_calls(app):
+    with pytest.raises(ConfigError, match="output=str"):
+        app.task("flag", output=True)(lambda: None)
+    jobs = []
+    leak = app.task("leak", output=str)(lambda: jobs.append(current_job()))
+    with app.testing():
+        assert [*leak.enqueue().output()] == []
+        with pytest.raises(JobError, match="only while its handler runs"):
+            jobs[0].emit("late")
+        with pytest.raises(InvalidArgument, match="after"):
+            leak.enqueue().output(-1)
+        with pytest.raises(NotEnded):
+            next(leak.options(delay_secs=100_000).enqueue().output())
