@@ -7,7 +7,7 @@ import logging
 import os
 import time
 from collections.abc import Callable, Coroutine, Generator, Iterable
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from typing import Any, Concatenate, ParamSpec, Protocol, TypeVar, Unpack, overload
 
 from telha_queue.app.handlers import call_directly, task_handler, tolerate_removed_fields, workflow_handler
@@ -16,9 +16,10 @@ from telha_queue.app.location import Location
 from telha_queue.app.options import TaskOptions, WorkerOptions, WorkflowOptions
 from telha_queue.app.source import QueueSource, as_scope
 from telha_queue.app.tasks import AppTask, AsyncAppTask, AsyncWorkflow, BoundTask, Workflow
-from telha_queue.config import CONTROL_KINDS, QueueConfig
-from telha_queue.errors import ConfigError, InvalidArgument, short_repr
-from telha_queue.job import JobRecord
+from telha_queue.config import CONTROL_KINDS, WAKE_KIND, QueueConfig
+from telha_queue.data import STEPS_FAMILY
+from telha_queue.errors import ConfigError, InvalidArgument, JobError, short_repr
+from telha_queue.job import Exact, JobRecord, JobState
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.testing import ManualClock, run_due
@@ -35,6 +36,7 @@ from telha_queue.worker.leasing.permissions import (
 from telha_queue.worker.scheduling.cron import Recurrence
 from telha_queue.worker.task import AnyTask
 from telha_queue.workflows import CONTROL_TASKS, AsyncFlow, Flow
+from telha_queue.workflows.control import wake
 
 P = ParamSpec("P")
 R = TypeVar("R")
@@ -175,6 +177,9 @@ class App:
                 options["stored_schedules"] = may_enqueue(queue, scope)
         if feature:
             require_support(queue, scope, feature)
+        extra = options["tasks"] = [*options.get("tasks", ())]
+        if all(each.kind != WAKE_KIND for each in (*self.tasks, *extra)) and _has_wake_jobs(queue, scope):
+            extra.append(wake)
         return Worker(queue, **self._worker_options(scope=scope, **options))
 
     @contextmanager
@@ -263,6 +268,17 @@ class App:
             return bound
 
         return decorate
+
+
+def _has_wake_jobs(queue: Queue, scope: Scope | None) -> bool:
+    """Whether a worker can run pending wake jobs. They cancel children after a deploy has removed all workflows."""
+    with suppress(JobError):
+        has_steps = queue.data(STEPS_FAMILY).scan(scope.key if scope else b"", limit=1)  # a count may scan all jobs
+        if has_steps and queue.counts(scope, Exact(WAKE_KIND))[JobState.PENDING]:
+            if queue._engine.capabilities.remote:
+                require_permissions(queue, scope, "workflows")
+            return True
+    return False
 
 
 def _replaces(function: Callable[..., Any], earlier: BoundTask[..., Any, Any]) -> bool:

@@ -8,12 +8,13 @@ from pathlib import Path
 
 import pytest
 
-from telha_queue import App, Flow, QueueConfig, Scope
+from telha_queue import App, Flow, JobState, QueueConfig, Scope
 from telha_queue.errors import ConfigError
 from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
+from telha_queue.testing import run_due
 from tests.owners import end_owners
-from tests.polling import TIMEOUT_SECS
+from tests.polling import TIMEOUT_SECS, wait_until
 
 WORKFLOW_PERMISSIONS = {Permission.READ, Permission.WRITE, Permission.ENQUEUE, Permission.LEASE}
 
@@ -131,3 +132,13 @@ def test_worker_serves_all_scopes_by_default(live_app: App) -> None:
     handle = live_app.task()(add).options(scope="globex").enqueue(2, 3)
     with live_app.worker():
         assert handle.result(TIMEOUT_SECS) == 5
+
+
+def test_children_are_cancelled_after_a_deploy_removes_the_last_workflow(live_app):
+    child = live_app.task("child")(lambda: None)
+    run = live_app.workflow("parent")(lambda flow: flow.gather("all", [child.options(delay_secs=600).spec()])).enqueue()
+    run_due(live_app.queue, live_app.tasks)
+    del live_app._declared["parent"]
+    with live_app.worker():
+        run.cancel()
+        wait_until(lambda: live_app.queue.counts(run.scope, "child")[JobState.DEAD] == 1)
