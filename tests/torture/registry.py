@@ -56,6 +56,8 @@ HARNESSES: tuple[Harness, ...] = (
     kills.EMBEDDED,
     workflow_kills.POSTGRES,
     workflow_kills.SHARED,
+    workflow_kills.POSTGRES_OUTPUT,
+    workflow_kills.SHARED_OUTPUT,
     soak.HARNESS,
     backlog.TOMBSTONES,
     jumps.HARNESS,

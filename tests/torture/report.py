@@ -47,7 +47,8 @@ def save(harness: Harness, result: Result, scale: str, seed: int, why: str = "")
         "date": datetime.now(UTC).strftime("%Y-%m-%d"),
         "run": f"telha-queue {__version__}, RocksDB {info['rocksdb']} ({info['rocksdb_mode']}, {asserts} assertions)",
         "code": source_hash(
-            harness.name in ("server", "failover", "frames") or harness.name.startswith(("pg-", "limit-", "workflow-"))
+            harness.name in ("server", "failover", "frames")
+            or harness.name.startswith(("pg-", "limit-", "workflow-", "output-"))
         ),
     }
     RESULTS_FILE.parent.mkdir(parents=True, exist_ok=True)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from collections import Counter
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 from typing import Any, TypeVar
 from uuid import UUID
@@ -14,7 +14,7 @@ from telha_queue.errors import InvalidTransition, StorageError
 from telha_queue.job import shown_error
 from telha_queue.workflows import read_steps, retry_from, send_signal
 from tests.torture.harness import Request
-from tests.torture.workflows.ledger import Entry, Ledger
+from tests.torture.workflows.ledger import Entry, Ledger, Oracle
 from tests.torture.workflows.plans import plan, signal_value
 from tests.torture.workflows.worker import FATAL, Workload
 
@@ -27,6 +27,12 @@ RESENDS = 10
 
 class Driver:
     """Reacts to the ledger. It never wakes a workflow except by a planned signal, cancellation or retry."""
+
+    WORKLOAD = Workload
+    KINDS: tuple[str, ...] = ("sync", "async")
+    """Those of the roots."""
+    KILL_RATE = 1
+    """Multiplies the number of kills per event."""
 
     def __init__(self, request: Request, workload: Workload, ledger: Ledger) -> None:
         self._request, self._workload, self._ledger = request, workload, ledger
@@ -74,9 +80,17 @@ class Driver:
             for path, job_id in self._open.items()
         ]
 
+    def check_results(self, oracle: Oracle) -> Iterator[str]:
+        """Yield a failure for each wrong result."""
+        for path, result in self.results.items():
+            yield from oracle.check_result(path, result)
+
+    def _kind(self, path: str) -> str:
+        return self.KINDS[int(path.rpartition("-")[2]) % len(self.KINDS)]
+
     def _start(self, path: str) -> None:
         rng = self._request.rng(path)
-        workflow = self._workload.tasks[rng.choice(("sync", "async"))].options(idempotency_key=path)
+        workflow = self._workload.tasks[self._kind(path)].options(idempotency_key=path)
         self._open[path] = self._call(workflow.enqueue, path).job_id
         if rng.random() < CANCELLED_SHARE:
             self._until_cancel[path] = rng.randint(1, 20)

@@ -5,7 +5,9 @@ a timeout, and gathers with nested workflows. Some are cancelled and retried, or
 
 Every workflow must complete with the result that the oracle in `ledger.py` predicts: no stored step has run again or
 changed its value, no child exists twice, and each signal was received once. A lost wake-up leaves a workflow stuck.
-Finally, every child and control job must have completed, and fsck must find nothing.
+Finally, every child and control job must have completed, fsck must find nothing, and a purge must leave no row.
+
+The output harnesses run the same workflows with emits, beside tasks that emit. `readers.py` has their pass criteria.
 """
 
 from __future__ import annotations
@@ -21,7 +23,8 @@ from contextlib import ExitStack, suppress
 from functools import partial
 from threading import Event
 
-from telha_queue import JobState, Queue
+from telha_queue import JobState, Queue, Scope
+from telha_queue.data import STEPS_FAMILY
 from telha_queue.job import shown_error
 from tests.polling import wait_until
 from tests.torture import children
@@ -29,7 +32,7 @@ from tests.torture.harness import Harness, Request, Result
 from tests.torture.storage import start_storage
 from tests.torture.workflows.driver import Driver
 from tests.torture.workflows.ledger import Ledger, Oracle
-from tests.torture.workflows.worker import Workload
+from tests.torture.workflows.readers import ReadingDriver
 
 WORKERS = 3
 EVENTS_PER_KILL = {"ci": (30, 70), "nightly": (50, 400)}
@@ -40,9 +43,9 @@ POLL_SECS = 0.01
 class _Workers:
     """The worker processes of one queue."""
 
-    def __init__(self, stack: ExitStack, request: Request, location: object) -> None:
+    def __init__(self, stack: ExitStack, request: Request, location: object, module: str) -> None:
         self._stack, self._folder, self._location = stack, request.folder, location
-        self._started = 0
+        self._module, self._started = module.removeprefix("tests.torture."), 0
         self.processes = dict(self._spawn() for _ in range(WORKERS))
         """By the name of the file that holds the process's stderr."""
 
@@ -63,16 +66,19 @@ class _Workers:
     def _spawn(self) -> tuple[str, subprocess.Popen[str]]:
         self._started += 1
         name, environment = f"{self._started}.errors", {"PYTHONPATH": os.pathsep.join([str(children.ROOT), *sys.path])}
-        child = children.start("workflows.worker", [self._location, self._folder], self._folder / name, environment)
+        child = children.start(self._module, [self._location, self._folder], self._folder / name, environment)
         return name, self._stack.enter_context(child)
 
 
-def run(mode: str, request: Request) -> Result:
+def run(mode: str, driver_class: type[Driver], request: Request) -> Result:
     with ExitStack() as stack:
         location, kill_storage = start_storage(mode, request.folder, stack)
-        workload, ledger = Workload(str(location), request.folder), Ledger(request.folder / "ledger")
+        workload, ledger = driver_class.WORKLOAD(str(location), request.folder), Ledger(request.folder / "ledger")
         stack.callback(workload.app.close)
-        driver, workers = Driver(request, workload, ledger), _Workers(stack, request, location)
+        driver, workers = (
+            driver_class(request, workload, ledger),
+            _Workers(stack, request, location, workload.__module__),
+        )
         stopping = Event()
         with ThreadPoolExecutor(1) as pool:  # the kills stay in this thread, since a server ends with its thread
             driving = pool.submit(_drive, driver, stopping)
@@ -83,11 +89,10 @@ def run(mode: str, request: Request) -> Result:
             driving.result()
         stuck, exits = driver.describe_unfinished(), workers.exits()
         failures = [*exits, *driver.failures, *(stuck or _check_queue(workload.app.queue))]
-    ledger.read()
-    oracle = Oracle(ledger)
-    failures += oracle.check_ledger()
-    for path, result in driver.results.items():
-        failures += oracle.check_result(path, result)
+        ledger.read()
+        oracle = Oracle(ledger)
+        failures += [*oracle.check_ledger(), *driver.check_results(oracle)]
+        failures = failures or _check_purge(workload.app.queue, workload.app.scope)
     counters = {**kills, **oracle.counters(), **driver.counters}
     return Result(len(driver.results), aborts=len(exits), hangs=len(stuck), counters=counters, failures=(*failures,))
 
@@ -110,7 +115,7 @@ def _kill_until_done(
     rng, kills = request.rng("kills"), Counter[str]()
     while True:
         for victim in rng.sample(["worker", "worker", "storage"], 3):
-            due = driver.progress + rng.randint(*EVENTS_PER_KILL[request.scale])
+            due = driver.progress + rng.randint(*EVENTS_PER_KILL[request.scale]) // driver.KILL_RATE
             while driver.progress < due or not (
                 active := [name for name, process in workers.processes.items() if process.pid in driver.pids]
             ):
@@ -135,6 +140,12 @@ def _check_queue(queue: Queue) -> list[str]:
     return [*failures, f"fsck found {found}"] if (found := queue.fsck().found) else failures
 
 
+def _check_purge(queue: Queue, scope: Scope) -> list[str]:
+    while jobs := [*queue.list(scope, state=JobState.COMPLETED)]:
+        queue.purge(scope, [job.job_id for job in jobs])
+    return [f"a purge left the row {key!r}" for key, _ in queue.data(STEPS_FAMILY).scan(scope.key)]
+
+
 METRICS = ("worker kills", "storage kills", "signals", "steps and tasks", "repeated before being stored")
 SHARED = Harness(
     name="workflow-kills",
@@ -142,7 +153,7 @@ SHARED = Harness(
     unit="workflows",
     ci=12,
     nightly=1000,
-    run=partial(run, "shared"),
+    run=partial(run, "shared", Driver),
     metrics=METRICS,
 )
 POSTGRES = Harness(
@@ -151,6 +162,25 @@ POSTGRES = Harness(
     unit="workflows",
     ci=12,
     nightly=1000,
-    run=partial(run, "postgres"),
+    run=partial(run, "postgres", Driver),
     metrics=METRICS,
+)
+OUTPUT_METRICS = ("worker kills", "storage kills", "items", "resets")
+SHARED_OUTPUT = Harness(
+    name="output-kills",
+    description="Kills the owner and the workers of a shared queue while readers follow live output",
+    unit="streams",
+    ci=10,
+    nightly=1000,
+    run=partial(run, "shared", ReadingDriver),
+    metrics=OUTPUT_METRICS,
+)
+POSTGRES_OUTPUT = Harness(
+    name="pg-output-kills",
+    description="Crashes PostgreSQL and kills its workers while readers follow live output",
+    unit="streams",
+    ci=10,
+    nightly=1000,
+    run=partial(run, "postgres", ReadingDriver),
+    metrics=OUTPUT_METRICS,
 )

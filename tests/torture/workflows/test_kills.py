@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import pytest
 
+from telha_queue import Item
+from telha_queue.output import OutputReader
 from tests.postgres.programs import bin_directory
 from tests.torture import runner
 from tests.torture.workflows import kills, ledger
@@ -15,13 +17,24 @@ RESULT = {"step": "stored", "go": ["root go 1", "root go 0", None]}
 
 
 @pytest.mark.matrix(keep=["shared"])
-@pytest.mark.parametrize("harness", [kills.SHARED, kills.POSTGRES], ids=["shared", "postgres"])
+@pytest.mark.parametrize(
+    "harness",
+    [kills.SHARED, kills.POSTGRES, kills.SHARED_OUTPUT, kills.POSTGRES_OUTPUT],
+    ids=["shared", "postgres", "shared-output", "postgres-output"],
+)
 def test_workflows_finish_with_the_right_results_across_kills(harness):
-    if harness is kills.POSTGRES:
+    if harness.name.startswith("pg-"):
         bin_directory()  # skips the test without PostgreSQL
     result = runner.check(harness)
     assert result.cycles == harness.ci
     assert result.counters["worker kills"] + result.counters.get("storage kills", 0) > 0
+
+
+@pytest.mark.matrix
+def test_output_harness_fails_if_resets_are_lost(monkeypatch):
+    read = OutputReader.read
+    monkeypatch.setattr(OutputReader, "read", lambda self: [each for each in read(self) if isinstance(each, Item)])
+    assert "the live reader has" in str(runner.run(kills.SHARED_OUTPUT, "ci", 1, cycles=5).failures)
 
 
 def entry(event, value, generation, job_id="job"):

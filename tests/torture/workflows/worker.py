@@ -28,16 +28,26 @@ Script = Generator[Callable[[Any], Any], Any, Any]
 """Yields calls of a flow's methods and receives their values, so that one definition serves both kinds of flow."""
 
 
+class Handled(Exception):
+    """The error of a step that its workflow survives. The script receives None."""
+
+
 class Workload:
     """An app whose sync and async workflows follow their plans. `folder` holds the ledger and the marker files."""
 
-    def __init__(self, location: str, folder: Path) -> None:
+    def __init__(self, location: str, folder: Path, output: Any = None) -> None:
         self.app, self._folder = App(location, config=CONFIG), folder
         self.tasks = {
-            "leaf": self.app.task("leaf")(self._leaf),
-            "sync": self.app.workflow("sync")(self._run),
-            "async": self.app.workflow("async")(self._run_async),
+            "leaf": self.app.task("leaf", output=output)(self._leaf),
+            "sync": self.app.workflow("sync", output=output)(self._run),
+            "async": self.app.workflow("async", output=output)(self._run_async),
         }
+
+    def serve(self) -> None:
+        """Run a worker until the harness ends, even if that is killed."""
+        stall_releases()
+        self.app.worker(concurrency=8).start()
+        sys.stdin.read()
 
     def _leaf(self, path: str) -> str:
         return self._step(path, "leaf")
@@ -46,7 +56,9 @@ class Workload:
         script, value = self._script(path), None
         try:
             while True:
-                value = script.send(value)(flow)
+                with suppress(Handled):
+                    call, value = script.send(value), None
+                    value = call(flow)
         except StopIteration as end:
             return end.value
 
@@ -54,7 +66,9 @@ class Workload:
         script, value = self._script(path), None
         try:
             while True:
-                value = await script.send(value)(flow)
+                with suppress(Handled):
+                    call, value = script.send(value), None
+                    value = await call(flow)
         except StopIteration as end:
             return end.value
 
@@ -155,6 +169,4 @@ def stall_releases() -> None:
 
 
 if __name__ == "__main__":
-    stall_releases()
-    Workload(sys.argv[1], Path(sys.argv[2])).app.worker(concurrency=8).start()
-    sys.stdin.read()  # ends with the harness, even if that is killed
+    Workload(sys.argv[1], Path(sys.argv[2])).serve()
