@@ -135,6 +135,12 @@ bench-workflows: rocksdb build .venv/.peers ## Benchmark workflows and compare w
 	@$(SYSTEM) bundled postgresql
 	@$(PY) -m bench.workflows $(ARGS)
 
+.PHONY: bench-output
+bench-output: export TELHA_ROCKSDB = bundled
+bench-output: rocksdb build ## Benchmark live output on both engines (1 minute): make bench-output [ARGS=--quick]
+	@$(SYSTEM) bundled postgresql
+	@$(PY) -m bench.output $(ARGS)
+
 .PHONY: bench-postgres
 bench-postgres: build .venv/.peers ## Benchmark the PostgreSQL engine (3 minutes): make bench-postgres [ARGS=--quick]
 	@$(SYSTEM) $(TELHA_ROCKSDB) postgresql
@@ -174,7 +180,7 @@ bench-dashboard: rocksdb build ## Benchmark the dashboard with a million jobs (6
 bytecode: .venv/.made
 	@$(PY) -m compileall -q telha_queue bench
 
-bench bench-peers bench-tasks bench-workflows bench-postgres bench-web bench-celery bench-limits bench-dashboard: bytecode
+bench bench-peers bench-tasks bench-workflows bench-output bench-postgres bench-web bench-celery bench-limits bench-dashboard: bytecode
 
 # Benchmarks link the bundled RocksDB.
 .PHONY: bench bench-check bench-options bench-pytest

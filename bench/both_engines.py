@@ -6,7 +6,7 @@ import argparse
 import sys
 import tempfile
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import ExitStack
 from pathlib import Path
 from random import Random
@@ -33,15 +33,20 @@ def parse_arguments(parser: argparse.ArgumentParser) -> argparse.Namespace:
     return parse_with_folder(parser, "directory for the queues")
 
 
-def run(benchmark: Benchmark, arguments: argparse.Namespace, page: Path | None) -> int:
-    """Print the results and, after a full run, write them to `page`. Returns 1 if a target is missed, otherwise 0."""
+def run(
+    benchmark: Benchmark, arguments: argparse.Namespace, page: Path | None, settings: Mapping[str, str] = SETTINGS
+) -> int:
+    """Print the results and, after a full run, write them to `page`. Returns 1 if a target is missed, otherwise 0.
+
+    `settings` are PostgreSQL's.
+    """
     stop_on_sigterm()
     options = Options(arguments.quick, arguments.folder.resolve())
     lines, versions, all_results = [], [], []
     for engine in [arguments.engine] if arguments.engine else ENGINES:
         started, results = time.perf_counter(), []
         with ExitStack() as stack:
-            version, new_location = _start(engine, options.folder, stack)
+            version, new_location = _start(engine, options.folder, settings, stack)
             print(version, flush=True)
             for result in benchmark(engine, new_location, options):
                 results.append(result)
@@ -76,11 +81,11 @@ def alternate(timers: list[Callable[[], float]], secs: float, max_rounds: int) -
     return samples
 
 
-def _start(engine: str, folder: Path, stack: ExitStack) -> tuple[str, Callable[[], str]]:
+def _start(engine: str, folder: Path, settings: Mapping[str, str], stack: ExitStack) -> tuple[str, Callable[[], str]]:
     """Return the engine's version, and a function that returns the location for a new queue."""
     if engine == "rocks":
         version = "RocksDB {rocksdb} {rocksdb_mode}".format_map(build_info())
         return version, lambda: stack.enter_context(tempfile.TemporaryDirectory(prefix="telha-bench-", dir=folder))
-    server = stack.enter_context(Server(SETTINGS, parent=folder))
+    server = stack.enter_context(Server(settings, parent=folder))
     version = server.execute("SHOW server_version")[0][0].split()[0]
     return f"PostgreSQL {version}", lambda: stack.enter_context(database(server))

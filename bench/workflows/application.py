@@ -49,15 +49,22 @@ class Workflows:
 def serving(location: Path | str, directory: Path) -> Iterator[tuple[Workflows, int]]:
     """Start a default `telha worker` for a directory or a PostgreSQL URL. Yield a client and the worker's pid."""
     workflows = Workflows(location)
+    with running_worker(workflows.app, location, directory, f"{__name__}:app") as pid:
+        workflows.chain.enqueue(0).result(LIMIT_SECS / 30)
+        yield workflows, pid
+
+
+@contextmanager
+def running_worker(client: App, location: Path | str, directory: Path, *arguments: str) -> Iterator[int]:
+    """Run `telha worker` with the location in BENCH_QUEUE, and yield its pid. Closes the client on exit."""
     command = ["env", *(f"-u{name}" for name in os.environ if name.startswith("TELHA"))]
     command += [f"PYTHONPATH={ROOT}", f"BENCH_QUEUE={location}", sys.executable, "-m", "telha_queue.cli"]
     try:
-        expect(workflows.app.queue.config.durability == "sync", "the queue does not fsync every write")
-        with running([*command, "worker", f"{__name__}:app"], lambda: True, directory / "worker.log") as worker:
-            workflows.chain.enqueue(0).result(LIMIT_SECS / 30)
-            yield workflows, worker.pid
+        expect(client.queue.config.durability == "sync", "the queue does not fsync every write")
+        with running([*command, "worker", *arguments], lambda: True, directory / "worker.log") as worker:
+            yield worker.pid
     finally:
-        workflows.app.close()
+        client.close()
         if isinstance(location, Path):
             Queue.open(location).close()  # stops the idle owner
 
