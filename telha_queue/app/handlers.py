@@ -19,6 +19,7 @@ from telha_queue.worker.job import Job
 from telha_queue.worker.task import Task
 from telha_queue.worker.typed import TypedCodec
 from telha_queue.workflows import AsyncFlow, Flow, read_steps, run_workflow, run_workflow_async
+from telha_queue.workflows.restarts import decode_arguments
 
 log = logging.getLogger("telha_queue.worker")
 
@@ -122,9 +123,7 @@ def tolerate_removed_fields(task: Task[..., Any]) -> None:
         except BadPayload:
             if isinstance(task.codec, TypedCodec) and any(read_steps(job.queue, job.scope, job.job_id)):
                 with suppress(ValueError, TypeError):
-                    decoded: dict[str, Any] = task.codec._arguments.decode_stored(job.payload)
-                    task._binder.check(decoded)
-                    return decoded
+                    return decode_arguments(task, job.payload)
             raise
 
     vars(task)["_arguments"] = arguments

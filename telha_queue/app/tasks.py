@@ -147,7 +147,7 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
         return self.task.codec.encode(arguments)
 
     def spec(self, /, *args: P.args, **kwargs: P.kwargs) -> TaskSpec[R]:
-        """Describe a job for `Flow.gather` or `Queue.enqueue_many`, without enqueuing it."""
+        """Describe a job for a `Flow` method or `Queue.enqueue_many`, without enqueuing it."""
         return TaskSpec.of(self.task._spec(self._payload(args, kwargs)), self._decode_result, self._scope)
 
     def options(self, **options: Unpack[JobOptions]) -> Self:

@@ -51,7 +51,8 @@ class WorkflowParts(NamedTuple):
             raise exits.CommandError(f"job {job.job_id} has no step {step}; omit --step", exits.REJECTED)
         if step is not None and status is not None:
             first = status.steps[0]
-            children = read_children(queue, job, first.number, first_child) if first.type == "gather" else None
+            has_children = first.type in ("gather", "first")
+            children = read_children(queue, job, first.number, first_child) if has_children else None
         listed = children.rows[:_LISTED_CHILDREN] if children else []
         waits = {row.job.job_id: workflows.listed_wait(queue, row.job, tables.now_us()) for row in listed if row.job}
         return cls(parent_id(job), status, children, waits)

@@ -39,12 +39,15 @@ def suspension_of(job: JobRecord, steps: Data) -> Suspension | None:
         match json.loads(row[:_MAX_STEP_BYTES].partition(b"\n")[0]):
             case {"error": str()}:
                 return None
-            case {"type": "gather"}:
-                return Suspension([], None)
+            case {"type": "gather", **rest}:
+                return Suspension([], _valid_time(rest.get("until")))
             case {"type": "wait", "signals": [*names], **rest} if {*map(type, names)} == {str}:
-                until = rest.get("until")
-                return Suspension(names, until if type(until) is int and 0 < until < 2**63 else None)
+                return Suspension(names, _valid_time(rest.get("until")))
     return None
+
+
+def _valid_time(at_us: object) -> int | None:
+    return at_us if type(at_us) is int and 0 < at_us < 2**63 else None
 
 
 def last_interruption(job: JobRecord) -> str | None:

@@ -136,33 +136,30 @@ def listed_wait(queue: Any, job: JobRecord, now_us: int) -> str:
         return ""
     if wait is None:
         return ""
-    if not wait.signals:
-        return "waits for its children"
     names = clipped(" or ".join(wait.signals), _PREVIEW_CHARS).encode(errors="backslashreplace").decode()
     timeout = "" if wait.until is None else f", times out in {duration(max(wait.until - now_us, 0))}"
-    return f"waits for signal {names}{timeout}"
+    return f"waits for signal {names}{timeout}" if wait.signals else f"waits for its children{timeout}"
 
 
-def wait_phrase(step: StepStatus, now_us: int) -> str:
-    """Describe an unfinished sleep or wait."""
+def wait_phrase(step: StepStatus, now_us: int, children_phrase: str = "") -> str:
+    """Describe a step that is waiting."""
+    if step.type in ("start", "defer"):
+        return "waits for room in the backlog"
     until = ""
     if step.until is not None:
         left = f", in {duration(step.until - now_us)}" if step.until > now_us else ""
         until = f"until {timestamp(step.until)}{left}"
     if step.type == "sleep":
         return f"sleeps {until}"
-    return ", ".join(filter(None, (f"waits for signal {' or '.join(step.signals)}", until)))
+    return ", ".join(filter(None, (children_phrase or f"waits for signal {' or '.join(step.signals)}", until)))
 
 
 def step_note(step: StepStatus) -> str:
     """Return what a step's type, name and state leave out, apart from its value and error. May be empty."""
-    if step.type == "gather":
-        return "1 child" if step.children == 1 else f"{step.children:,} children"
-    if step.received is not None:
-        return f"received {step.received}"
-    if step.state == "waiting" and step.until is not None:
-        return f"until {timestamp(step.until)}"
-    return ""
+    until = f"until {timestamp(step.until)}" if step.state == "waiting" and step.until is not None else ""
+    if step.type in ("gather", "first"):
+        return ", ".join(filter(None, ("1 child" if step.children == 1 else f"{step.children:,} children", until)))
+    return until if step.received is None else f"received {step.received}"
 
 
 def children_summary(children: Children) -> str:

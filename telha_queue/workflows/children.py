@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import secrets
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 from uuid import UUID
@@ -23,10 +24,15 @@ R_co = TypeVar("R_co", covariant=True)
 
 _KEY = re.compile(r"child [0-9]+ of ([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}) step [0-9]+ lease [0-9]+")
 _PARENT_ENDED = "its workflow has ended"
+DEADLINE_PASSED = "it did not complete by its workflow's deadline"
 
 
 class ChildFailed(JobFailed, Permanent):
-    """A child of `Flow.gather` is dead. If uncaught, this ends the workflow, whose retry also retries the child."""
+    """A child is dead. If uncaught, this ends the workflow, whose retry also retries the child.
+
+    `dead_reason` is "deadline" if the child did not complete within `timeout_secs`. If it had not even been enqueued,
+    `job_id` is the nil UUID.
+    """
 
 
 class TaskSpec(JobSpec, Generic[R_co]):
@@ -45,6 +51,16 @@ class TaskSpec(JobSpec, Generic[R_co]):
         return result
 
 
+def scope_of(spec: JobSpec, default: Scope) -> Scope:
+    """Return the scope that a task's options name, if any."""
+    return spec.scope if isinstance(spec, TaskSpec) and spec.scope is not None else default
+
+
+def new_generation() -> int:
+    """Return a value for `Step.generation`."""
+    return 1 + secrets.randbits(52)
+
+
 def child_key(parent: UUID, step: Step, position: int) -> str:
     """Return the idempotency key of a child. Every release must derive the same key."""
     return f"child {position} of {parent} step {step.number} lease {step.generation}"
@@ -61,16 +77,16 @@ def parent_id(job: JobRecord) -> UUID | None:
     return None if match is None else UUID(match[1])
 
 
-def cancel_children(queue: Queue, scope: Scope, parent: UUID, step: Step) -> None:
+def cancel_children(queue: Queue, scope: Scope, parent: UUID, step: Step, reason: str = _PARENT_ENDED) -> None:
     """Cancel a gather's unfinished children."""
     for positions in batches(range(step.enqueued)):
         while True:  # a child that has changed state since it was read is skipped
             children = (queue.get_by_idempotency_key(scope, child_key(parent, step, each)) for each in positions)
             unfinished = [child for child in children if child is not None and child.state not in FINISHED_STATES]
-            if not unfinished or len(queue.operate_many("cancel", unfinished, reason=_PARENT_ENDED)) == len(unfinished):
+            if not unfinished or len(queue.operate_many("cancel", unfinished, reason=reason)) == len(unfinished):
                 break
 
 
-def was_cancelled_with_parent(child: JobRecord) -> bool:
-    """Whether `cancel_children` ended this child."""
-    return child.dead_reason == "cancelled" and (shown_error(child) or "").endswith(_PARENT_ENDED)
+def was_cancelled(child: JobRecord, reason: str = _PARENT_ENDED) -> bool:
+    """Whether `cancel_children` ended this child for this reason."""
+    return child.dead_reason == "cancelled" and (shown_error(child) or "").endswith(reason)

@@ -8,21 +8,22 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
-from hashlib import sha256
 from itertools import islice
 from typing import Any, NamedTuple
 from uuid import UUID
 
-from telha_queue.config import MAX_IDEMPOTENCY_KEY_BYTES, SIGNAL_KIND, WAKE_KIND
+from telha_queue.config import SIGNAL_KIND, WAKE_KIND
 from telha_queue.data import STEPS_FAMILY
-from telha_queue.errors import InvalidArgument, InvalidTransition, JobNotFound
+from telha_queue.errors import IdempotencyConflict, InvalidArgument, InvalidTransition, JobNotFound
 from telha_queue.facade import arguments as check
 from telha_queue.facade.unfinished import last_interruption
 from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec, JobState, Unique
 from telha_queue.model.key_ownership import owns_idempotency_key
 from telha_queue.worker import JSON, BadPayload, Job, Permanent, task
-from telha_queue.workflows.children import cancel_children
+from telha_queue.workflows.children import DEADLINE_PASSED, cancel_children
+from telha_queue.workflows.retention import sweep
 from telha_queue.workflows.rows import MAX_NAME_BYTES, Rows
+from telha_queue.workflows.signal_keys import encode_receipt, has_receipt, key_of
 from telha_queue.workflows.steps import Step, decode_step, encode_step, read_open_step
 
 RECHECK_SECS = 86_400
@@ -43,26 +44,32 @@ def deliver(job: Job, job_id: str, name: str, value: Any) -> None:
         raise BadPayload(str(error)) from None
     rows = Rows(job.queue, job.scope, _parse_id(job_id))
     key, is_stored = rows.signal(name, job.record), job.durable_continuation is not None
+    written = {key: encoded}
+    if (sender_key := key_of(job.record, _parse_id(job_id))) is not None:
+        written[rows.receipt(sender_key)] = encode_receipt(job.record, job.queue.config)
     if not is_stored:
-        if _repeats_signal(job, _parse_id(job_id)):
+        if sender_key is not None and _repeats_signal(job, rows, sender_key):
             return
         with job.queue.transaction() as tx:
             tx.checkpoint(job.record, b"stored", durable=True)
-            tx.put(STEPS_FAMILY, key, encoded)
+            for row in written.items():
+                tx.put(STEPS_FAMILY, *row)
     workflow = _find(job, job_id)
     if workflow is not None and workflow.state is not JobState.COMPLETED:
         _wake_if_ready(job, workflow, rows)
     elif rows.get(key) is not None:
         with job.queue.transaction() as tx:
             tx.checkpoint(job.record, b"stored", durable=True)
-            tx.delete(STEPS_FAMILY, key)
+            for each in written:
+                tx.delete(STEPS_FAMILY, each)
         reason = "does not exist" if workflow is None else "has completed"
         raise Permanent(f"signal {name!r} was not received, because job {job_id} {reason}")
+    sweep(job)
 
 
 @task(WAKE_KIND, codec=JSON, priority=0, max_attempts=_MAX_ATTEMPTS)
 def wake(job: Job, job_id: str) -> None:
-    """Wake a workflow whose wait may be over, or cancel the children of one that has ended."""
+    """Wake a workflow whose wait may be over, or cancel the children of one that has ended or timed out."""
     parent, workflow = _parse_id(job_id), _find(job, job_id)
     rows = Rows(job.queue, job.scope, parent)
     if workflow is not None and workflow.state not in FINISHED_STATES:
@@ -75,6 +82,7 @@ def wake(job: Job, job_id: str) -> None:
     elif _GATHER_HEADER in job.headers and parent in job.record.depends_on and _find(job, job_id) is None:
         # Read again above, because the purge may have come between the first two reads.
         cancel_children(job.queue, job.scope, parent, decode_step(job.headers[_GATHER_HEADER].encode()))
+    sweep(job)
 
 
 CONTROL_TASKS = (deliver, wake)
@@ -99,22 +107,6 @@ def watch(workflow: JobRecord, gather: Step) -> JobSpec:
 def _watch(workflow: JobRecord, headers: Mapping[str, str], on_conflict: str) -> JobSpec:
     unique = Unique(f"end of {workflow.job_id}", "leased", on_conflict)
     return wake_after(workflow, [workflow.job_id])._replace(unique=unique, headers=headers)
-
-
-def signal_key(job_id: UUID, key: str) -> str:
-    """Return the idempotency key of a signal's job, given the sender's. Every release must derive the same key."""
-    scoped = f"signal to {job_id}: {key}"
-    if len(scoped.encode()) <= MAX_IDEMPOTENCY_KEY_BYTES:
-        return scoped
-    return f"signal to {job_id} #{sha256(key.encode()).hexdigest()}"
-
-
-def is_signal_to(job: JobRecord, workflow: UUID) -> bool:
-    """Whether a job carries a signal to this workflow."""
-    try:
-        return job.kind == SIGNAL_KIND and _parse_id(JSON.decode(job.payload).get("job_id", "")) == workflow
-    except (ValueError, RecursionError, BadPayload):
-        return False
 
 
 def is_released(workflow: JobRecord) -> bool:
@@ -145,19 +137,22 @@ def _wake_if_ready(job: Job, workflow: JobRecord, rows: Rows) -> None:
     """A workflow that is running either sees the signal, or enqueues another wake job. A backoff is kept."""
     if not is_released(workflow) or (step := read_open_step(rows)) is None or step.error is not None:
         return
-    is_ready = step.type == "gather" and job.kind == WAKE_KIND
-    if is_ready or (step.until is not None and step.until <= job.queue.now_us()) or oldest_signal(rows, step):
+    if is_late := step.until is not None and step.until <= job.queue.now_us():
+        cancel_children(job.queue, job.scope, workflow.job_id, step, DEADLINE_PASSED)  # they may fill every slot
+    if is_late or (step.type in ("gather", "first") and job.kind == WAKE_KIND) or oldest_signal(rows, step):
         with suppress(InvalidTransition, JobNotFound):
             job.queue.reschedule(job.scope, workflow.job_id, delay_secs=0)
 
 
-def _repeats_signal(job: Job, workflow: UUID) -> bool:
-    """Whether release 0.2.0, which stores a sender's key as it is, has repeated a signal that a later release sent."""
-    key = job.record.idempotency_key
-    if key is None or key.startswith(f"signal to {workflow}"):
-        return False
-    first = job.queue.get_by_idempotency_key(job.scope, signal_key(workflow, key))
-    return first is not None and owns_idempotency_key(first, job.queue.config, job.record.created_at)
+def _repeats_signal(job: Job, rows: Rows, key: str) -> bool:
+    """Whether the enqueue has missed a duplicate, because release 0.2.0 sent this one, or the first is purged."""
+    first = None if key == job.record.idempotency_key else job.queue.get_by_idempotency_key(job.scope, key)
+    if first is not None and owns_idempotency_key(first, job.queue.config, job.record.created_at):
+        return True
+    try:
+        return has_receipt(rows, key, job.record, job.record.created_at)
+    except IdempotencyConflict as conflict:
+        raise Permanent(f"the signal was not received, because {conflict}") from None
 
 
 def _find(job: Job, job_id: str) -> JobRecord | None:

@@ -5,7 +5,8 @@ from __future__ import annotations
 import asyncio
 import inspect
 from collections.abc import Awaitable, Callable, Iterable, Sequence
-from typing import TYPE_CHECKING, Any, ParamSpec, TypeVar, overload
+from typing import TYPE_CHECKING, Any, Literal, NoReturn, ParamSpec, TypeVar, overload
+from uuid import UUID
 
 from telha_queue.errors import ConfigError
 from telha_queue.job import JobSpec
@@ -14,10 +15,13 @@ from telha_queue.worker.execution.forks import ForkBoundary
 from telha_queue.worker.monitoring import tracing
 from telha_queue.worker.typed import explain
 from telha_queue.workflows import waits
-from telha_queue.workflows.children import TaskSpec
-from telha_queue.workflows.gather import gather
+from telha_queue.workflows.children import ChildFailed, TaskSpec
+from telha_queue.workflows.first import first
+from telha_queue.workflows.gather import Gather
 from telha_queue.workflows.inputs import call_digest
 from telha_queue.workflows.replay import InvalidStep, Replay
+from telha_queue.workflows.restarts import restart
+from telha_queue.workflows.starts import start
 from telha_queue.workflows.steps import Step
 from telha_queue.workflows.values import format_of_call
 
@@ -108,16 +112,78 @@ class Flow(_BaseFlow):
         return decoded
 
     @overload
-    def gather(self, name: str, children: Iterable[TaskSpec[R]]) -> list[R]: ...  # type: ignore[overload-overlap]
+    def gather(  # type: ignore[overload-overlap]
+        self,
+        name: str,
+        children: Iterable[TaskSpec[R]],
+        *,
+        partial: Literal[False] = False,
+        timeout_secs: float | None = None,
+    ) -> list[R]: ...
     @overload
-    def gather(self, name: str, children: Iterable[JobSpec]) -> list[bytes]: ...
-    def gather(self, name: str, children: Iterable[JobSpec]) -> list[Any]:
+    def gather(  # type: ignore[overload-overlap]
+        self, name: str, children: Iterable[TaskSpec[R]], *, partial: bool, timeout_secs: float | None = None
+    ) -> list[R | ChildFailed]: ...
+    @overload
+    def gather(
+        self,
+        name: str,
+        children: Iterable[JobSpec],
+        *,
+        partial: Literal[False] = False,
+        timeout_secs: float | None = None,
+    ) -> list[bytes]: ...
+    @overload
+    def gather(
+        self, name: str, children: Iterable[JobSpec], *, partial: bool, timeout_secs: float | None = None
+    ) -> list[bytes | ChildFailed]: ...
+    def gather(
+        self, name: str, children: Iterable[JobSpec], *, partial: bool = False, timeout_secs: float | None = None
+    ) -> list[Any]:
         """Enqueue jobs in the workflow's scope, wait without a worker until all have ended, and return their results.
 
         The results are in the order of `children`. That of a plain `JobSpec` is its stored bytes, empty if it has none.
-        Raises ChildFailed if a child is dead. If the workflow dies or is cancelled first, its children are cancelled.
+        Raises ChildFailed if a child is dead, or with `partial` returns it in that child's place. Children that have
+        not completed after `timeout_secs` are cancelled, and have failed. If the workflow dies or is cancelled first,
+        its children are cancelled.
         """
-        return gather(self._replay, name, [*children])
+        return [*Gather(self._replay, timeout_secs, partial=bool(partial)).run(name, [*children]).values()]
+
+    @overload
+    def first(  # type: ignore[overload-overlap]
+        self, name: str, children: Iterable[TaskSpec[R]], *, timeout_secs: float | None = None
+    ) -> tuple[int, R]: ...
+    @overload
+    def first(
+        self, name: str, children: Iterable[JobSpec], *, timeout_secs: float | None = None
+    ) -> tuple[int, bytes]: ...
+    def first(self, name: str, children: Iterable[JobSpec], *, timeout_secs: float | None = None) -> tuple[int, Any]:
+        """Like `gather`, but return the index and result of the earliest of up to 32 children to complete.
+
+        The others are cancelled. Raises ChildFailed if all are dead, or none has completed after `timeout_secs`.
+        """
+        return first(self._replay, name, [*children], timeout_secs)
+
+    def start(self, name: str, spec: JobSpec) -> UUID:
+        """Enqueue a job once, and return its id. The job is independent, so it survives the workflow's cancellation.
+
+        It may have its own scope and keys, whose conflicts are raised. While the backlog is full, the workflow waits.
+        """
+        return start(self._replay, "start", name, spec)
+
+    def defer(self, name: str, spec: JobSpec) -> UUID:
+        """Like `start`, for a job in the workflow's scope that runs when the workflow first ends, in any way.
+
+        After that, a retry that resumes past this step ends with InvalidStep; retry from this step or an earlier one.
+        """
+        return start(self._replay, "defer", name, spec)
+
+    def restart(self, spec: JobSpec) -> NoReturn:
+        """Discard all steps, and call the workflow's function again with the arguments of its own `spec(...)`.
+
+        The job, its options, output and unread signals remain, so the options of the spec are ignored.
+        """
+        restart(self._replay, spec)
 
     @overload
     def wait(self, name: str, value_type: type[R], *, timeout_secs: float) -> R | None: ...
@@ -187,12 +253,64 @@ class AsyncFlow(_BaseFlow):
         return replay.value_of(step, value_format)
 
     @overload
-    async def gather(self, name: str, children: Iterable[TaskSpec[R]]) -> list[R]: ...  # type: ignore[overload-overlap]
+    async def gather(  # type: ignore[overload-overlap]
+        self,
+        name: str,
+        children: Iterable[TaskSpec[R]],
+        *,
+        partial: Literal[False] = False,
+        timeout_secs: float | None = None,
+    ) -> list[R]: ...
     @overload
-    async def gather(self, name: str, children: Iterable[JobSpec]) -> list[bytes]: ...
-    async def gather(self, name: str, children: Iterable[JobSpec]) -> list[Any]:
+    async def gather(  # type: ignore[overload-overlap]
+        self, name: str, children: Iterable[TaskSpec[R]], *, partial: bool, timeout_secs: float | None = None
+    ) -> list[R | ChildFailed]: ...
+    @overload
+    async def gather(
+        self,
+        name: str,
+        children: Iterable[JobSpec],
+        *,
+        partial: Literal[False] = False,
+        timeout_secs: float | None = None,
+    ) -> list[bytes]: ...
+    @overload
+    async def gather(
+        self, name: str, children: Iterable[JobSpec], *, partial: bool, timeout_secs: float | None = None
+    ) -> list[bytes | ChildFailed]: ...
+    async def gather(
+        self, name: str, children: Iterable[JobSpec], *, partial: bool = False, timeout_secs: float | None = None
+    ) -> list[Any]:
         """See `Flow.gather`."""
-        return await self._start(Flow(self._replay).gather, name, children)
+        return await self._start(
+            lambda: Flow(self._replay).gather(name, children, partial=partial, timeout_secs=timeout_secs)
+        )
+
+    @overload
+    async def first(  # type: ignore[overload-overlap]
+        self, name: str, children: Iterable[TaskSpec[R]], *, timeout_secs: float | None = None
+    ) -> tuple[int, R]: ...
+    @overload
+    async def first(
+        self, name: str, children: Iterable[JobSpec], *, timeout_secs: float | None = None
+    ) -> tuple[int, bytes]: ...
+    async def first(
+        self, name: str, children: Iterable[JobSpec], *, timeout_secs: float | None = None
+    ) -> tuple[int, Any]:
+        """See `Flow.first`."""
+        return await self._start(lambda: first(self._replay, name, [*children], timeout_secs))
+
+    async def start(self, name: str, spec: JobSpec) -> UUID:
+        """See `Flow.start`."""
+        return await self._start(start, self._replay, "start", name, spec)
+
+    async def defer(self, name: str, spec: JobSpec) -> UUID:
+        """See `Flow.defer`."""
+        return await self._start(start, self._replay, "defer", name, spec)
+
+    async def restart(self, spec: JobSpec) -> NoReturn:
+        """See `Flow.restart`."""
+        await self._start(restart, self._replay, spec)
 
     @overload
     async def wait(self, name: str, value_type: type[R], *, timeout_secs: float) -> R | None: ...

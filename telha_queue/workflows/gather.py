@@ -2,44 +2,42 @@
 
 from __future__ import annotations
 
-import secrets
-from collections.abc import Iterator, Sequence
+import json
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from itertools import islice
 from typing import Any, NoReturn
 from uuid import UUID
 
 from telha_queue.data import STEPS_FAMILY
-from telha_queue.errors import BacklogFull, IdempotencyConflict, InvalidTransition
+from telha_queue.errors import BacklogFull, IdempotencyConflict, InvalidTransition, JobNotFound
 from telha_queue.facade.batching import batches
 from telha_queue.job import MAX_DEPENDENCIES, JobRecord, JobSpec, JobState, shown_error
 from telha_queue.scope import Scope
 from telha_queue.transaction import Transaction
 from telha_queue.worker.typed import explain
-from telha_queue.workflows.children import ChildFailed, TaskSpec, child_key, child_of, was_cancelled_with_parent
+from telha_queue.workflows.children import (
+    DEADLINE_PASSED,
+    ChildFailed,
+    TaskSpec,
+    cancel_children,
+    child_key,
+    child_of,
+    new_generation,
+    scope_of,
+    was_cancelled,
+)
 from telha_queue.workflows.control import RECHECK_SECS, wake_after, watch
-from telha_queue.workflows.inputs import DIGEST_BYTES, child_digest, match_children, value_digest
+from telha_queue.workflows.inputs import DIGEST_BYTES, child_digest, match_children, spec_digest, value_digest
 from telha_queue.workflows.replay import DETERMINISM_HINT, POLL_SECS, InvalidStep, Replay, StepMismatch
 from telha_queue.workflows.steps import Step
+from telha_queue.workflows.waits import deadline_of
 
 _ROW_DIGESTS = 32
 """Few enough for any `max_payload_bytes` in which a step fits."""
 _UNKNOWN = bytes(DIGEST_BYTES)
 """The digest of a child that release 0.2.0 has enqueued."""
-
-
-def gather(replay: Replay, name: str, specs: Sequence[JobSpec]) -> list[Any]:
-    """See `Flow.gather`."""
-    with replay.halting():
-        digests = [_checked_digest(name, spec, replay.job.scope) for spec in specs]
-    step = replay.begin("gather", name, value_digest(b"".join(sorted(digests))))
-    replay.raise_stored(step)
-    with replay.halting():
-        run = _Gather(replay, step, specs, digests)
-        if step.ended_at is not None or (failure := run.advance()) is None:
-            return replay.ordered(run.values())
-    replay.fail(run.step, failure)
-    raise failure
+_MAX_ERROR_CHARACTERS = 1000
 
 
 def _checked_digest(name: str, spec: JobSpec, scope: Scope) -> bytes:
@@ -47,31 +45,51 @@ def _checked_digest(name: str, spec: JobSpec, scope: Scope) -> bytes:
         raise InvalidStep(f"each child of gather {name!r} must be a task's spec(...), not {type(spec).__name__}")
     if spec.idempotency_key is not None or spec.unique is not None:
         raise InvalidStep(f"a child of gather {name!r} has an idempotency or unique key; remove it")
-    if isinstance(spec, TaskSpec) and spec.scope not in (None, scope):
-        raise InvalidStep(f"a child of gather {name!r} has scope {spec.scope}; children run in the workflow's scope")
-    try:
-        return child_digest(spec)
-    except (TypeError, ValueError, AttributeError):  # the enqueue says what is wrong
-        return b""
+    if (own := scope_of(spec, scope)) != scope:
+        raise InvalidStep(f"a child of gather {name!r} has scope {own}; children run in the workflow's scope")
+    return spec_digest(spec)
 
 
-class _Gather:
+class Gather:
     """One run's work on a gather. A child keeps the position of its enqueue, even if a later run reorders the specs."""
 
-    def __init__(self, replay: Replay, step: Step, specs: Sequence[JobSpec], digests: Sequence[bytes]) -> None:
-        self._replay = replay
+    step_type = "gather"
+
+    def __init__(self, replay: Replay, timeout_secs: float | None, *, partial: bool = False) -> None:
+        self._replay, self._timeout_secs, self._is_partial = replay, timeout_secs, partial
         self._parent = replay.job.record
         self._unfinished: list[UUID] = []
-        self._dead: list[tuple[int, JobRecord]] = []
+        self._dead: dict[int, bytes] = {}
+        """The encoded failures by position. Only a partial gather stores them."""
         self._to_retry: list[UUID] = []
         self._results: dict[int, bytes] = {}
         self._stored_digests: dict[int, bytes] = {}
-        self._is_retried = False
-        self.step = step
+        self._is_retried = self._is_late = False
+
+    def run(self, name: str, specs: Sequence[JobSpec]) -> dict[int, Any]:
+        """Return the outcomes by the index of their specs, in that order. See `Flow.gather`."""
+        replay = self._replay
+        with replay.halting():
+            digests = [_checked_digest(name, spec, replay.job.scope) for spec in specs]
+        self.step = replay.begin(self.step_type, name, value_digest(b"".join(sorted(digests))))
+        replay.raise_stored(self.step)
+        with replay.halting():
+            self._match(specs, digests)
+            if self.step.ended_at is not None or (failure := self._advance()) is None:
+                return self._values()
+        replay.fail(self.step, failure)
+        raise failure
+
+    def _match(self, specs: Sequence[JobSpec], digests: Sequence[bytes]) -> None:
+        step = self.step
         if step.generation:
             self._load(len(specs))
         else:
-            self.step = step._replace(children=len(specs), generation=1 + secrets.randbits(52))
+            until = None if self._timeout_secs is None else deadline_of(step, "timeout_secs", self._timeout_secs)
+            excludes = step.excludes_0_2 or self._is_partial or until is not None or step.type != "gather"
+            self.step = step._replace(
+                children=len(specs), generation=new_generation(), until=until, excludes_0_2=excludes
+            )
         indexes = match_children(digests, [*map(self._stored_digests.get, range(step.enqueued))])
         if indexes is None:
             raise StepMismatch(f"the children of gather {step.name!r} have changed and moved; {DETERMINISM_HINT}")
@@ -84,66 +102,148 @@ class _Gather:
             raise StepMismatch(
                 f"gather {step.name!r} has {children} children, but was stored with {step.children}; {DETERMINISM_HINT}"
             )
-        for key, result in islice(rows.scan(rows.results(step.number)), children):
-            self._results[int.from_bytes(key[-4:])] = result
+        for key, row in islice(rows.scan(prefix := rows.results(step.number)), children):
+            position = int.from_bytes(key.removeprefix(prefix)[:4])
+            (self._dead if key == rows.failure(step.number, position) else self._results)[position] = row
+        if self._dead and not self._is_partial:
+            raise StepMismatch(f"gather {step.name!r} has stored the failure of a child; restore partial=True")
         for key, row in rows.scan(rows.digests(step.number, step.generation)):
             digests = (row[start : start + DIGEST_BYTES] for start in range(0, len(row), DIGEST_BYTES))
             self._stored_digests.update(enumerate(digests, int.from_bytes(key[-4:])))
             if len(self._stored_digests) == step.enqueued:
                 break
 
-    def advance(self) -> ChildFailed | None:
-        """End the step if every child has completed, or return the failure if all have ended. Otherwise suspend."""
+    def _advance(self) -> ChildFailed | None:
+        """End the step if it has its outcomes, or return the failure if all children have ended. Otherwise suspend."""
         trail = enumerate(self._parent.events, self._parent.events_dropped)
         retry_event = max((index for index, event in trail if event.transition == "retried"), default=0)
         self._is_retried = retry_event > self.step.retry_event
+        self._apply_deadline()
         self._collect()
         self._retry_children()
         self.step = self.step._replace(retry_event=max(retry_event, self.step.retry_event))
-        has_room = self._enqueue()
+        has_room = self._is_late or self._enqueue()
         self.step = self.step._replace(completed=len(self._results))
         if not has_room:
-            self._replay.suspend(self.step, POLL_SECS)
+            self._suspend(POLL_SECS, [])
         if self._unfinished:
-            # Once an even sample that includes the last child has ended, few others remain, whatever their order.
-            stride = -(-len(self._unfinished) // MAX_DEPENDENCIES)
-            jobs = [wake_after(self._parent, self._unfinished[::-stride]), watch(self._parent, self.step)]
             retention_secs = self._replay.queue.config.purge_after_secs  # results must be read before they are purged
-            self._replay.suspend(self.step, min(RECHECK_SECS, retention_secs / 2 or RECHECK_SECS), jobs)
-        if not self._dead:
+            jobs = [*self._wake_jobs(), watch(self._parent, self.step)]
+            self._suspend(min(RECHECK_SECS, retention_secs / 2 or RECHECK_SECS), jobs)
+        self._end_timer()
+        if self._is_partial or not self._dead:
             self.step = self._replay.end(self.step)
             return None
-        child = min(self._dead)[1]
-        failure = ChildFailed(
-            child.job_id, kind=child.kind, dead_reason=child.dead_reason or "", error=shown_error(child)
-        )
+        failure = self._failure(min(self._dead, key=self._indexes.__getitem__))
         failure.add_note(f"{len(self._dead)} of {self.step.children} children are dead")
         return failure
 
-    def _collect(self) -> None:
-        """Store the results of the children that have completed since the last run."""
-        for batch in batches(self._new_results(), lambda pair: len(pair[1])):
-            with self._replay.writing(is_progress=True) as tx:
-                for position, result in batch:
-                    tx.put(STEPS_FAMILY, self._replay.rows.result(self.step.number, position), result)
-            self._results.update(batch)
+    def _wake_jobs(self) -> list[JobSpec]:
+        """Once an even sample that includes the last child has ended, few others remain, whatever their order."""
+        stride = -(-len(self._unfinished) // MAX_DEPENDENCIES)
+        return [wake_after(self._parent, self._unfinished[::-stride])]
 
-    def _new_results(self) -> Iterator[tuple[int, bytes]]:
-        for position in range(self.step.enqueued):
-            if position in self._results:
-                continue
-            child = self._child(position)
-            if child.state is JobState.COMPLETED:
+    # The deadline
+
+    def _apply_deadline(self) -> None:
+        """Cancel the children if their time is up. An operator's retry gives them that time again."""
+        now_us, secs = self._replay.queue.now_us(), self._timeout_secs
+        if self._is_retried and self.step.until is not None:
+            until = None if secs is None else deadline_of(self.step._replace(started_at=now_us), "timeout_secs", secs)
+            self.step = self.step._replace(until=until)
+        if self.step.until is not None and self.step.until <= now_us:
+            self._is_late = True
+            self._cancel(DEADLINE_PASSED)
+
+    def _cancel(self, reason: str) -> None:
+        cancel_children(self._replay.queue, self._parent.scope, self._parent.job_id, self.step, reason)
+
+    def _suspend(self, delay_secs: float, jobs: list[JobSpec]) -> NoReturn:
+        """A *timer*, a wake job that is due at the deadline, cancels the children even if no slot is free."""
+        if (until := self.step.until) is not None:
+            delay_secs = min(delay_secs, max(until - self._replay.queue.now_us(), 0) / 1_000_000)
+            jobs.append(wake_after(self._parent)._replace(not_before=until, idempotency_key=self._timer_key()))
+        self._replay.suspend(self.step, delay_secs, jobs)
+
+    def _timer_key(self) -> str:
+        return f"deadline {self.step.until} of {self._parent.job_id} lease {self.step.generation}"
+
+    def _end_timer(self) -> None:
+        """Run it now, because a cancelled one would stay as a dead job."""
+        queue, scope = self._replay.queue, self._parent.scope
+        if self.step.until is not None and (timer := queue.get_by_idempotency_key(scope, self._timer_key())):
+            with suppress(InvalidTransition, JobNotFound):
+                queue.reschedule(scope, timer.job_id, delay_secs=0)
+
+    def _ended_in_time(self, child: JobRecord) -> bool:
+        return self.step.until is None or (child.ended_at or 0) <= self.step.until
+
+    # Outcomes
+
+    def _collect(self) -> None:
+        """Store the outcomes of the children that have ended since the last run."""
+        for batch in batches(self._new_rows(self._undecided()), lambda pair: len(pair[1])):
+            with self._replay.writing(is_progress=True) as tx:
+                for key, row in batch:
+                    tx.put(STEPS_FAMILY, key, row)
+
+    def _undecided(self) -> Iterable[tuple[int, JobRecord | None]]:
+        """Yield the children without an outcome, by position. None is one that it is too late to enqueue."""
+        for position in range(self.step.children if self._is_late else self.step.enqueued):
+            if position not in self._results and position not in self._dead:
+                yield position, self._child(position) if position < self.step.enqueued else None
+
+    def _new_rows(self, children: Iterable[tuple[int, JobRecord | None]]) -> Iterator[tuple[bytes, bytes]]:
+        for position, child in children:
+            if child is None or not self._ended_in_time(child):
+                yield from self._record_failure(position, child, "deadline", DEADLINE_PASSED)
+            elif child.state is JobState.COMPLETED:
                 if self._stored_digests.get(position, _UNKNOWN) not in (_UNKNOWN, child_digest(child)):
                     self._reject_foreign(child.job_id)  # the child's key had expired
-                yield position, child.result or b""
+                self._results[position] = child.result or b""
+                yield self._replay.rows.result(self.step.number, position), self._results[position]
             elif child.state is not JobState.DEAD:
                 self._unfinished.append(child.job_id)
-            elif self._is_retried or was_cancelled_with_parent(child):
+            elif not self._is_late and ((self._is_retried and not self._is_partial) or was_cancelled(child)):
                 self._to_retry.append(child.job_id)
                 self._unfinished.append(child.job_id)
             else:
-                self._dead.append((self._indexes[position], child))
+                reason = "deadline" if was_cancelled(child, DEADLINE_PASSED) else child.dead_reason or ""
+                yield from self._record_failure(position, child, reason, shown_error(child))
+
+    def _record_failure(
+        self, position: int, child: JobRecord | None, reason: str, error: str | None
+    ) -> list[tuple[bytes, bytes]]:
+        if self._is_partial and error:  # an escaped character has up to 12 bytes
+            error = error[: min(_MAX_ERROR_CHARACTERS, self._replay.queue.config.max_payload_bytes // 24)]
+        row = self._dead[position] = json.dumps([str(child.job_id if child else UUID(int=0)), reason, error]).encode()
+        return [(self._replay.rows.failure(self.step.number, position), row)] if self._is_partial else []
+
+    def _failure(self, position: int) -> ChildFailed:
+        job_id, reason, error, *_ = json.loads(self._dead[position])
+        return ChildFailed(UUID(job_id), kind=self._specs[position].kind, dead_reason=reason, error=error)
+
+    def _values(self) -> dict[int, Any]:
+        values: dict[int, Any] = {}
+        for position, result in self._results.items():
+            spec = self._specs[position]
+            try:
+                values[self._indexes[position]] = spec.decode_result(result) if isinstance(spec, TaskSpec) else result
+            except ValueError as error:
+                if not result:
+                    raise InvalidStep(f"a child of gather {self.step.name!r} needs keeps_result: {spec.kind}") from None
+                raise StepMismatch(
+                    f"the result of child {position} of gather {self.step.name!r} does not match the return "
+                    f"annotation of {spec.kind}: {explain(error)}"
+                ) from None
+        values = self._replay.ordered(values) | {self._indexes[each]: self._failure(each) for each in self._dead}
+        return {index: values[index] for index in self._expected()}
+
+    def _expected(self) -> Iterable[int]:
+        """Return the indexes of the specs that have an outcome once the step has ended."""
+        return range(self.step.children)
+
+    # Starting children
 
     def _retry_children(self) -> None:
         for job_id in self._to_retry:
@@ -217,19 +317,3 @@ class _Gather:
     def _keyed(self, position: int) -> JobSpec:
         key = child_key(self._parent.job_id, self.step, position)
         return JobSpec._make(self._specs[position])._replace(idempotency_key=key)
-
-    def values(self) -> list[Any]:
-        """Decode the results of all children."""
-        values: list[Any] = [None] * len(self._specs)
-        for position, spec in enumerate(self._specs):
-            result = self._results[position]
-            try:
-                values[self._indexes[position]] = spec.decode_result(result) if isinstance(spec, TaskSpec) else result
-            except ValueError as error:
-                if not result:
-                    raise InvalidStep(f"a child of gather {self.step.name!r} needs keeps_result: {spec.kind}") from None
-                raise StepMismatch(
-                    f"the result of child {position} of gather {self.step.name!r} does not match the return "
-                    f"annotation of {spec.kind}: {explain(error)}"
-                ) from None
-        return values

@@ -103,6 +103,8 @@ class History:
 
     def remember(self, step: Step, row_bytes: int) -> None:
         """Add the next stored step to those that will be cached, if they all fit."""
+        if step.type == "restart":
+            self._prefix, self._is_caching = _Prefix(), True
         size_bytes = self._prefix.size_bytes + row_bytes + _STEP_BYTES
         self._is_caching &= size_bytes <= MAX_WORKFLOW_BYTES
         if self._is_caching:

@@ -86,6 +86,14 @@ def child_digest(child: JobSpec | JobRecord) -> bytes:
     return digest.digest()
 
 
+def spec_digest(spec: JobSpec) -> bytes:
+    """Like `child_digest`, but empty for an invalid spec, whose enqueue will say what is wrong."""
+    try:
+        return child_digest(spec)
+    except (TypeError, ValueError, AttributeError):
+        return b""
+
+
 def match_children(given: Sequence[bytes], stored: Sequence[bytes | None]) -> list[int] | None:
     """Return, for each position of a gather, the index of its spec in this run.
 

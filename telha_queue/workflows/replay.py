@@ -36,7 +36,7 @@ from telha_queue.workflows.inputs import value_digest
 from telha_queue.workflows.ordered_sets import SetOrderer
 from telha_queue.workflows.replay_check import ReplayCheck
 from telha_queue.workflows.rows import MAX_NAME_BYTES, Rows
-from telha_queue.workflows.steps import Step, decode_step, encode_step, read_steps
+from telha_queue.workflows.steps import Step, decode_step, encode_step, read_restart, read_steps
 from telha_queue.workflows.versions import Declarations, differs_in_0_2
 
 if TYPE_CHECKING:
@@ -48,6 +48,7 @@ log = logging.getLogger("telha_queue.worker")
 
 POLL_SECS = 10
 """How often a workflow runs while a full backlog rejects its children, or the job that would wake it."""
+WARNING_STEPS = 1000
 _EXPIRY_MARGIN_SECS = 1
 _MAX_ERROR_CHARACTERS = 1000
 _RUNTIME_MODULES = ("telha_queue.", "asyncio.", "concurrent.", "contextlib")
@@ -77,7 +78,7 @@ class Replay:
     function thus sees only what is stored.
     """
 
-    def __init__(self, job: Job) -> None:
+    def __init__(self, job: Job, follows_restart: bool = False) -> None:
         self.job = job
         self.queue = job.queue
         self.rows = Rows(job.queue, job.scope, job.job_id)
@@ -106,25 +107,30 @@ class Replay:
         self._is_progress_due = False
         self._output: OutputWriter | None = job._output
         self._check: ReplayCheck | None = getattr(self.queue, "_replay_check", None)
-        if job.record.lease_generation > 1:
+        self.last_restart: Step | None = None
+        self.has_restarted = False
+        """Whether this run has ended with a restart, so that another must follow under the same lease."""
+        if follows_restart or job.record.lease_generation > 1:
             if (rewind := self.rows.get(self.rows.rewind)) is not None:
                 self._discard_from(int.from_bytes(rewind))
             self._history.load()
+            if self._ahead and self._ahead[0].type == "restart":
+                self.last_restart = self._pop()
         job._workflow = self
 
     def _discard_from(self, number: int) -> None:
         """Delete steps that must run again, the last one first, and then the request to do so."""
+        restart = read_restart(self.rows) if number <= 2 else None
+        number = 2 if restart else number  # release 0.2.0 accepts a retry from a restart
         if self._output is not None:
-            kept = read_steps(self.queue, self.job.scope, self.job.job_id)
+            kept = [restart] if restart else read_steps(self.queue, self.job.scope, self.job.job_id)
             self._output.rewind(max((step.output for step in kept), default=0))
         keys = [self.rows.rewind]
         for key, row in self.rows.scan(self.rows.steps, PAGE_STEPS, self.rows.step(max(number - 1, 0))):
             keys.append(key)
-            if (step := decode_step(row)).type == "gather":
-                if step.ended_at is None:
-                    cancel_children(self.queue, self.job.scope, self.job.job_id, step)
-                for prefix in self.rows.results(step.number), self.rows.digests(step.number, step.generation):
-                    self._delete_rows(key for key, _ in self.rows.scan(prefix))
+            if key == self.rows.open_step:
+                cancel_children(self.queue, self.job.scope, self.job.job_id, decode_step(row))
+        self._delete_rows(self.rows.of_children(1 if restart else number))
         self._delete_rows(reversed(keys[2:]))
         self._delete_rows(keys[:2])  # together, because release 0.2.0 would leave a request that matches no step
 
@@ -381,6 +387,8 @@ class Replay:
         try:
             with self.writing(is_progress=True) as tx:
                 tx.put(STEPS_FAMILY, self.rows.step(step.number), row)
+                if step.type == "restart":
+                    tx.put(STEPS_FAMILY, self.rows.rewind, (2).to_bytes(4))
                 if self._output is not None:
                     self._output.finalize(tx, step.output)
                 if self._history.has_open_row:
@@ -392,6 +400,9 @@ class Replay:
                 f"the value of step {step.name!r} cannot be stored: {error}; store it elsewhere and return a reference"
             ) from None
         self._end_span(None)
+        if step.number == WARNING_STEPS:
+            advice = "each resumption replays them all, so call flow.restart in a long loop"
+            log.warning("workflow %s (%s) has stored %d steps; %s", self.job.job_id, self.job.kind, step.number, advice)
         self._history.remember(step, len(row))
         self._history.has_open_row = False
         self._last_number, self._has_stored, self._active, self._failed = step.number, True, None, None

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from hashlib import sha256
 from typing import Any
 from uuid import UUID
 
@@ -23,7 +24,7 @@ class Rows:
         self.steps = self._job + b"s"
         """The prefix of `rewind`, the stored steps and `open_step`, which sort in that order."""
         self.rewind = self.step(0)
-        """Holds the number of the first step that an operator has asked to run again."""
+        """Holds the number of the first step that an operator has asked to run again, or 2 after a restart."""
         self.open_step = self.step(2**32 - 1)
         """Holds the step that is waiting or has failed."""
         self.mailbox = self._job + b"m"
@@ -41,6 +42,15 @@ class Rows:
         """Return the key of the result of one child."""
         return self.results(number) + position.to_bytes(4)
 
+    def failure(self, number: int, position: int) -> bytes:
+        """Return the key that a partial gather uses instead for a child that has failed."""
+        return self.result(number, position) + b"dead"
+
+    def of_children(self, number: int) -> Iterator[bytes]:
+        """Yield the keys of the results, failures and digests of this step and all later ones."""
+        for prefix in self._job + b"r", self._job + b"d":
+            yield from (key for key, _ in self.scan(prefix, after=prefix + number.to_bytes(4)))
+
     def digests(self, number: int, generation: int) -> bytes:
         """Return the prefix of the digests of a step's children. A key adds the position of its first child."""
         return self._job + b"d" + number.to_bytes(4) + generation.to_bytes(8)
@@ -52,6 +62,10 @@ class Rows:
     def signal(self, name: str, sender: JobRecord) -> bytes:
         """Return the key of the signal that a job carries."""
         return self.signals(name) + sender.created_at.to_bytes(8) + sender.job_id.bytes
+
+    def receipt(self, idempotency_key: str) -> bytes:
+        """Return the key of the row that records the delivery of a signal."""
+        return self._job + b"k" + sha256(idempotency_key.encode()).digest()[:16]
 
     def get(self, key: bytes) -> bytes | None:
         """Return the value of a row, or None."""

@@ -11,15 +11,23 @@ from telha_queue.worker import Job
 from telha_queue.worker.execution.forks import ForkBoundary
 from telha_queue.workflows.flow import AsyncFlow, Flow, outcome_of
 from telha_queue.workflows.replay import InvalidStep, Replay
+from telha_queue.workflows.restarts import current_arguments
 
 R = TypeVar("R")
 
 
 def run_workflow(job: Job, function: Callable[..., R], arguments: Mapping[str, Any]) -> R | None:
     """Call a workflow's function with a `Flow` and its arguments. Returns None if the job was released to wait."""
+
+    def call() -> R:
+        return function(Flow(replay), **current_arguments(replay, arguments))
+
     replay = Replay(job)
-    value: R | None = replay.conclude(*outcome_of(function, Flow(replay), **replay.ordered(dict(arguments))))
-    return value
+    while True:
+        value: R | None = replay.conclude(*outcome_of(call))
+        if not replay.has_restarted:
+            return value
+        replay = Replay(job, follows_restart=True)
 
 
 async def run_workflow_async(job: Job, function: Callable[..., Awaitable[R]], arguments: Mapping[str, Any]) -> R | None:
@@ -30,14 +38,19 @@ async def run_workflow_async(job: Job, function: Callable[..., Awaitable[R]], ar
         flow = _TrackedFlow(replay)
         try:
             with ForkBoundary():
-                returned = await function(flow, **replay.ordered(dict(arguments)))
+                returned = await function(flow, **current_arguments(replay, arguments))
             flow._require_awaited(has_returned=True)
         except BaseException as error:  # noqa: BLE001  # `conclude` raises it
             return None, error
         return returned, None
 
-    value: R | None = replay.conclude(*await outcome())
-    return value
+    while True:
+        value: R | None = replay.conclude(*await outcome())
+        if not replay.has_restarted:
+            return value
+        if (task := asyncio.current_task()) and task.cancelling():  # the restart has hidden the exception
+            raise asyncio.CancelledError
+        replay = await asyncio.to_thread(Replay, job, follows_restart=True)
 
 
 def _tracked(method: Any) -> Any:
@@ -65,7 +78,8 @@ class _TrackedFlow(AsyncFlow):
         """By the id of each call's `kwargs`, which is the one new object that the coroutine can know."""
 
     step, gather, sleep = map(_tracked, (AsyncFlow.step, AsyncFlow.gather, AsyncFlow.sleep))
-    wait, wait_any = map(_tracked, (AsyncFlow.wait, AsyncFlow.wait_any))
+    wait, wait_any, first = map(_tracked, (AsyncFlow.wait, AsyncFlow.wait_any, AsyncFlow.first))
+    start, defer, restart = map(_tracked, (AsyncFlow.start, AsyncFlow.defer, AsyncFlow.restart))
 
     def _start(self, blocking: Callable[..., R], *args: Any) -> Awaitable[R]:
         self._require_awaited(has_returned=False)
@@ -74,5 +88,5 @@ class _TrackedFlow(AsyncFlow):
     def _require_awaited(self, *, has_returned: bool) -> None:
         for coroutine, args, kwargs in self._unfinished.values():
             if has_returned or coroutine() is None:
-                name = args[0] if args else kwargs.get("name")
+                name = args[0] if args and isinstance(args[0], str) else kwargs.get("name", "restart")
                 self._replay.halt(InvalidStep(f"step {name!r} was never awaited; put await before each step"))

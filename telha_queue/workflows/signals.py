@@ -26,9 +26,10 @@ from telha_queue.job import JobRecord, JobSpec, JobState
 from telha_queue.scope import Scope
 from telha_queue.worker import JSON
 from telha_queue.worker.typed import explain, format_of
-from telha_queue.workflows.control import deliver, is_signal_to, signal_key
+from telha_queue.workflows.control import deliver
 from telha_queue.workflows.ordered_sets import sort_key
-from telha_queue.workflows.rows import MAX_NAME_BYTES
+from telha_queue.workflows.rows import MAX_NAME_BYTES, Rows
+from telha_queue.workflows.signal_keys import has_receipt, recipient, signal_key
 from telha_queue.workflows.values import fields_of
 
 if TYPE_CHECKING:
@@ -44,6 +45,8 @@ def send_signal(
     signals arrive in order. `idempotency_key` works as in `Queue.enqueue`, among the signals to this workflow. If the
     caller may read the workflow, raises JobNotFound, or InvalidTransition if it has completed; otherwise the returned
     job dies with that error.
+
+    The job may be purged ten minutes after it completes. A repeated send then returns a new job that delivers nothing.
     """
     check.uuid_bytes(job_id)
     check.name("a signal's name", name, MAX_NAME_BYTES)
@@ -60,7 +63,10 @@ def send_signal(
         if earlier := _sent_by_0_2(queue, scope, job_id, spec._replace(idempotency_key=idempotency_key)):
             return earlier
     with suppress(PermissionDenied, UnsupportedByEngine):
-        is_repeated = key is not None and queue.get_by_idempotency_key(scope, key) is not None
+        is_repeated = key is not None and (
+            queue.get_by_idempotency_key(scope, key) is not None
+            or has_receipt(Rows(queue, scope, job_id), key, spec, queue.now_us())
+        )
         if not is_repeated and queue.get(scope, job_id).state is JobState.COMPLETED:
             raise InvalidTransition(job_id, verb="signal", state=JobState.COMPLETED)
     return queue.enqueue(scope, **spec._replace(idempotency_key=key)._asdict())
@@ -75,7 +81,7 @@ def _sent_by_0_2(queue: Source, scope: Scope, job_id: UUID, spec: JobSpec) -> Jo
         return queue.enqueue(scope, **spec._replace(depends_on=[UUID(int=0)])._asdict())
     except IdempotencyConflict as conflict:
         with suppress(PermissionDenied, UnsupportedByEngine, JobNotFound):
-            if is_signal_to(queue.get(scope, conflict.job_id), job_id):
+            if recipient(queue.get(scope, conflict.job_id)) == job_id:
                 raise
     except JobNotFound:
         pass

@@ -84,7 +84,7 @@ class _Reader:
             step = _decode(open_row)
             if step is None or step.number > last_stored:
                 open_step = self._describe(last_stored + 1 if step is None else step.number, step)
-                if step is not None and step.type == "gather":
+                if step is not None and step.type in ("gather", "first"):
                     children, collected = self.children(step, 0, PAGE_CHILDREN), step.completed
         last_step = last_stored if open_step is None else open_step.number
         first = min(max(last_step - limit + 1 if first_step is None else first_step, 1), MAX_STEP)
@@ -95,7 +95,7 @@ class _Reader:
         is_delayed = (self._job.not_before or 0) > self._now_us and is_released(self._job)
         is_suspended = open_step is not None and open_step.state == "waiting" and is_delayed
         if open_step is not None and is_suspended:
-            activity = wait_phrase(open_step, self._now_us) if children is None else _gather_phrase(children, collected)
+            activity = wait_phrase(open_step, self._now_us, _gather_phrase(children, collected) if children else "")
         else:
             activity = self._progress(open_step, last_stored)
         signals = [*islice(self._signals(), _LISTED_SIGNALS + 1)]
@@ -167,6 +167,8 @@ class _Reader:
             return "handled" if step.ended_at is not None or self._job.state is JobState.COMPLETED else "failed"
         if step.ended_at is None:
             return "stopped" if self._job.state in FINISHED_STATES else "waiting"
+        if step.type == "gather" and step.completed < step.children and 0 < (step.until or 0) <= step.ended_at:
+            return "timed out"
         return "timed out" if step.type == "wait" and step.received is None else "completed"
 
     def _end(self, step: Step) -> int:
@@ -204,7 +206,8 @@ def _gather_phrase(children: Children, collected: int) -> str:
     ended = max(len(children.rows) - counts["pending"] - counts["leased"], collected)
     bound = "" if children.next is None else "at most "
     dead = f"; {'at least ' if bound else ''}{counts['dead']} dead" if counts["dead"] else ""
-    return f"waits for {bound}{max(total - ended, 0):,} of {total:,} {'child' if total == 1 else 'children'}{dead}"
+    awaited = "the first" if children.step.type == "first" else f"{bound}{max(total - ended, 0):,}"
+    return f"waits for {awaited} of {total:,} {'child' if total == 1 else 'children'}{dead}"
 
 
 def _decode(row: bytes | None) -> Step | None:

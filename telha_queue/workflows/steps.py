@@ -29,13 +29,13 @@ class Step(NamedTuple):
     number: int
     """The position in the workflow, from 1."""
     type: str
-    """One of "step", "gather", "wait" and "sleep"."""
+    """One of "step", "gather", "first", "wait", "sleep", "start", "defer" and "restart"."""
     name: str
     started_at: int
     ended_at: int | None = None
     """None while the step waits, and after a failure that the workflow has not handled."""
     until: int | None = None
-    """When a sleep ends or a wait times out."""
+    """When a sleep ends, or a wait for signals or children times out."""
     signals: tuple[str, ...] = ()
     """The names that a wait accepts."""
     received: str | None = None
@@ -55,7 +55,7 @@ class Step(NamedTuple):
     exception: dict[str, Any] | None = None
     """What later runs need to raise it again, once the workflow has handled it."""
     value: bytes = b""
-    """The JSON of a step's return value, or of the signal that a wait received."""
+    """The JSON of a step's return value, a wait's signal or a started job's id; or the payload of a restart."""
     input: str = ""
     """A digest of the step's arguments or children, if known. Unpacking omits this field and the following ones."""
     declared: tuple[str, ...] = ()
@@ -79,6 +79,8 @@ def encode_step(step: Step) -> bytes:
     fields = {name: value for name, value in step._asdict().items() if name != "value" and value != defaults.get(name)}
     if fields.pop("excludes_0_2", False):
         fields["name"] += _EXCLUSION
+    if step.type == "first":  # the wake jobs of release 0.2.0 know only gathers
+        fields.update(type="gather", first=True)
     return json.dumps(fields, separators=(",", ":")).encode() + b"\n" + step.value
 
 
@@ -86,7 +88,10 @@ def decode_step(row: bytes) -> Step:
     """Decode a row, ignoring the fields of later releases. Raises CorruptRecord."""
     header, _, value = row.partition(b"\n")
     try:
-        fields = {name: each for name, each in json.loads(header).items() if name in _FIELDS}
+        stored = json.loads(header)
+        fields = {name: each for name, each in stored.items() if name in _FIELDS}
+        if "first" in stored:
+            fields["type"] = "first"
         for field in fields.keys() & ("signals", "declared", "progress"):
             fields[field] = tuple(fields[field])
         if fields.get("name", "").endswith(_EXCLUSION):
@@ -118,6 +123,12 @@ def read_open_step(rows: Rows) -> Step | None:
     return None if row is None else decode_step(row)
 
 
+def read_restart(rows: Rows) -> Step | None:
+    """Return the last restart, which is step 1, if the workflow has restarted."""
+    row = rows.get(rows.step(1))
+    return step if row is not None and (step := decode_step(row)).type == "restart" else None
+
+
 def read_steps(queue: Source, scope: Scope, job_id: UUID) -> Iterator[Step]:
     """Yield a workflow's steps in order. The last may be waiting or have failed; one that is running is not stored.
 
@@ -134,7 +145,7 @@ def read_steps(queue: Source, scope: Scope, job_id: UUID) -> Iterator[Step]:
 def retry_from(queue: Source, scope: Scope, job_id: UUID, step: int | str, *, actor: str = "") -> JobRecord:
     """Retry a dead workflow, running the step with this number or name, and all later ones, again.
 
-    Raises InvalidArgument unless exactly one step matches, and otherwise the errors of `Queue.retry`.
+    Raises InvalidArgument unless exactly one step matches and is no restart, and otherwise the errors of `Queue.retry`.
     """
     if type(step) is not int and not isinstance(step, str):
         raise InvalidType(f"step must be a step's number or name, not {type(step).__name__}")
@@ -147,6 +158,8 @@ def retry_from(queue: Source, scope: Scope, job_id: UUID, step: int | str, *, ac
         raise InvalidArgument(
             f"job {job_id} has {len(numbers)} steps named {step!r}; give a number, such as {numbers[0]}"
         )
+    if numbers == [1] and read_restart(Rows(queue, scope, job_id)):
+        raise InvalidArgument(f"step 1 of job {job_id} is a restart, which holds its arguments; give a later step")
     source: Any = queue
     with source.transaction() as tx:  # the workflow deletes the steps itself, since there can be too many for one write
         tx.retry(scope, job_id, actor=actor)

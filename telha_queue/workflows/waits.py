@@ -12,10 +12,11 @@ from telha_queue.facade import arguments as check
 from telha_queue.job import Exact, JobRecord, JobState, position_at
 from telha_queue.worker import BadPayload, Job
 from telha_queue.worker.typed import explain, format_of
-from telha_queue.workflows.control import RECHECK_SECS, is_signal_to, oldest_signal, wake_after
+from telha_queue.workflows.control import RECHECK_SECS, oldest_signal, wake_after
 from telha_queue.workflows.inputs import value_digest
 from telha_queue.workflows.replay import InvalidStep, Replay
 from telha_queue.workflows.rows import MAX_NAME_BYTES
+from telha_queue.workflows.signal_keys import recipient
 from telha_queue.workflows.steps import Step
 
 if TYPE_CHECKING:
@@ -135,7 +136,7 @@ def _undelivered(job: Job, sent_by_us: int) -> Iterator[JobRecord]:
             return
         for sender in _urgent_jobs(job, state, sent_by_us) if counts[state] else ():
             is_postponed = sender.not_before is not None and not sender.lease_generation  # by its producer
-            if sender.durable_continuation is None and not is_postponed and is_signal_to(sender, job.job_id):
+            if sender.durable_continuation is None and not is_postponed and recipient(sender) == job.job_id:
                 yield sender
 
 

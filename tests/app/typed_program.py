@@ -1,10 +1,12 @@
 """Checked by test_typing.py, and never run. Each line that ends with "rejected" must be an error, and no other."""
 
 from typing import assert_type
+from uuid import UUID
 
 from telha_queue import App, AsyncFlow, Flow, current_job
 from telha_queue.app import Handle, WorkflowHandle
 from telha_queue.worker import Job, periodic
+from telha_queue.workflows import ChildFailed
 
 app = App("jobs")
 
@@ -25,11 +27,17 @@ async def fetch(url: str) -> bytes:
 def ingest(flow: Flow, path: str) -> int:
     assert_type(flow.step("embed", embed, path), list[float])
     assert_type(flow.gather("fetch", [fetch.spec(path)]), list[bytes])
+    assert_type(flow.gather("some", [embed.spec(path)], partial=True), list[list[float] | ChildFailed])
+    assert_type(flow.first("any", [embed.spec(path)], timeout_secs=1), tuple[int, list[float]])
+    assert_type(flow.start("fetch", fetch.spec(path)), UUID)
     return len(assert_type(flow.gather("embed", [embed.spec(path)]), list[list[float]]))
 
 
 @app.workflow(max_attempts=2)
 async def crawl(flow: AsyncFlow, url: str) -> bytes:
+    assert_type(await flow.gather("all", [embed.spec(url)], timeout_secs=1), list[list[float]])
+    if not url:
+        await flow.restart(crawl.spec("url"))
     return assert_type(await flow.step("fetch", fetch, url), bytes)
 
 

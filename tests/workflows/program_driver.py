@@ -30,11 +30,12 @@ def worker_process(code, directory, hash_seed):
 
 
 def finish(run, *workers):
-    """Change workers at each resumption until the program completes. Returns its result and effects, without UUIDs."""
+    """Change workers at each resumption until the program completes. Returns its result, effects and output."""
     turns = count()
     while not run.has_ended and next(turns) < MAX_TURNS:
         workers[run.resumptions % len(workers)](run)
     assert run.result is not None, f"{run.error or 'it never ends'}\n{run.source}"
     for view in run.views:
         assert view == run.result[: len(view)], f"a run saw {view}, but the last saw {run.result}\n{run.source}"
-    return [re.sub(r"UUID\(.*?\)", "UUID", each) for each in run.result], run.effects, sorted(run.child_effects)
+    result = [re.sub(r"[0-9a-f-]{36}", "ID", each) for each in run.result]
+    return result, run.effects, sorted(run.child_effects), run.output

@@ -1,4 +1,4 @@
-"""Runs programs (see `programs`) one job at a time. It uses only the API of 0.2.0, so that release can run it too.
+"""Runs programs (see `programs`) one job at a time. Release 0.2.0 can run it too, without output.
 
 As a script, it opens the given directory, and takes one turn for each `Run` that it reads as a line of JSON.
 """
@@ -17,12 +17,13 @@ from uuid import UUID, uuid4
 import pydantic
 
 import telha_queue
-from telha_queue import App, AsyncFlow, Flow, JobState, QueueConfig
+from telha_queue import App, AsyncFlow, Flow, JobSpec, JobState, QueueConfig, current_job
 from telha_queue.testing import WorkerLost, run_due
 from telha_queue.worker import Permanent, Released
 from telha_queue.workflows import ChildFailed
 
 app = App(sys.argv[1] if __name__ == "__main__" else "unused", config=QueueConfig(durability="os"))
+OUTPUT = {"output": str} if hasattr(telha_queue, "Item") else {}
 
 
 @dataclass
@@ -32,6 +33,7 @@ class Run:
     source: str
     is_async: bool
     interrupts: bool = False
+    emits: bool = False
     repeats_signals: bool = True
     max_attempts: int = 3
     job_id: str | None = None
@@ -41,6 +43,7 @@ class Run:
     furthest_call: int = 0
     effects: list = field(default_factory=list)
     child_effects: list = field(default_factory=list)
+    output: list = field(default_factory=list)
     views: list = field(default_factory=list)
     """What the program had seen at each interruption."""
     result: list | None = None
@@ -77,7 +80,18 @@ class Review(pydantic.BaseModel):
     token: UUID = pydantic.Field(default_factory=uuid4)
 
 
+def say(label):
+    if run.emits:
+        current_job().emit(label)
+
+
+def idle(label):
+    """A job that no worker runs. The last turn counts it as an effect."""
+    return JobSpec("idle", label.encode(), group=run.job_id)
+
+
 def echo(label):
+    say(f"in {label}")
     run.effects.append(label)
     return label
 
@@ -136,8 +150,8 @@ class Interrupted(BaseException):
 class InterruptingFlow:
     """Unwinds the program when a step first returns, and lets its `finally` blocks make no call, as in a crash."""
 
-    def __init__(self, flow, seen):
-        self.flow, self.seen, self.calls, self.is_interrupted = flow, seen, 0, False
+    def __init__(self, flow, seen, calls):
+        self.flow, self.seen, self.calls, self.is_interrupted = flow, seen, calls, False
 
     def __getattr__(self, name):
         if self.is_interrupted:
@@ -164,31 +178,37 @@ class InterruptingFlow:
 
 @cache
 def compiled(source, is_async):
-    source, scope = "async def program(flow, see, customers, ids):\n" + indent(source, "    "), {}
+    source, scope = "async def program(flow, see, again, customers, ids):\n" + indent(source, "    "), {}
     exec(source if is_async else source.replace("async ", "").replace("await ", ""), globals(), scope)
     return scope["program"]
 
 
 @contextmanager
-def resumption(flow, *arguments):
+def resumption(flow, seen_before_restart, *arguments):
+    def again():
+        return (async_program if run.is_async else sync_program).spec(*arguments, seen)
+
     run.resumptions += 1
-    program, seen = compiled(run.source, run.is_async), []
-    flow = InterruptingFlow(flow, seen) if run.interrupts else flow
+    program, seen = compiled(run.source, run.is_async), seen_before_restart or []
+    is_first = seen_before_restart is None
+    flow = InterruptingFlow(flow, seen, 0 if is_first else 10**6) if run.interrupts else flow
     try:
-        yield program(flow, lambda value: seen.append(repr(value)), *arguments), seen
+        yield program(flow, lambda value: seen.append(repr(value)), again if is_first else None, *arguments), seen
     except Interrupted:
         raise Released from None
 
 
-@app.workflow(backoff_base_secs=0.001, backoff_cap_secs=0.001)
-def sync_program(flow: Flow, customers: set[str] | None, ids: set[int] | None) -> list[str]:
-    with resumption(flow, customers, ids) as (_, seen):
+@app.workflow(backoff_base_secs=0.001, backoff_cap_secs=0.001, **OUTPUT)
+def sync_program(flow: Flow, customers: set[str] | None, ids: set[int] | None, earlier: list[str] | None) -> list[str]:
+    with resumption(flow, earlier, customers, ids) as (_, seen):
         return seen
 
 
-@app.workflow(backoff_base_secs=0.001, backoff_cap_secs=0.001)
-async def async_program(flow: AsyncFlow, customers: set[str] | None, ids: set[int] | None) -> list[str]:
-    with resumption(flow, customers, ids) as (coroutine, seen):
+@app.workflow(backoff_base_secs=0.001, backoff_cap_secs=0.001, **OUTPUT)
+async def async_program(
+    flow: AsyncFlow, customers: set[str] | None, ids: set[int] | None, earlier: list[str] | None
+) -> list[str]:
+    with resumption(flow, earlier, customers, ids) as (coroutine, seen):
         await coroutine
         return seen
 
@@ -215,7 +235,7 @@ def take_turn(current, run_jobs=run_one_job):
     if run.job_id is None:  # a set excludes 0.2.0, so pass only those that the program uses
         customers = {"ann", "bob", "cy"} if "customers" in run.source else None
         ids = numbers() if "ids" in run.source else None
-        run.job_id = str(workflow.options(max_attempts=run.max_attempts).enqueue(customers, ids).job_id)
+        run.job_id = str(workflow.options(max_attempts=run.max_attempts).enqueue(customers, ids, None).job_id)
     handle = workflow.handle(run.job_id)
     if "review" in run.source and not run.signals:  # the first signal precedes its wait
         send_review(handle)
@@ -230,6 +250,8 @@ def take_turn(current, run_jobs=run_one_job):
     run.error, run.has_ended = record.last_error, record.state in (JobState.COMPLETED, JobState.DEAD)
     if record.state is JobState.COMPLETED:
         run.result = handle.result(0)
+        run.child_effects += [job.payload.decode() for job in app.queue.list(app.scope, group=run.job_id, limit=1000)]
+        run.output = [item.value for item in handle.output()] if run.emits else []
 
 
 if __name__ == "__main__":

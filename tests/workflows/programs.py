@@ -1,7 +1,8 @@
 """Generates random workflows as source code, so that a failing test prints a program that can be read and reduced.
 
 A program is the body of an async function; its sync form lacks the `await`s. It uses the names in `program_worker`, and
-passes what it observes to `see`. To cover another call, add a template. Its fields are:
+passes what it observes to `see`. `again` returns the spec for a restart, and is None after one.
+To cover another call, add a template. Its fields are:
 
     {name}   a step's name, which often repeats
     {label}  an argument that identifies the statement and the loop's item
@@ -56,8 +57,19 @@ FULL = Grammar(
         "see(flow.added({name}))",
         "if flow.added({name}): see(await flow.step({name}, echo, {label}))",
         "flow.removed({name})",
+        "see(await flow.start({name}, idle({label})))",
+        "see(await flow.defer({name}, idle({label})))",
+        "see(await flow.first({name}, [JobSpec('idle'), child.spec({label}, 'x')], timeout_secs=3600))",
+        "see(await flow.gather({name}, [child.spec({label}, each) for each in ('dead', 'x')], partial=True))",
+        "see(await flow.gather({name}, [JobSpec('idle')], partial=True, timeout_secs=0.02))",
+        *["if again: await flow.restart(again())"] * 2,
     ],
-    failing=[*PORTABLE.failing, "await flow.step({name}, fail, {label}, 'outage')"],
+    failing=[
+        *PORTABLE.failing,
+        "await flow.step({name}, fail, {label}, 'outage')",
+        "await flow.first({name}, [child.spec({label}, 'dead')] * 2)",
+        "await flow.gather({name}, [JobSpec('idle')], timeout_secs=0.02)",
+    ],
     compound=[
         *PORTABLE.compound,
         "for item in customers:\n{block}",
@@ -82,9 +94,10 @@ def generate(rng, grammar=FULL):
             return indent("\n".join(block), "    ")
 
         [templates] = rng.choices(grammar, weights=(3, 3 * may_raise, (3, 1, 0)[depth]))
-        return re.sub(r"{(name|label|block|risky)}", fill, rng.choice(templates))
+        template = rng.choice(["", "say({label})\n"]) + rng.choice(templates) + rng.choice(["", "\nsay({label})"])
+        return re.sub(r"{(name|label|block|risky)}", fill, template)
 
     statements = [statement(0, False) for _ in range(rng.randint(2, 4))]
     if rng.random() < 0.5:
-        statements.insert(rng.randint(1, len(statements)), "await flow.wait('deploy')")
+        statements.insert(rng.randint(1, len(statements)), "if again: await flow.wait('deploy')")
     return "\n".join(["item = None", *statements, "await flow.step('end', echo, 'end')"])

@@ -1,13 +1,17 @@
 """Children: results, failures, cancellation, retention and full backlogs."""
 
+import json
+
 import pytest
 
 from telha_queue import JobSpec, JobState, Scope
 from telha_queue.config import WAKE_KIND
 from telha_queue.data import STEPS_FAMILY
+from telha_queue.render.workflows import listed_wait
 from telha_queue.testing import run_due
 from telha_queue.worker import JSON, Permanent, task
 from telha_queue.workflows import CONTROL_TASKS, ChildFailed, TaskSpec, child_of, parent_id, retry_from
+from telha_queue.workflows.status import read_status
 from tests.workflows.harness import ACME, Calls, Run, child, workflow_task
 
 
@@ -150,6 +154,81 @@ def test_children_are_enqueued_as_a_backlog_has_room(queue, clock, calls, echo):
         assert (run.run().attempts, len(calls)) == (0, count)
         clock.advance(10)
     assert (run.result(), calls) == ([*"abcdefgh"], [*"abcdefgh"])
+
+
+def reasons(outcomes):
+    return [each.dead_reason if isinstance(each, ChildFailed) else each for each in outcomes]
+
+
+def finish(queue, kind):
+    run_due(queue, [task(kind, codec=JSON, keeps_result=True)(lambda job: kind)])
+
+
+def by_hand(*kinds):
+    return [TaskSpec.of(JobSpec(kind, b"{}"), json.loads) for kind in kinds]
+
+
+def test_partial_outcomes_are_those_at_the_deadline_and_never_change(queue, clock, calls, echo):
+    def flow_function(flow):
+        specs = [child(echo, "a"), *by_hand("early", "late", "never")]
+        outcomes = flow.gather("all", specs, partial=True, timeout_secs=60)
+        flow.wait("go")
+        return reasons(outcomes)
+
+    run, calls.errors["a"] = Run(queue, flow_function, echo), [Permanent()]
+    assert "of 4 children; 1 dead, until " in read_status(queue, run.run()).activity
+    assert listed_wait(queue, run.record, queue.now_us()).startswith("waits for its children, times out in ")
+    finish(queue, "early")
+    clock.advance(61)
+    finish(queue, "late")
+    assert read_status(queue, run.run()).steps[0].state == "timed out"
+    [dead] = queue.list(ACME, kinds="echo")
+    queue.retry(ACME, dead.job_id)
+    run.run()
+    run.signal("go")
+    assert (run.result(), states(queue, "never")) == (
+        [dead.dead_reason, "early", "deadline", "deadline"],
+        ["cancelled"],
+    )
+
+
+@pytest.mark.parametrize("method", ["gather", "first"])
+def test_deadline_needs_no_slot_and_a_retry_renews_it(queue, clock, method):
+    run = Run(queue, lambda flow: getattr(flow, method)("all", by_hand("slow"), timeout_secs=60))
+    run.run()
+    clock.advance(60)
+    run_due(queue, CONTROL_TASKS)
+    assert states(queue, "slow") == ["cancelled"]
+    assert "deadline" in run.run().last_error
+    run.retry()
+    run.run()
+    finish(queue, "slow")
+    assert (run.result()[-1], queue.counts(ACME)[JobState.PENDING]) == ("slow", 0)
+
+
+def test_deadline_passes_while_the_backlog_is_full(queue, clock):
+    queue.set_limit("few", kinds="a", waiting=1)
+    run = Run(queue, lambda flow: reasons(flow.gather("all", by_hand(*"aa"), partial=True, timeout_secs=5)))
+    run.run()
+    clock.advance(5)
+    assert (run.result(), states(queue, "a")) == (["deadline"] * 2, ["cancelled"])
+
+
+def test_first_takes_the_earliest_completion(queue, clock, calls, echo):
+    run = Run(queue, lambda flow: flow.first("any", [child(echo, "dead"), *by_hand(*"abc")]), echo)
+    calls.errors["dead"] = [Permanent()]
+    assert read_status(queue, run.run()).activity == "waits for the first of 4 children; 1 dead"
+    assert states(queue, WAKE_KIND).count("pending") == 4
+    for kind in "ba":
+        finish(queue, kind)
+        clock.advance(1)
+    assert (run.result(), states(queue, "c")) == ([2, "b"], ["cancelled"])
+
+
+@pytest.mark.parametrize(("count", "secs"), [(0, 1), (33, 1), (1, "1"), (1, float("nan"))])
+def test_invalid_first_enqueues_nothing(queue, count, secs):
+    run = Run(queue, lambda flow: flow.first("any", by_hand("a") * count, timeout_secs=secs))
+    assert ("InvalidStep" in run.run().last_error, states(queue, "a")) == (True, [])
 
 
 def test_changed_number_of_children_is_a_mismatch(queue, echo):

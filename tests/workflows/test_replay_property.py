@@ -1,4 +1,4 @@
-"""A random workflow has the same result and effects however often, and in whichever process, it is resumed.
+"""A random workflow has the same result, effects and output however often, and in whichever process, it is resumed.
 
 Set TELHA_REPLAY_COMMIT to run the first test on another commit. It fails on fd8212e4, which is release 0.2.0.
 """
@@ -26,7 +26,7 @@ def workers(tmp_path_factory):
 
 @pytest.fixture(params=range(scaled(30)))
 def program(request):
-    return {"source": generate(Random(f"{SEED} {request.param}")), "is_async": request.param % 2 == 1}
+    return {"source": generate(Random(f"{SEED} {request.param}")), "is_async": request.param % 2 == 1, "emits": True}
 
 
 def test_resuming_after_every_step_changes_nothing(workers, program):

@@ -8,6 +8,7 @@ from telha_queue import App, Flow, JobState
 from telha_queue.errors import JobNotFound, PermissionDenied
 from telha_queue.server.access import Permission
 from telha_queue.workflows import read_steps, send_signal
+from tests.app.test_workflow_loops import check_every_call
 from tests.polling import TIMEOUT_SECS, wait_until
 from tests.server.conftest import ACME, GLOBEX
 from tests.server.conftest import directory as directory
@@ -63,6 +64,10 @@ def test_workflow_runs_with_a_tenant_token(run):
     run.signal("approved", "yes")
     assert run.result(TIMEOUT_SECS) == [4, 10, "yes"]
     assert [step.name for step in run.steps()] == ["double", "children", "approved"]
+
+
+def test_endless_workflow_needs_no_further_permission(make_app, monkeypatch):
+    check_every_call(make_app("worker", ACME, WORKER), monkeypatch)
 
 
 def test_enqueue_only_token_can_signal_but_not_read(run, make_app):

@@ -44,12 +44,14 @@ class WorkflowStep(BaseModel):
     state: str = Field(
         description="`completed`, `timed out`, `waiting`, `failed`, `handled`, `stopped`, `discarded` or `unreadable`."
     )
-    type: str = Field(description="`step`, `gather`, `wait` or `sleep`; empty if the step is unreadable.")
+    type: str = Field(
+        description="`step`, `gather`, `first`, `wait`, `sleep`, `start`, `defer` or `restart`; empty if unreadable."
+    )
     name: str
     started_at: int | None
     ended_at: int | None
     duration_us: int | None = Field(description="So far, if the step is waiting.")
-    until: int | None = Field(description="When a sleep ends or a wait times out.")
+    until: int | None = Field(description="When a sleep ends, or a wait for signals or children times out.")
     signals: list[str] = Field(description="The names that a wait accepts.")
     received: str | None = Field(description="The name of the signal that ended a wait.")
     children: int

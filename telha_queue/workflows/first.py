@@ -1,0 +1,51 @@
+"""Runs a `first` step: a gather that stores only the earliest result, and cancels the other children."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from typing import Any
+
+from telha_queue.job import JobRecord, JobSpec, JobState, Unique
+from telha_queue.workflows.control import wake_after
+from telha_queue.workflows.gather import Gather
+from telha_queue.workflows.replay import InvalidStep, Replay
+
+MAX_CHILDREN = 32
+"""Each needs a wake job."""
+
+
+def first(replay: Replay, name: str, specs: Sequence[JobSpec], timeout_secs: float | None) -> tuple[int, Any]:
+    """See `Flow.first`."""
+    if not 1 <= len(specs) <= MAX_CHILDREN:
+        replay.halt(InvalidStep(f"first {name!r} has {len(specs)} children; give it 1 to {MAX_CHILDREN}"))
+    return _First(replay, timeout_secs).run(name, specs).popitem()
+
+
+class _First(Gather):
+    step_type = "first"
+
+    def _undecided(self) -> Iterable[tuple[int, JobRecord | None]]:
+        children = [] if self._results else [*super()._undecided()]
+        if not self._completed(children):
+            return children
+        self._cancel("another child completed first")
+        return [min(self._completed(super()._undecided()))[1:]]  # another may have completed between two reads
+
+    def _completed(self, children: Iterable[tuple[int, JobRecord | None]]) -> list[tuple[int, int, JobRecord]]:
+        return [
+            (child.ended_at or 0, position, child)
+            for position, child in children
+            if child is not None and child.state is JobState.COMPLETED and self._ended_in_time(child)
+        ]
+
+    def _enqueue(self) -> bool:
+        return bool(self._results) or super()._enqueue()
+
+    def _wake_jobs(self) -> list[JobSpec]:
+        return [
+            wake_after(self._parent, [each])._replace(unique=Unique.one_waiting(f"end of child {each}"))
+            for each in self._unfinished
+        ]
+
+    def _expected(self) -> Iterable[int]:
+        return [self._indexes[position] for position in self._results]

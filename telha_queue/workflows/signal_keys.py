@@ -1,0 +1,57 @@
+"""The idempotency keys of signals. A *receipt*, a row of the workflow, keeps a key once the signal's job is purged."""
+
+from __future__ import annotations
+
+import struct
+from hashlib import sha256
+from uuid import UUID
+
+from telha_queue.config import MAX_IDEMPOTENCY_KEY_BYTES, SIGNAL_KIND, QueueConfig
+from telha_queue.errors import IdempotencyConflict
+from telha_queue.job import JobRecord, JobSpec
+from telha_queue.worker import JSON
+from telha_queue.workflows.inputs import child_digest
+from telha_queue.workflows.rows import Rows
+
+_RECEIPT = struct.Struct(">16s8sQ")
+"""The id and digest of the signal's job, and when its key expires, or 0."""
+
+
+def signal_key(job_id: UUID, key: str) -> str:
+    """Return the idempotency key of a signal's job, given the sender's. Every release must derive the same key."""
+    scoped = f"signal to {job_id}: {key}"
+    if len(scoped.encode()) <= MAX_IDEMPOTENCY_KEY_BYTES:
+        return scoped
+    return f"signal to {job_id} #{sha256(key.encode()).hexdigest()}"
+
+
+def key_of(signal: JobRecord, workflow: UUID) -> str | None:
+    """Return a signal's key in that form. Release 0.2.0 stores the sender's key as it is."""
+    key = signal.idempotency_key
+    return key if key is None or key.startswith(f"signal to {workflow}") else signal_key(workflow, key)
+
+
+def recipient(job: JobRecord) -> UUID | None:
+    """Return the workflow to which a job carries a signal, if any."""
+    try:
+        return UUID(JSON.decode(job.payload).get("job_id", "")) if job.kind == SIGNAL_KIND else None
+    except (ValueError, TypeError, AttributeError, RecursionError):
+        return None
+
+
+def encode_receipt(signal: JobRecord, config: QueueConfig) -> bytes:
+    """Return the value of a signal's receipt."""
+    lifetime_us = round(config.idempotency_secs * 1_000_000)
+    return _RECEIPT.pack(signal.job_id.bytes, child_digest(signal), lifetime_us and signal.created_at + lifetime_us)
+
+
+def has_receipt(rows: Rows, key: str, signal: JobRecord | JobSpec, sent_at_us: int) -> bool:
+    """Whether a signal with this key has been delivered. Raises IdempotencyConflict if that was another signal."""
+    if len(row := rows.get(rows.receipt(key)) or b"") < _RECEIPT.size:
+        return False
+    job_id, digest, expires_at = _RECEIPT.unpack_from(row)
+    if 0 < expires_at <= sent_at_us:
+        return False
+    if digest != child_digest(signal):
+        raise IdempotencyConflict(UUID(bytes=job_id))
+    return True
