@@ -25,14 +25,14 @@ def check_every_call(app, monkeypatch):
     child = app.task()(invert)
 
     @app.workflow(output=float)
-    async def loop(flow: AsyncFlow, ids: list[str]) -> list[str]:  # noqa: RET503
+    async def loop(flow: AsyncFlow, ids: list[str]) -> list[str]:
         ids.append(str(await flow.defer("end", child.options(unique=Unique("end")).spec(1))))
         if not (number := await flow.wait("next", int)):
             return [*ids, str(await flow.start("last", child.spec(1)))]
         _, value = await flow.gather("all", [child.spec(0), child.spec(number)], partial=True, timeout_secs=600)
         await flow.gather("late", [JobSpec("idle")], partial=True, timeout_secs=0.05)
         flow.job.emit(value + (await flow.first("any", [JobSpec("idle"), child.spec(number)]))[1])
-        await flow.restart(loop.spec(ids))
+        return await flow.restart(loop.spec(ids))
 
     app.worker(scope=app.scope).start()
     run = loop.enqueue([])
