@@ -238,7 +238,7 @@ class Queue(QueueBase):
                 steps.callback(callback)
 
     def _limit_close(self, wait_secs: float) -> None:
-        """Make `close` stop waiting for a database `wait_secs` from now. Other engines ignore this."""
+        """Make `close` stop waiting for a database or server `wait_secs` from now. Other engines ignore this."""
 
     def _close(self) -> None:
         self._before_close.clear()

@@ -5,9 +5,10 @@ from __future__ import annotations
 import os
 import re
 import ssl
+import time
 from functools import partial
 from pathlib import Path
-from typing import Any
+from typing import Any, cast
 
 import grpc
 
@@ -34,6 +35,9 @@ class RemoteQueue(Queue):
 
     is_reaped = True
     """The server runs the reaper."""
+
+    def _limit_close(self, wait_secs: float) -> None:
+        cast(ServerEngine, self._engine).transport.closes_by = time.monotonic() + wait_secs
 
     def _advance_clock(self, at_us: int) -> int:
         """Validate a step and return its time. The local clock advances only after the server accepts it."""

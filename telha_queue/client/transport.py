@@ -113,6 +113,8 @@ class Transport:
         """Notified when a call finishes during `close`, and by `wake`."""
         self.in_flight = InFlightCalls(self._changed, self._caller_id, self.require_open)
         self.is_closed = False
+        self.closes_by: float | None = None
+        """The monotonic time at which `close` leaves the connection to the calls in flight, before an exit."""
         self._waits: set[Any] = set()
         self._grpc_streams: WeakSet[GrpcStream] = WeakSet()
         self.wake_count = 0
@@ -264,10 +266,10 @@ class Transport:
         streams = tuple(self._grpc_streams)
         for stream in streams:
             stream.close_send()
-        self.in_flight.wait_for_others()
-        for stream in streams:
-            stream.drain()
-        self._disconnect()
+        if self.in_flight.wait_for_others(None if self.closes_by is None else self.closes_by - time.monotonic()):
+            for stream in streams:
+                stream.drain()
+            self._disconnect()
 
     def _disconnect(self) -> None:
         self._channel.close()
@@ -457,12 +459,12 @@ class InFlightCalls:
         with self._changed:
             self._changed.notify_all()
 
-    def wait_for_others(self) -> None:
-        """Wait for other callers' calls. The caller's own call, if a signal handler interrupted it, finishes later."""
+    def wait_for_others(self, timeout_secs: float | None) -> bool:
+        """Return whether other callers' calls ended in time. One that a signal handler interrupted finishes later."""
         with self._changed:
             self._is_closing = True
             own_id = self._caller_id()
-            self._changed.wait_for(lambda: all(caller_id == own_id for caller_id in self._callers.copy().values()))
+            return bool(self._changed.wait_for(lambda: {*self._callers.copy().values()} <= {own_id}, timeout_secs))
 
 
 class GrpcStream:

@@ -58,3 +58,12 @@ def test_async_call_gives_up_while_another_is_still_reconnecting(served):
                 await queue.counts()
 
     asyncio.run(scenario())
+
+
+def test_stopping_worker_does_not_wait_for_a_call_that_it_has_abandoned(served, connect):
+    queue = connect(patience_secs=3600)
+    served.stop()
+    with ThreadPoolExecutor(1) as thread, queue._engine.transport.in_flight.track():
+        queue._limit_close(0)
+        assert thread.submit(queue.close).exception(60) is None
+    queue._engine.transport._disconnect()
