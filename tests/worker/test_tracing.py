@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import sys
 from contextlib import contextmanager
+from functools import cache
 
 import pytest
 
 from telha_queue import App, JobState, Scope
 from telha_queue.schedules import set_schedule
 from telha_queue.worker import Job, Permanent, Released, Worker, task
+from telha_queue.worker.monitoring import tracing
 from telha_queue.workflows import AsyncFlow, Flow
 
 ACME = Scope.named("acme")
@@ -142,12 +144,15 @@ def test_handler_has_baggage_of_its_producer_and_worker_only(queue, start_worker
         assert span.parent is None
 
 
-def test_missing_propagator_does_not_fail_an_enqueue(queue, spans, monkeypatch):
+def test_missing_propagator_does_not_fail_an_enqueue(queue, spans, monkeypatch, caplog):
+    monkeypatch.setattr(tracing, "_configured_propagators", cache(tracing._configured_propagators.__wrapped__))
     monkeypatch.setenv("OTEL_PROPAGATORS", "missing")
     monkeypatch.delitem(sys.modules, "opentelemetry.propagate", raising=False)
     monkeypatch.delattr("opentelemetry.propagate", raising=False)
     with trace.get_tracer("test").start_as_current_span("request"):
         assert not task("x")(lambda job: None).enqueue(queue, ACME, b"").headers
+        assert "traceparent" in tracing.current_headers(for_child=True)
+    assert caplog.text.count("no trace context") == 1
 
 
 def test_baggage_stays_out_of_full_headers_and_schedules(queue, spans):

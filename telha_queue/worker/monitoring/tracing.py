@@ -6,9 +6,11 @@ conventions of semconv 1.45, which are not yet stable, so they appear only in th
 
 from __future__ import annotations
 
+import logging
 import sys
 from collections.abc import Iterator, Mapping
 from contextlib import AbstractContextManager, contextmanager, nullcontext, suppress
+from functools import cache
 from typing import TYPE_CHECKING, Any
 
 from telha_queue.config import TRACE_HEADERS
@@ -60,19 +62,24 @@ def current_headers(*, for_child: bool = False) -> dict[str, str] | None:
     return headers or None
 
 
-def _propagators(for_child: bool) -> list[Any]:
-    """A task process may be configured differently from its worker, so both also use the W3C formats."""
+@cache
+def _configured_propagators() -> list[Any]:
     try:
         from opentelemetry import propagate
-    except ValueError:  # OTEL_PROPAGATORS names one that is not installed
+    except ValueError as error:  # OTEL_PROPAGATORS names one that is not installed
+        logging.getLogger("telha_queue.worker").warning("jobs will carry no trace context: %s", error)
         return []
+    return [propagate]
 
+
+def _propagators(for_child: bool) -> list[Any]:
+    """A task process may be configured differently from its worker, so both also use the W3C formats."""
     if not for_child:
-        return [propagate]
+        return _configured_propagators()
     from opentelemetry.baggage.propagation import W3CBaggagePropagator
     from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapPropagator
 
-    return [propagate, W3CBaggagePropagator(), TraceContextTextMapPropagator()]
+    return [*_configured_propagators(), W3CBaggagePropagator(), TraceContextTextMapPropagator()]
 
 
 def with_context(options: dict[str, Any]) -> dict[str, Any]:
