@@ -4,17 +4,18 @@ from __future__ import annotations
 
 import asyncio
 import json
+import re
 import time
 from collections.abc import AsyncGenerator, Awaitable, Callable, Generator, Iterator
-from itertools import islice
-from typing import TYPE_CHECKING, Any, NamedTuple
+from itertools import accumulate, islice
+from typing import TYPE_CHECKING, Any, NamedTuple, cast
 from uuid import UUID
 
 from telha_queue.data import STEPS_FAMILY, Rows
 from telha_queue.errors import CorruptRecord, NotEnded
 from telha_queue.facade import arguments as check
 from telha_queue.facade.waiting import read_again
-from telha_queue.job import FINISHED_STATES, JobState
+from telha_queue.job import FINISHED_STATES, JobRecord, JobState
 from telha_queue.scope import Scope
 
 if TYPE_CHECKING:
@@ -27,6 +28,11 @@ RESET = b"!"
 """Starts the row of a reset. No JSON text does."""
 PAGE_ROWS = 64
 _PAGE_EVENTS = 1000
+_PAGE_BYTES = 256 * 1024
+"""A reader keeps rows of at most this size together, or one larger row."""
+_LINE = re.compile(rb"^.*", re.MULTILINE)
+_JSON_CHECK = json.JSONDecoder(parse_int=len, parse_constant=int)  # accepts integers of any length, but not NaN
+_INVALID_ITEM_BYTES = 200
 _MIN_PAUSE_SECS, _MAX_PAUSE_SECS = 0.04, 0.25
 _PAUSE_SHARE = 0.05
 """Of the time since the last event."""
@@ -79,34 +85,49 @@ class OutputReader:
         self._scope, self.job_id, self._decode = scope, job_id, decode
         self._keys = OutputKeys(scope, job_id)
         self._unread: Iterator[Item | Reset] = iter(())
-        self._is_behind = False
+        self._page_rows = PAGE_ROWS
+        self.is_behind = False
+        """Whether the next read should follow at once."""
         self._idle_since = time.monotonic()
 
     @property
     def has_ended(self) -> bool:
         """Whether the job is completed or dead, and all of its output has been read."""
-        return self.state in FINISHED_STATES and not self._is_behind
+        return self.state in FINISHED_STATES and not self.is_behind
 
     @property
     def pause_secs(self) -> float:
         """How long to wait before the next read."""
         pause_secs = (time.monotonic() - self._idle_since) * _PAUSE_SHARE
-        return 0 if self._is_behind else min(max(pause_secs, _MIN_PAUSE_SECS), _MAX_PAUSE_SECS)
+        return 0 if self.is_behind else min(max(pause_secs, _MIN_PAUSE_SECS), _MAX_PAUSE_SECS)
 
     def read(self) -> list[Item | Reset]:
         """Return up to 1,000 further events, without waiting for any. An empty list means that no more are stored."""
-        while not (events := [*islice(self._unread, _PAGE_EVENTS)]):
-            if rows := read_again(self._scan):
-                self._unread, self._is_behind = self._events(rows), len(rows) > 2 or self.state in FINISHED_STATES
-                continue
-            # A job's last rows precede its end, and a purge follows it, so the last scan is between two reads of it.
-            earlier, self.state = self.state, read_again(self._queue.get, self._scope, self.job_id).state
-            if earlier in FINISHED_STATES or self.state not in FINISHED_STATES:
-                self._is_behind = False
-                return []
-        self._is_behind |= len(events) == _PAGE_EVENTS
-        self._idle_since = time.monotonic()
+        while not (events := self.read_page()) and self.is_behind:
+            pass
         return events
+
+    def read_page(self) -> list[Item | Reset]:
+        """Like `read`, with at most one scan. The list can therefore be empty while `is_behind` is true."""
+        if not (events := [*islice(self._unread, _PAGE_EVENTS)]):
+            if not (rows := read_again(self._scan)):
+                # A job's last rows precede its end, and a purge follows it, so the last scan is between two reads.
+                earlier, self.state = self.state, read_again(self._queue.get, self._scope, self.job_id).state
+                self.is_behind = self.state in FINISHED_STATES and earlier not in FINISHED_STATES
+                return []
+            fitting = max(sum(total <= _PAGE_BYTES for total in accumulate(len(row) for _, row in rows)), 1)
+            self._page_rows = fitting + 1 if fitting < len(rows) else min(2 * self._page_rows, PAGE_ROWS)
+            self._unread = self._events(rows[:fitting])
+            events = [*islice(self._unread, _PAGE_EVENTS)]
+            self.is_behind = not events or len(rows) > min(fitting, 2) or self.state in FINISHED_STATES
+        self.is_behind |= len(events) == _PAGE_EVENTS
+        if events:
+            self._idle_since = time.monotonic()
+        return events
+
+    def drop_page(self) -> None:
+        """Free the unread rows. Another read would fetch them again."""
+        self._unread = iter(())
 
     def follow(self, timeout_secs: float | None = None) -> Generator[Item | Reset]:
         """Yield events until the job has ended. Raises NotEnded if there is none for `timeout_secs`."""
@@ -134,7 +155,7 @@ class OutputReader:
 
     def _scan(self) -> Rows:
         data = self._queue.data(STEPS_FAMILY)
-        rows: Rows = data.scan(self._keys.events, after=self._keys.row(self.position), limit=PAGE_ROWS)
+        rows: Rows = data.scan(self._keys.events, after=self._keys.row(self.position), limit=self._page_rows)
         return rows
 
     def _events(self, rows: Rows) -> Iterator[Item | Reset]:
@@ -149,8 +170,30 @@ class OutputReader:
                     self._last_item = to
                     yield Reset(last, to)
                 continue
-            items = row.split(b"\n")
-            for position, encoded in enumerate(items, last - len(items) + 1):
-                if position > self.position:
-                    self.position = self._last_item = position
-                    yield Item(position, self._decode(encoded))
+            first = last - row.count(b"\n")
+            for position, line in islice(
+                enumerate(_LINE.finditer(row), first), max(self.position + 1 - first, 0), None
+            ):
+                self.position = self._last_item = position
+                yield Item(position, self._decode(line[0]))
+
+
+def last_position(queue: Source, job: JobRecord) -> int:
+    """Return the highest position that a job has used, or 0 if it has stored no output."""
+    head = cast(Any, queue).data(STEPS_FAMILY).get(OutputKeys(job.scope, job.job_id).head)
+    return int.from_bytes((head or b"")[:8])
+
+
+def json_line(item: bytes) -> bytes:
+    """Return a stored item as one line of valid JSON. Of anything else, return the start as a JSON string.
+
+    Any program that may write to the job's scope can store such rows.
+    """
+    try:
+        _JSON_CHECK.decode(text := item.decode())
+    except (ValueError, RecursionError):
+        return json.dumps(f"[invalid item: {item[:_INVALID_ITEM_BYTES].decode(errors='replace')}]").encode()
+    for char in "\x85\u2028\u2029":  # str.splitlines, which HTTP clients use, takes these for line ends
+        if char in text:
+            item = item.replace(char.encode(), b"\\u%04x" % ord(char))
+    return item.translate(None, b"\r\t").strip()

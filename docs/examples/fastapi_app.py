@@ -1,21 +1,24 @@
-"""An HTTP API that counts words in the background. See docs/guides/fastapi.md.
+"""An HTTP API that counts words and streams a model's answers in the background. See docs/guides/fastapi.md.
 
 Run both commands. JOBS may name another directory, a server's address or a PostgreSQL URL.
 
     uvicorn fastapi_app:app
-    telha worker fastapi_app:jobs
+    telha worker fastapi_app:jobs --lease-ttl-secs 5
 """
 
+import json
 import os
+import time
 from collections import Counter
+from collections.abc import AsyncIterator, Iterator
 from typing import Annotated
 from uuid import UUID
 
-from fastapi import FastAPI, Header, Request, Response
-from fastapi.responses import JSONResponse
+from fastapi import Body, FastAPI, Header, Request, Response
+from fastapi.responses import HTMLResponse, JSONResponse, StreamingResponse
 from pydantic import BaseModel
 
-from telha_queue import App, JobState, current_job, errors
+from telha_queue import App, Item, JobState, current_job, errors
 from telha_queue.app import Handle
 
 app = FastAPI()
@@ -85,6 +88,90 @@ async def start_count(
 async def get_count(job_id: UUID, request: Request) -> Status:
     """Report the progress of a count and, once it is completed, its result."""
     return await status_of(await count_words.handle_async(job_id), request)
+
+
+def mock_model(question: str, attempt: int) -> Iterator[str]:
+    """Yield an answer word by word. As with a real model, each attempt's text differs."""
+    for word in f"Answer {attempt} to {question} {'It depends on whom you ask. ' * 8}".split():
+        time.sleep(0.1)  # noqa: TID251 - in place of the model's work
+        yield f"{word} "
+
+
+@jobs.task("answer", output=str)
+def answer(question: str) -> None:
+    """Emit the model's answer as it arrives."""
+    job = current_job()
+    for token in mock_model(question, job.attempt):
+        job.emit(token)
+
+
+@app.post("/answers", status_code=202)
+async def ask(question: Annotated[str, Body(embed=True)], request: Request) -> dict[str, str]:
+    """Enqueue a question."""
+    handle = await answer.enqueue_async(question)
+    return {"events_url": str(request.url_for("stream_answer", job_id=handle.job_id))}
+
+
+@app.get("/answers/{job_id}")
+async def stream_answer(job_id: UUID, last_event_id: Annotated[int, Header(ge=0, lt=2**63)] = 0) -> StreamingResponse:
+    """Send an answer as server-sent events. A browser that reconnects sends the last id that it has received."""
+    handle = await answer.handle_async(job_id)
+
+    async def events() -> AsyncIterator[str]:
+        async for event in handle.output_async(last_event_id):
+            name, data = ("item", event.value) if isinstance(event, Item) else ("reset", {"to": event.to})
+            yield f"id: {event.position}\nevent: {name}\ndata: {json.dumps(data)}\n\n"
+        job = await handle.record_async()
+        yield f"event: end\ndata: {json.dumps({'state': str(job.state)})}\n\n"
+
+    unbuffered = {"Cache-Control": "no-store, no-transform", "X-Accel-Buffering": "no"}
+    return StreamingResponse(events(), headers=unbuffered, media_type="text/event-stream")
+
+
+@app.get("/", response_class=HTMLResponse)
+async def page() -> str:
+    """Serve a form that shows the answer as it arrives."""
+    return """<!doctype html>
+<html lang="en">
+<title>Ask</title>
+<form><label>Question <input name="question" required></label> <button>Ask</button></form>
+<p id="answer"></p>
+<p id="state" role="status"></p>
+<script type="module">
+const [form, answer, state] = document.querySelectorAll("form, p");
+let source;
+
+form.onsubmit = async (event) => {
+  event.preventDefault();
+  const body = JSON.stringify({ question: form.question.value });
+  const response = await fetch("answers", { method: "POST", headers: { "Content-Type": "application/json" }, body });
+  if (response.ok) follow((await response.json()).events_url);
+  else state.textContent = `error ${response.status}`;
+};
+
+function follow(url) {
+  let items = [];
+  const show = () => (answer.textContent = items.map((item) => item.text).join(""));
+  show();
+  source?.close();
+  source = new EventSource(url);
+  source.onopen = () => (state.textContent = "answering");
+  source.onerror = () => (state.textContent = "disconnected");
+  source.addEventListener("item", ({ lastEventId, data }) => {
+    items.push({ position: Number(lastEventId), text: JSON.parse(data) });
+    show();
+  });
+  source.addEventListener("reset", ({ data }) => {
+    items = items.filter((item) => item.position <= JSON.parse(data).to);
+    show();
+  });
+  source.addEventListener("end", ({ data }) => {
+    source.close(); // or the browser would reconnect
+    state.textContent = JSON.parse(data).state;
+  });
+}
+</script>
+"""
 
 
 @app.exception_handler(errors.JobError)

@@ -212,7 +212,7 @@ def telha() -> None:
       5  storage failure
       6  worker: unfinished jobs were released at shutdown
       7  worker: fatal error
-      8  jobs wait, jobs watch: the job is dead
+      8  jobs wait, jobs watch, jobs output --follow: the job is dead
       9  jobs wait, jobs watch: the job has not finished
     """  # noqa: D301 - click needs a literal \b to leave the list unwrapped
 
@@ -296,6 +296,7 @@ def config() -> None:
         "show": "telha_queue.cli.jobs:show",
         "graph": "telha_queue.cli.graph:graph",
         "result": "telha_queue.cli.follow:result",
+        "output": "telha_queue.cli.output:output",
         "wait": "telha_queue.cli.follow:wait",
         "watch": "telha_queue.cli.follow:watch",
         "retry": "telha_queue.cli.bulk:retry",

@@ -23,6 +23,7 @@ from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
 from telha_queue.worker import Job, Worker, task
 from tests.conftest import FAST_CONFIG
+from tests.output_rows import store_output
 
 ACME = Scope.named("acme")
 Telha = Callable[..., Result]
@@ -73,7 +74,7 @@ MUTATING: dict[str, tuple[Permission, Prepare, str]] = {
 READ_ONLY = {
     *("jobs list", "jobs export", "jobs show", "jobs graph", "jobs result", "jobs wait", "jobs watch"),
     *("top", "workers", "stats", "changes", "paused", "limits list", "limits weights", "config show"),
-    *("limits overrides", "schedules list", "schedules show"),
+    *("jobs output", "limits overrides", "schedules list", "schedules show"),
 }
 SCHEDULE_CHANGES = {f"schedules {name}" for name in ("add", "edit", "pause", "resume", "run", "remove")}
 """These need several permissions, which tests/schedules/test_permissions.py checks."""
@@ -175,7 +176,8 @@ def test_tenant_reads_own_jobs_without_scope_flag(
         queue.set_limit(name, scope=Scope.named(name), running=1)
         queue.set_weight(Scope.named(name), 2)
     monkeypatch.setenv("TELHA_TOKEN", Tokens(path).create("ci", [ACME], [Permission.READ]))
-    id_args = [job.job_id] if args.removeprefix("jobs ") in ("show", "graph", "result", "wait", "watch") else []
+    store_output(queue, job, 1, b'"sending"')
+    id_args = [job.job_id] if args.startswith("jobs") and args not in ("jobs list", "jobs export") else []
     if args.startswith("schedules"):
         for scope, kind in ((ACME, "mail"), (Scope.named("globex"), "secret")):
             set_schedule(queue, scope, "hourly", JobSpec(kind), every_secs=3600)

@@ -13,10 +13,14 @@ from uuid import uuid4
 import httpx2
 import pytest
 from fastapi.testclient import TestClient
+from playwright.sync_api import expect
 
 from telha_queue import Queue, Scope
 from telha_queue.server import Server, ServerSettings
 from telha_queue.testing import run_due
+from tests.pages.test_browser import browser
+
+__all__ = ["browser"]
 
 EXAMPLES = Path(__file__).parents[2] / "docs" / "examples"
 TIMEOUT_SECS = 20
@@ -92,15 +96,15 @@ def test_rejections_and_failure(example, client):
 @pytest.mark.matrix
 def test_slow_queue_does_not_block_the_event_loop(example, client, monkeypatch, method):
     url = client.post("/counts", json=DOCUMENT).headers["Location"]
-    queue, entered, resume = example["jobs"].queue, threading.Event(), threading.Event()
-    original = getattr(queue, method)
+    engine, entered, resume = example["jobs"].queue._engine, threading.Event(), threading.Event()
+    original = getattr(engine, method)
 
     def slow(*args, **kwargs):
         entered.set()
         assert resume.wait(TIMEOUT_SECS)
         return original(*args, **kwargs)
 
-    monkeypatch.setattr(queue, method, slow)
+    monkeypatch.setattr(engine, method, slow)
     with ThreadPoolExecutor(1) as pool:
         blocked = pool.submit(lambda: client.get(url) if method == "get" else client.post("/counts", json=DOCUMENT))
         assert entered.wait(TIMEOUT_SECS)
@@ -109,16 +113,49 @@ def test_slow_queue_does_not_block_the_event_loop(example, client, monkeypatch, 
         assert blocked.result().is_success
 
 
-@pytest.mark.matrix
-def test_with_uvicorn_and_worker(example):
+@pytest.fixture
+def processes(location):
+    """The base URL, and functions that start the web server and a worker."""
     with socket.create_server(("127.0.0.1", 0)) as listener, ExitStack() as stack:
-        web = f"uvicorn --fd={listener.fileno()} fastapi_app:app"
-        for command in web, "telha_queue.cli worker fastapi_app:jobs":
+
+        def start(command):
             arguments = [sys.executable, "-m", *command.split()]
             process = stack.enter_context(subprocess.Popen(arguments, cwd=EXAMPLES, pass_fds=[listener.fileno()]))
-            stack.callback(process.terminate)
-        base_url = "http://{}:{}".format(*listener.getsockname())
-        client = stack.enter_context(httpx2.Client(base_url=base_url, timeout=TIMEOUT_SECS, trust_env=False))
+            stack.callback(process.kill)
+            return process
+
+        yield (
+            "http://{}:{}".format(*listener.getsockname()),
+            lambda: start(f"uvicorn --fd={listener.fileno()} fastapi_app:app"),
+            lambda: start("telha_queue.cli worker fastapi_app:jobs --lease-ttl-secs 5"),
+        )
+
+
+@pytest.mark.matrix
+def test_with_uvicorn_and_worker(example, processes):
+    base_url, start_web, start_worker = processes
+    start_web(), start_worker()
+    with httpx2.Client(base_url=base_url, timeout=TIMEOUT_SECS, trust_env=False) as client:
         url = client.post("/counts", json=DOCUMENT).headers["Location"]
         example["count_words"].handle(url.rpartition("/")[2]).result(TIMEOUT_SECS)
         assert client.get(url).json()["result"] == COUNTS
+
+
+@pytest.mark.matrix
+def test_answer_is_exact_after_killing_the_worker_and_the_web_server(processes, browser, monkeypatch):
+    monkeypatch.setenv("TELHA_JOBS_REAPER_INTERVAL_SECS", "0.2")
+    base_url, start_web, start_worker = processes
+    web, worker = start_web(), start_worker()
+    with browser.new_page() as page:
+        page.goto(base_url)
+        page.get_by_label("Question").fill("<b>Why?</b>")
+        page.get_by_role("button").click()
+        page.wait_for_function("answer.textContent.includes('Answer 1 to')")
+        worker.kill()
+        start_worker()
+        page.wait_for_function("answer.textContent.includes('Answer 2 to')")
+        web.kill()
+        expect(page.get_by_role("status")).to_have_text("disconnected")
+        start_web()
+        expect(page.get_by_role("status")).to_have_text("completed")
+        assert page.text_content("#answer") == "Answer 2 to <b>Why?</b> " + "It depends on whom you ask. " * 8

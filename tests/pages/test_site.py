@@ -201,7 +201,7 @@ def test_read_only_token_cannot_retry(
     page = f"/jobs/{job.job_id}"
     sign_in("read:work_item")
     for path in (page, "/", "/jobs", "/dead"):
-        assert not re.search("Retry|matching…|Edit a copy", client.text_of(path))
+        assert not re.search(r"Retry\b|matching…|Edit a copy", client.text_of(path))
     for form in (f"{page}/retry", f"{page}/run", "/bulk/retry", "/bulk/archive"):
         assert client.submit_form(page, form).status_code == 403
     assert client.submit_form(page, f"{page}/priority", priority="1").status_code == 403

@@ -14,7 +14,18 @@ from fastapi.routing import APIRoute
 from telha_queue import Queue
 from telha_queue.server import ServerSettings
 from telha_queue.server.access import Permission
-from telha_queue.server.http import bulk, enqueue, errors, limits, queue, schedules, work_items, workers, workflows
+from telha_queue.server.http import (
+    bulk,
+    enqueue,
+    errors,
+    limits,
+    output,
+    queue,
+    schedules,
+    work_items,
+    workers,
+    workflows,
+)
 from telha_queue.server.mcp.tools import TOOLS
 from tests.checks.pages import commands, page, quoted, table
 from tests.server.conftest import ACME, HttpClientFactory
@@ -60,7 +71,7 @@ def test_settings_table() -> None:
 
 def test_route_table_and_permissions(http_client: HttpClientFactory, make_token: Callable[..., str]) -> None:
     rows = {quoted(row["request"])[0]: row for row in table(HTTP, "request")}
-    parts = schedules, work_items, workflows, enqueue, bulk, queue, limits, workers
+    parts = schedules, work_items, output, workflows, enqueue, bulk, queue, limits, workers
     routes = [route for part in parts for route in part.router.routes if isinstance(route, APIRoute)]
     assert rows.keys() == {f"{method} {route.path}" for route in routes for method in route.methods}
     for request, row in rows.items():
@@ -95,7 +106,7 @@ def test_curl_examples(jobs: Queue, http_client: HttpClientFactory) -> None:
     assert lease is not None
     jobs.fail(lease, "no such file: q3.md", retryable=False)
     count = 0
-    for command, output in commands(HTTP):
+    for command, printed in commands(HTTP):
         args = iter(shlex.split(JOB_ID.sub(str(lease.job_id), command.replace(BASE_URL, ""))))
         assert next(args) == "curl"
         request: dict[str, Any] = {"method": "GET", "headers": {}}
@@ -111,7 +122,7 @@ def test_curl_examples(jobs: Queue, http_client: HttpClientFactory) -> None:
                 request["url"] = arg
         response = http_client().request(**request)
         assert response.is_success, (command, response.text)
-        expected = JSON_FIELD.findall(JOB_ID.sub(str(lease.job_id), output))
+        expected = JSON_FIELD.findall(JOB_ID.sub(str(lease.job_id), printed))
         assert expected
         actual = JSON_FIELD.findall(json.dumps(response.json()))
         assert set(expected) <= set(actual), command

@@ -13,7 +13,7 @@ from telha_queue import Queue
 from tests.server.conftest import ACME, HttpClientFactory, Serve
 
 EXAMPLES = 12
-OPERATIONS = 42
+OPERATIONS = 43
 EXCLUDED_CHECKS = [positive_data_acceptance]
 """Schema-valid input may be rejected: the schema cannot express scope syntax or that names must be printable."""
 

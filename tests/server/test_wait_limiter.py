@@ -12,7 +12,7 @@ import pytest
 from telha_queue import Scope
 from telha_queue.errors import TooBusy
 from telha_queue.server.access import Permission
-from telha_queue.server.grpc.wait_limiter import WaitLimiter
+from telha_queue.server.wait_limiter import WaitLimiter
 from telha_queue.wire import messages
 from telha_queue.wire.headers import with_token
 from telha_queue.wire.messages import CALLS

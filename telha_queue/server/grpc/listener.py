@@ -28,9 +28,9 @@ from telha_queue.server.grpc.active_calls import ActiveCalls
 from telha_queue.server.grpc.caller import ServerStopping
 from telha_queue.server.grpc.dispatcher import Dispatcher
 from telha_queue.server.grpc.local_listener import LocalListener
-from telha_queue.server.grpc.wait_limiter import WaitLimiter
 from telha_queue.server.session import Session, SessionFactory
 from telha_queue.server.settings import ServerSettings
+from telha_queue.server.wait_limiter import WaitLimiter
 from telha_queue.wire.messages import CALLS, POOL, SERVICE, Call
 from telha_queue.wire.status_codes import code_of, details_of, utf8_safe
 

@@ -17,7 +17,18 @@ from starlette.routing import Route
 from telha_queue import __version__
 from telha_queue.errors import JobError
 from telha_queue.server.address import Exposure
-from telha_queue.server.http import bulk, enqueue, health, limits, queue, schedules, work_items, workers, workflows
+from telha_queue.server.http import (
+    bulk,
+    enqueue,
+    health,
+    limits,
+    output,
+    queue,
+    schedules,
+    work_items,
+    workers,
+    workflows,
+)
 from telha_queue.server.http.auth import Authenticator
 from telha_queue.server.http.errors import error_response, job_error_response
 from telha_queue.server.http.methods import MethodMiddleware, on_unrouted_method
@@ -49,7 +60,8 @@ def make_app(sessions: SessionFactory, exposure: Exposure, settings: ServerSetti
     app.state.auth = Authenticator(sessions, exposure)
     app.state.site = site
     app.state.settings = settings
-    for module in (work_items, workflows, enqueue, bulk, queue, limits, workers, schedules):
+    app.state.streams = output.OutputStreams(settings.max_connections)
+    for module in (work_items, output, workflows, enqueue, bulk, queue, limits, workers, schedules):
         app.include_router(module.router)
     app.include_router(health.router)
     app.router.routes.append(Route("/openapi.json", _openapi))

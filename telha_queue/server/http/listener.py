@@ -25,6 +25,7 @@ from telha_queue.server.sockets import listen
 
 MAX_HEADER_BYTES = 64 * 1024
 MAX_HEADER_LINES = 256
+_STREAM_GRACE_SECS = 0.5
 _END_OF_HEADERS = re.compile(rb"\n\r?\n")
 
 
@@ -170,6 +171,15 @@ def bounded_protocol(max_connections: int, header_secs: float, idle_secs: float)
         def resume_writing(self) -> None:
             self._stop_read_timer()
             super().resume_writing()
+
+        def shutdown(self) -> None:
+            super().shutdown()
+            if self.cycle is not None and self.cycle.scope["state"].get("is_stream"):  # its client may not be reading
+                self.loop.call_later(_STREAM_GRACE_SECS, self._abort_if_open)
+
+        def _abort_if_open(self) -> None:
+            if self in self.connections:
+                self.transport.abort()
 
         def _stop_read_timer(self) -> None:
             if self._read_timer is not None:

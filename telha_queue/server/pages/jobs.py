@@ -7,6 +7,7 @@ from uuid import UUID
 from telha_queue.errors import InvalidArgument, JobNotFound
 from telha_queue.facade import framework_tasks
 from telha_queue.job import JobRecord, JobState, shown_error
+from telha_queue.output import last_position
 from telha_queue.render import describe, lookup, parse, waiting
 from telha_queue.render.text import size
 from telha_queue.render.workflows import wait_of
@@ -52,6 +53,7 @@ def show(ctx: PageContext) -> Page:
             **workflow,
             "timeline": timeline_of(job, now_us, is_task=task is not None),
             "trail": describe.trail(job, task),
+            "output_position": last_position(ctx.session, job),
             "contents": contents,
             "dependencies": dependencies,
             "dependency_jobs": {job_id: _get_or_none(ctx, job, job_id) for job_id in dependencies.rows},

@@ -8,6 +8,7 @@ from collections.abc import AsyncIterator, Callable
 from starlette.concurrency import run_in_threadpool
 
 from telha_queue.errors import JobError
+from telha_queue.output import last_position
 from telha_queue.render import parse, waiting, workers, workflows
 from telha_queue.server.pages.context import PageContext
 
@@ -28,7 +29,7 @@ def fingerprint(ctx: PageContext) -> object:
         waits = None
         if (reasons := waiting.reasons_of(ctx.session, job)) is not None:  # `waits_of` would read every dependency
             waits = reasons, ctx.session.paused(), workers.lacks_worker(ctx.session, job.scope, job.kind)
-        return job.key, job.value, waits, related
+        return job.key, job.value, waits, related, last_position(ctx.session, job)
     return ctx.counts.total, ctx.histories.backlog(ctx.scope)
 
 

@@ -24,6 +24,7 @@ from telha_queue.server.address import Exposure
 from telha_queue.server.http.auth import COOKIE, check_parameters, session_of
 from telha_queue.server.http.errors import status_of
 from telha_queue.server.http.methods import IS_HEAD
+from telha_queue.server.http.output import UNBUFFERED
 from telha_queue.server.http.proxy import prefix_of, route_path
 from telha_queue.server.pages import (
     bulk,
@@ -243,8 +244,7 @@ class Site:
         except JobError:
             return Response(status_code=204, headers=HEADERS)  # 204 stops EventSource from reconnecting.
         stream = () if IS_HEAD in request.scope else events(lambda: self._context(request, params))
-        unbuffered = {"X-Accel-Buffering": "no"}  # nginx would otherwise hold the events back
-        return StreamingResponse(stream, 200, HEADERS | unbuffered, "text/event-stream")
+        return StreamingResponse(stream, 200, HEADERS | UNBUFFERED, "text/event-stream")
 
     async def _login(self, request: Request) -> Response:
         """Show the sign-in form, or verify a token and store it in an HttpOnly, SameSite cookie."""

@@ -28,6 +28,7 @@ function patch(from, to) {
   if (from.localName === "details") to.open = from.open; // Keep what the user expanded or collapsed.
   for (const { name, value } of to.attributes) if (from.getAttribute(name) !== value) from.setAttribute(name, value);
   for (const { name } of [...from.attributes]) if (!to.hasAttribute(name)) from.removeAttribute(name);
+  if (from.hasAttribute("data-keep")) return; // Another script fills it.
   const unused = new Map();
   for (const node of from.childNodes) {
     const key = keyOf(node);
@@ -41,10 +42,11 @@ function patch(from, to) {
     return old ?? node;
   });
   for (const node of [...unused.values()].flat()) node.remove();
-  // Moving a node blurs it, so the one that has the focus stays and the others move around it.
+  // Moving a node blurs it and resets its scrolling, so a focused or kept one stays and the others move around it.
+  const stays = (node) => node.contains(document.activeElement) || node.hasAttribute?.("data-keep");
   let next = from.firstChild;
   for (const node of children) {
-    if (node === next || (node.parentNode === from && node.contains(document.activeElement))) next = node.nextSibling;
+    if (node === next || (node.parentNode === from && stays(node))) next = node.nextSibling;
     else from.insertBefore(node, next);
   }
 }

@@ -1,4 +1,4 @@
-"""Limits concurrent blocking calls, each of which occupies a server thread."""
+"""Limits concurrent blocking calls and streams, each of which occupies a thread or a connection."""
 
 from __future__ import annotations
 
