@@ -92,7 +92,7 @@ class Driver:
         rng = self._request.rng(path)
         workflow = self._workload.tasks[self._kind(path)].options(idempotency_key=path)
         self._open[path] = self._call(workflow.enqueue, path).job_id
-        if rng.random() < CANCELLED_SHARE:
+        if rng.random() < CANCELLED_SHARE and all(stage.type != "defer" for stage in plan(path)):
             self._until_cancel[path] = rng.randint(1, 20)
 
     def _react(self, entry: Entry) -> None:

@@ -63,7 +63,7 @@ def parts(path: str) -> list[str]:
 
 async def parts_async(path: str) -> list[str]:
     for _ in _emit_parts(path, nonces := []):
-        await asyncio.sleep(PAUSE_SECS)
+        await asyncio.to_thread(current_job().lost.wait, PAUSE_SECS)
     return nonces
 
 
@@ -75,16 +75,16 @@ class EmittingWorkload(Workload):
         for kind, function in ("thread", parts), ("coroutine", parts_async), ("process", parts):
             self.tasks[kind] = self.app.task(kind, output=str, process=kind == "process")(function)
 
-    def _script(self, path: str) -> Script:
-        result = yield from super()._script(path)
+    def _script(self, path: str, result: dict[str, Any]) -> Script:
+        yield from super()._script(path, result)
         yield from self._announce(path, "before the parts")
         result["parts"] = yield methodcaller("step", "parts", parts, path)
         yield from self._announce(path, "the end")
         return result
 
-    def _stage(self, path: str, stage: Stage) -> Script:
+    def _stage(self, path: str, stage: Stage, result: dict[str, Any]) -> Script:
         yield from self._announce(path, f"before {stage.name}")
-        return (yield from super()._stage(path, stage))
+        return (yield from super()._stage(path, stage, result))
 
     def _announce(self, path: str, text: str) -> Script:
         """Emit between two steps, either of which may be a handled failure."""

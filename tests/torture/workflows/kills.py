@@ -1,11 +1,13 @@
 """Three worker processes run workflows while they, and the queue's owner or the database server, are killed.
 
 The workflows are sync and async. They mix steps that fail, die or lose their lease once, sleeps, waits with and without
-a timeout, and gathers with nested workflows. Some are cancelled and retried, or retried from an earlier step.
+a timeout, gathers with nested workflows, partial results or a deadline, and `first`, `start`, `defer` and `restart`.
+Some are cancelled and retried, or retried from an earlier step.
 
 Every workflow must complete with the result that the oracle in `ledger.py` predicts: no stored step has run again or
 changed its value, no child exists twice, and each signal was received once. A lost wake-up leaves a workflow stuck.
-Finally, every child and control job must have completed, fsck must find nothing, and a purge must leave no row.
+Each started job must exist once, and a deferred one must run only after its workflow. Finally, every job must have
+completed unless its plan lets it die, fsck must find nothing, and a purge must leave no row.
 
 The output harnesses run the same workflows with emits, beside tasks that emit. `readers.py` has their pass criteria.
 """
@@ -22,8 +24,9 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import ExitStack, suppress
 from functools import partial
 from threading import Event
+from typing import Any
 
-from telha_queue import JobState, Queue, Scope
+from telha_queue import JobState, Queue
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.job import shown_error
 from tests.polling import wait_until
@@ -32,6 +35,7 @@ from tests.torture.harness import Harness, Request, Result
 from tests.torture.storage import start_storage
 from tests.torture.workflows.driver import Driver
 from tests.torture.workflows.ledger import Ledger, Oracle
+from tests.torture.workflows.plans import MAY_DIE
 from tests.torture.workflows.readers import ReadingDriver
 
 WORKERS = 3
@@ -92,7 +96,7 @@ def run(mode: str, driver_class: type[Driver], request: Request) -> Result:
         ledger.read()
         oracle = Oracle(ledger)
         failures += [*oracle.check_ledger(), *driver.check_results(oracle)]
-        failures = failures or _check_purge(workload.app.queue, workload.app.scope)
+        failures = failures or _check_purge(workload.app.queue)
     counters = {**kills, **oracle.counters(), **driver.counters}
     return Result(len(driver.results), aborts=len(exits), hangs=len(stuck), counters=counters, failures=(*failures,))
 
@@ -132,6 +136,7 @@ def _kill_until_done(
 def _check_queue(queue: Queue) -> list[str]:
     with suppress(AssertionError):  # reported below
         wait_until(lambda: not (counts := queue.counts())[JobState.PENDING] + counts[JobState.LEASED])
+    _purge(queue, state=JobState.DEAD, kinds=[*MAY_DIE])
     failures = [
         f"a job of kind {job.kind} is {state.name}: {job.payload!r}, {shown_error(job)}"
         for state in (JobState.PENDING, JobState.LEASED, JobState.DEAD)
@@ -140,10 +145,15 @@ def _check_queue(queue: Queue) -> list[str]:
     return [*failures, f"fsck found {found}"] if (found := queue.fsck().found) else failures
 
 
-def _check_purge(queue: Queue, scope: Scope) -> list[str]:
-    while jobs := [*queue.list(scope, state=JobState.COMPLETED)]:
-        queue.purge(scope, [job.job_id for job in jobs])
-    return [f"a purge left the row {key!r}" for key, _ in queue.data(STEPS_FAMILY).scan(scope.key)]
+def _purge(queue: Queue, **filters: Any) -> None:
+    after = None
+    while jobs := queue.list(after=after, **filters):
+        queue.purge((after := jobs[-1]).scope, [job.job_id for job in jobs])
+
+
+def _check_purge(queue: Queue) -> list[str]:
+    _purge(queue)
+    return [f"a purge left the row {key!r}" for key, _ in queue.data(STEPS_FAMILY).scan(b"")]
 
 
 METRICS = ("worker kills", "storage kills", "signals", "steps and tasks", "repeated before being stored")

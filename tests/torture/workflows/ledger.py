@@ -12,7 +12,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from tests.torture.workflows.plans import plan, signal_value
+from tests.torture.workflows.plans import MAY_DIE, plan, signal_value
 
 
 class Entry(NamedTuple):
@@ -98,12 +98,13 @@ class Oracle:
         """Yield a failure for each wrong value in the result of a workflow or its descendants."""
         for stage in plan(path):
             value = result[stage.name]
-            if stage.type == "gather":
+            if stage.type in ("gather", "partial", "deadline"):
                 for (kind, child), child_result in zip(stage.children, value, strict=True):
-                    if kind == "leaf":
-                        yield from self._check_nonce(child, "leaf", child_result)
-                    else:
-                        yield from self.check_result(child, child_result)
+                    yield from self._check_child(kind, child, child_result)
+            elif stage.type == "first":
+                yield from self._check_nonce(stage.children[value[0]][1], "leaf", value[1])
+            elif stage.type in ("start", "defer"):
+                yield from self._check_started(stage.children[0][1], value)
             elif stage.type == "signals":  # they may arrive in any order; a last wait must find no duplicate
                 sent = [signal_value(path, stage.name, number) for number in range(len(stage.timings))]
                 if [*sorted(value[:-1]), value[-1]] != [*sent, None]:
@@ -112,8 +113,20 @@ class Oracle:
                 expected = [None, *(signal_value(path, stage.name, number) for number in (1, 0))]
                 if value != expected:
                     yield f"{path}: {stage.name} received {value}, not {expected}"
-            elif stage.type != "sleep":
+            elif stage.type not in ("sleep", "restart"):
                 yield from self._check_nonce(path, stage.name, value)
+
+    def _check_child(self, kind: str, path: str, result: Any) -> Iterator[str]:
+        if kind in ("sync", "async"):
+            yield from self.check_result(path, result)
+        elif kind not in MAY_DIE or result != MAY_DIE[kind]:
+            yield from self._check_nonce(path, "leaf", result)
+
+    def _check_started(self, path: str, job_id: str) -> Iterator[str]:
+        if (job_ids := self._job_ids.get(path)) != {job_id}:
+            yield f"{path} was started as {job_id}, but ran as {job_ids}"
+        if any(run.value != "COMPLETED" for run in self._runs.get((path, "deferred"), ())):
+            yield f"{path} ran before its workflow had ended"
 
     def _check_nonce(self, path: str, name: str, nonce: str) -> Iterator[str]:
         runs = sorted(self._runs.get((path, name), ()), key=lambda run: run.generation)

@@ -13,7 +13,9 @@ from tests.torture.workflows.ledger import Entry, Ledger, Oracle
 from tests.torture.workflows.plans import Stage
 
 PLAN = [Stage("step", "step"), Stage("signals", "go", timings=("early", "late"))]
-RESULT = {"step": "stored", "go": ["root go 1", "root go 0", None]}
+PLAN += [Stage("defer", "defer", children=(("deferred", "root/2.0"),))]
+DEFERRED = Entry("ran", "root/2.0", "deferred", "COMPLETED", "other", 1, pid=1)
+RESULT = {"step": "stored", "go": ["root go 1", "root go 0", None], "defer": "other"}
 
 
 @pytest.mark.matrix(keep=["shared"])
@@ -48,6 +50,8 @@ def entry(event, value, generation, job_id="job"):
         ([entry("ran", "again", 3)], {}, "step holds stored"),
         ([entry("returned", "unfenced", 1)], {}, "returned different values"),
         ([entry("began", None, 1, "other job")], {}, "ran as 2 jobs"),
+        ([DEFERRED._replace(value="PENDING")], {}, "before its workflow had ended"),
+        ([], {"defer": "lost"}, "was started as lost"),
         ([], {"go": ["root go 0", "root go 0", None]}, "go received"),
         ([], {"go": ["root go 0", "root go 1", "root go 1"]}, "go received"),
     ],
@@ -56,7 +60,7 @@ def test_oracle_reports_each_fault(tmp_path, monkeypatch, extra, changes, failur
     monkeypatch.setattr(ledger, "plan", lambda path: PLAN)
     file = tmp_path / "ledger"
     file.write_text('["ran", "root", "truncated by a ki')
-    for each in (entry("ran", "stored", 2), entry("returned", "stored", 2), *extra):
+    for each in (entry("ran", "stored", 2), entry("returned", "stored", 2), DEFERRED, *extra):
         ledger.append(file, each)
     entries = Ledger(file)
     entries.read()

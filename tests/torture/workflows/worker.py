@@ -10,19 +10,21 @@ from contextlib import suppress
 from operator import methodcaller
 from pathlib import Path
 from typing import Any
-from uuid import uuid4
+from uuid import UUID, uuid4
 
 from telha_queue import App, AsyncFlow, Flow, QueueConfig
 from telha_queue.app import current_job
 from telha_queue.worker import Job, Permanent
+from telha_queue.workflows import ChildFailed
+from telha_queue.workflows.replay import Replay
 from tests.polling import wait_until
 from tests.torture.workflows.ledger import Entry, append
 from tests.torture.workflows.plans import Stage, plan
 
 CONFIG = QueueConfig(lease_ttl_secs=1, reaper_interval_secs=0.2, backoff_base_secs=0, max_attempts=100)
 FATAL = "planned death"
-BRIEF_SECS = 0.02
-STALLED_SHARE, STALL_SECS = 0.3, 0.15
+BRIEF_SECS, DEADLINE_SECS = 0.02, 0.5
+DISTURBED_SHARE, STALL_SECS = 0.3, 0.15
 
 Script = Generator[Callable[[Any], Any], Any, Any]
 """Yields calls of a flow's methods and receives their values, so that one definition serves both kinds of flow."""
@@ -39,21 +41,33 @@ class Workload:
         self.app, self._folder = App(location, config=CONFIG), folder
         self.tasks = {
             "leaf": self.app.task("leaf", output=output)(self._leaf),
+            "racer": self.app.task("racer", output=output)(self._leaf),
+            "absent": self.app.task("absent")(self._leaf).options(delay_secs=86_400),
+            "doomed": self.app.task("doomed")(self._doomed),
+            "deferred": self.app.task("deferred")(self._deferred),
             "sync": self.app.workflow("sync", output=output)(self._run),
             "async": self.app.workflow("async", output=output)(self._run_async),
         }
 
     def serve(self) -> None:
         """Run a worker until the harness ends, even if that is killed."""
-        stall_releases()
+        disturb_writes()
         self.app.worker(concurrency=8).start()
         sys.stdin.read()
 
     def _leaf(self, path: str) -> str:
         return self._step(path, "leaf")
 
-    def _run(self, flow: Flow, path: str) -> dict[str, Any]:
-        script, value = self._script(path), None
+    def _doomed(self, path: str) -> str:
+        self._log("began", path, "doomed")
+        raise Permanent("planned failure")
+
+    def _deferred(self, path: str) -> None:
+        root = self.app.queue.get_by_idempotency_key(self.app.scope, path.partition("/")[0])
+        self._log("ran", path, "deferred", root.state.name)
+
+    def _run(self, flow: Flow, path: str, done: dict[str, Any] | None = None) -> dict[str, Any]:
+        script, value = self._script(path, {**(done or {})}), None
         try:
             while True:
                 with suppress(Handled):
@@ -62,8 +76,8 @@ class Workload:
         except StopIteration as end:
             return end.value
 
-    async def _run_async(self, flow: AsyncFlow, path: str) -> dict[str, Any]:
-        script, value = self._script(path), None
+    async def _run_async(self, flow: AsyncFlow, path: str, done: dict[str, Any] | None = None) -> dict[str, Any]:
+        script, value = self._script(path, {**(done or {})}), None
         try:
             while True:
                 with suppress(Handled):
@@ -72,18 +86,18 @@ class Workload:
         except StopIteration as end:
             return end.value
 
-    def _script(self, path: str) -> Script:
+    def _script(self, path: str, result: dict[str, Any]) -> Script:
+        """`result` begins with the values of the stages up to the last restart."""
         self._log("began", path, "")
-        result = {}
-        for stage in plan(path):
-            result[stage.name] = yield from self._stage(path, stage)
+        for stage in plan(path)[len(result) :]:
+            result[stage.name] = yield from self._stage(path, stage, result)
         return result
 
-    def _stage(self, path: str, stage: Stage) -> Script:
-        name = stage.name
+    def _stage(self, path: str, stage: Stage, result: dict[str, Any]) -> Script:
+        name, specs = stage.name, [self.tasks[kind].spec(each) for kind, each in stage.children]
 
         def call(method: str, step: str, *args: Any, **options: Any) -> Script:
-            value = yield methodcaller(method, step, *args, **options)
+            value = _plain((yield methodcaller(method, step, *args, **options)))
             self._log("returned", path, step, value)
             return value
 
@@ -95,8 +109,15 @@ class Workload:
         match stage.type:
             case "sleep":
                 return (yield from call("sleep", name, BRIEF_SECS))
-            case "gather":
-                return (yield from call("gather", name, [self.tasks[kind].spec(each) for kind, each in stage.children]))
+            case "gather" | "first":
+                return (yield from call(stage.type, name, specs))
+            case "partial" | "deadline":
+                timeout_secs = DEADLINE_SECS if stage.type == "deadline" else None
+                return (yield from call("gather", name, specs, partial=True, timeout_secs=timeout_secs))
+            case "start" | "defer":
+                return (yield from call(stage.type, name, *specs))
+            case "restart":
+                yield methodcaller("restart", self.tasks[current_job().kind].spec(path, result | {name: None}))
             case "signals":
                 values = []
                 for number, timeout_secs in enumerate([None] * len(stage.timings) + [0]):
@@ -156,16 +177,31 @@ class Workload:
         append(self._folder / "ledger", entry)
 
 
-def stall_releases() -> None:
-    """Delay some releases, so that signals arrive between a wait's check for them and its release."""
-    releasing = Job.releasing
+def _plain(value: Any) -> Any:
+    """Convert a step's value for JSON. A failed child becomes its `dead_reason`."""
+    if isinstance(value, list):
+        return [each.dead_reason if isinstance(each, ChildFailed) else each for each in value]
+    return str(value) if isinstance(value, UUID) else value
+
+
+def disturb_writes() -> None:
+    """Delay some releases, so that signals arrive between a wait's check for them and its release.
+
+    Also fail some attempts between the two writes of a start, where a kill rarely falls.
+    """
+    releasing, end = Job.releasing, Replay.end
 
     def stalled(job: Job, **options: Any) -> Any:
-        if random.random() < STALLED_SHARE:
+        if random.random() < DISTURBED_SHARE:
             job.lost.wait(STALL_SECS)
         return releasing(job, **options)
 
-    Job.releasing = stalled
+    def interrupted(replay: Replay, step: Any, *args: Any, **options: Any) -> Any:
+        if step.type in ("start", "defer") and random.random() < DISTURBED_SHARE:
+            raise OSError("planned failure")
+        return end(replay, step, *args, **options)
+
+    Job.releasing, Replay.end = stalled, interrupted
 
 
 if __name__ == "__main__":
