@@ -83,7 +83,11 @@ def call_directly(task: Task[..., Any], function: Callable[..., Any]) -> None:
 def workflow_handler(function: Callable[..., Any]) -> Callable[..., Any]:
     """Return a handler that takes the job in place of the function's flow."""
     first = next(iter(signature_of(function).parameters.values()), None)
-    function = awaiting(function, is_async=first is not None and AsyncFlow.__name__ in str(first.annotation))
+    annotation = Any if first is None or first.annotation is first.empty else first.annotation
+    hint: Any = Any
+    with suppress(NameError, AttributeError):  # imported only for type checkers, or not yet defined
+        hint = evaluate(function, {"flow": annotation})["flow"]
+    function = awaiting(function, is_async=AsyncFlow.__name__ in f"{hint} {annotation}")
 
     def call(job: Job, /, **arguments: Any) -> Any:
         _running.set(job)
@@ -96,10 +100,6 @@ def workflow_handler(function: Callable[..., Any]) -> Callable[..., Any]:
     handler = update_wrapper(call_async if is_async_handler(function) else call, function, updated=())
     if first is None or first.kind not in (Parameter.POSITIONAL_ONLY, Parameter.POSITIONAL_OR_KEYWORD):
         raise ConfigError(f"workflow {handler.__qualname__} must take its flow first, as in def run(flow: Flow)")
-    try:
-        hint = Any if first.annotation is first.empty else evaluate(function, {"flow": first.annotation})["flow"]
-    except (NameError, AttributeError):  # imported only for type checkers, or not yet defined
-        hint = Any
     if not _admits_flow(hint):
         raise ConfigError(
             f"workflow {handler.__qualname__} must take its flow first, not {first}; "

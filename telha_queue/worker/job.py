@@ -22,7 +22,6 @@ from telha_queue.facade.limit_arguments import reported_cost
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.transaction import Transaction
-from telha_queue.worker.output_writer import OutputWriter
 
 log = logging.getLogger("telha_queue.worker")
 
@@ -181,7 +180,7 @@ class Job(JobBase):
     def attempt(self) -> int:
         """The attempt number, starting at 1."""
         if self._workflow is not None:
-            self._workflow.note_attempt_read()
+            self._workflow.has_read_attempt |= not self._workflow.is_in_step
         return self.record.attempts + 1
 
     @property
@@ -258,8 +257,9 @@ class Job(JobBase):
             raise JobError(f"job {self.job_id} can emit only while its handler runs, and in that handler's process")
         output.add(self._task.output.encode(value))
 
-    def _new_output(self) -> object:
-        return OutputWriter(self)
+    def _forwarded_output(self) -> object:
+        """Return what takes the place of an `OutputWriter` in a process without the queue."""
+        return None
 
     @contextmanager
     def _fenced(self, *, resets_attempts: bool = False) -> Iterator[Transaction]:
@@ -322,4 +322,4 @@ class Job(JobBase):
         """Write the buffered progress, if any."""
 
     def __repr__(self) -> str:
-        return f"<Job {self.job_id} ({self.kind}), attempt {self.attempt}>"
+        return f"<Job {self.job_id} ({self.kind}), attempt {self.record.attempts + 1}>"

@@ -66,7 +66,9 @@ def describe_error(error: BaseException, room_bytes: int = MAX_ERROR_BYTES, dept
             elif (encoded := _encode(value, depth)) is not value:
                 entries.append(("values", name, json.loads(json.dumps(encoded))))
     for entry in sorted(entries, key=lambda each: len(json.dumps(each))):
-        if (room_bytes := room_bytes - len(json.dumps(entry))) >= 0:
+        refund_bytes = len(json.dumps(description[entry[0]].get(entry[1], "")))  # for the short form of `args`
+        if (left_bytes := room_bytes + refund_bytes - len(json.dumps(entry))) >= 0:
+            room_bytes = left_bytes
             description[entry[0]][entry[1]] = entry[2]
     return description
 

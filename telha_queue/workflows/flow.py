@@ -96,7 +96,7 @@ class Flow(_BaseFlow):
         replay, digest = self._replay, call_digest(function, args, kwargs)
         value_format = self._format(name, function, args, kwargs)
         if (step := replay.take("step", name, digest)) is None:
-            step = replay.begin("step", name, digest)
+            step = replay.begin("step", name, digest, (function, args, kwargs))
         if step.ended_at is None:
             try:
                 with tracing.use_span(replay.span), ForkBoundary():
@@ -237,7 +237,7 @@ class AsyncFlow(_BaseFlow):
         replay, digest = self._replay, call_digest(function, args, kwargs)
         value_format = self._format(name, function, args, kwargs)
         if (step := replay.take("step", name, digest)) is None:
-            step = await self._start(replay.begin, "step", name, digest)
+            step = await self._start(replay.begin, "step", name, digest, (function, args, kwargs))
         if step.ended_at is None:
             try:
                 with tracing.use_span(replay.span):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from collections import defaultdict, deque
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from datetime import date, time, timedelta
 from decimal import Decimal
@@ -18,6 +18,9 @@ from uuid import UUID
 
 from telha_queue.job import JobRecord, JobSpec
 from telha_queue.workflows.values import fields_of
+
+Call = tuple[object, tuple[Any, ...], Mapping[str, Any]]
+"""A function and its arguments."""
 
 DIGEST_BYTES = 8
 _new_hash = blake2b(digest_size=DIGEST_BYTES).copy
@@ -71,6 +74,17 @@ def call_digest(function: object, args: tuple[Any, ...], kwargs: Mapping[str, An
     digest = _new_hash()
     digest.update(text.encode())
     return digest.hexdigest()
+
+
+def digests_with(call: Call, old: int, new: int) -> Iterator[str]:
+    """Yield the digests that a call would have if one argument that is `old` were `new`."""
+    function, args, kwargs = call
+    for index, value in enumerate(args):
+        if type(value) is int and value == old:
+            yield call_digest(function, (*args[:index], new, *args[index + 1 :]), kwargs)
+    for name, value in kwargs.items():
+        if type(value) is int and value == old:
+            yield call_digest(function, args, {**kwargs, name: new})
 
 
 def value_digest(value: object) -> str:

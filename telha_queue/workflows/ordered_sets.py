@@ -80,7 +80,10 @@ def _register_with_yaml() -> None:
         with suppress(ImportError, AttributeError):
             module = import_module(f"{library}.representer")
             for representer in module.SafeRepresenter, module.Representer:
-                representer.add_multi_representer(OrderedSet, lambda dumper, members: dumper.represent_data({*members}))
+                representer.add_multi_representer(OrderedSet, representer.represent_set)
+            module.Representer.add_multi_representer(
+                OrderedFrozenSet, lambda dumper, members: dumper.represent_data(frozenset(members))
+            )
 
 
 class SetOrderer:

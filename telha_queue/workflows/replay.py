@@ -32,7 +32,7 @@ from telha_queue.workflows.failures import (
     stored_attributes,
 )
 from telha_queue.workflows.history import PAGE_STEPS, History
-from telha_queue.workflows.inputs import value_digest
+from telha_queue.workflows.inputs import Call, digests_with, value_digest
 from telha_queue.workflows.ordered_sets import SetOrderer
 from telha_queue.workflows.replay_check import ReplayCheck
 from telha_queue.workflows.rows import MAX_NAME_BYTES, Rows
@@ -101,7 +101,9 @@ class Replay:
         """By name and input, the number of each stored step that this run has given to another input."""
         self._strays: set[tuple[str, str]] = set()
         """The names and inputs of the calls that received those steps."""
-        self._first_attempts = job.record.attempts
+        self._first_attempt = job.record.attempts + 1
+        self.has_read_attempt = False
+        """Whether the code between the steps has."""
         self._has_ordered_sets = self._has_stored = self._has_warned = False
         self._progress: tuple[float, str | None] | None = None
         self._is_progress_due = False
@@ -163,7 +165,7 @@ class Replay:
                 return ahead.popleft()
         return None
 
-    def begin(self, step_type: str, name: str, digest: str = "") -> Step:
+    def begin(self, step_type: str, name: str, digest: str = "", call: Call | None = None) -> Step:
         """Return the stored or waiting step, or else a new one. `digest` identifies its input.
 
         If it has `ended_at`, the caller must pass it to `value_of` or `raise_stored`, and otherwise run it.
@@ -181,6 +183,8 @@ class Replay:
                 )
             if self.job.lost:
                 raise Released("the lease has ended")
+            if (name, digest) in self._displaced and self._differs_by_attempt(name, call):
+                del self._displaced[name, digest]
             step = self._match(step_type, name, digest) if self._ahead else self._create(step_type, name, digest)
             if step.ended_at is None:
                 self._active, self.span = name, tracing.start_step_span(step_type, name, step.number)
@@ -231,10 +235,11 @@ class Replay:
                 f"to another input; sort the items of the loop, and {DETERMINISM_HINT}"
             )
 
-    def note_attempt_read(self) -> None:
-        """A stored step resets `job.attempt`, so an input made from it can recur without any reordering."""
-        if self._active is None and self.job.record.attempts != self._first_attempts:
-            self._displaced.clear()
+    def _differs_by_attempt(self, name: str, call: Call | None) -> bool:
+        """Whether this run has made the same call before a stored step reset its argument `job.attempt` to 1."""
+        if call is None or not self.has_read_attempt or self._first_attempt == 1 or self.job.record.attempts:
+            return False
+        return any((name, digest) in self._strays for digest in digests_with(call, 1, self._first_attempt))
 
     def _mismatch(self, action: str) -> StepMismatch:
         step = self._ahead[0]

@@ -67,9 +67,20 @@ def test_attempt_as_an_input_is_not_a_reordering(queue, clock):
     assert run.result() == [1, 2, 1]
 
 
+def test_reading_the_attempt_does_not_excuse_a_reordering(queue, clock):
+    calls = Calls(b=[OSError()])
+    run = Run(queue, bills(calls, "abc"))
+    run.run()
+    run.function = lambda flow: [flow.step("bill", calls, name) for name in "cba" if flow.job.attempt]
+    clock.advance(10)
+    assert "StepMismatch" in run.run().last_error
+    assert calls == ["a", "b", "b"]
+
+
 @pytest.mark.parametrize("dump", [yaml.safe_dump, yaml.dump])
 def test_yaml_writes_an_ordered_set_as_a_set(dump):
     assert dump(SetOrderer().apply({"tags": {"a", "b"}})) == dump({"tags": {"a", "b"}})
+    assert yaml.dump(SetOrderer().apply(frozenset("a"))) == yaml.dump(frozenset("a"))
 
 
 def test_digest_is_fixed_and_ignores_only_order_and_objects():
