@@ -162,7 +162,7 @@ class _Reloader:
         from telha_queue.server.settings import DEFAULT_HTTP, ServerSettings
 
         if location.is_server:
-            return f"the dashboard is that of the server at {location.address}"
+            return f"no dashboard here, and --http does not apply; use that of the server at {location.address}"
         for address in [self._http] if self._http else [DEFAULT_HTTP, "127.0.0.1:0"]:
             try:
                 settings = ServerSettings(grpc=None, http=address, grace_secs=1)

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any
 from telha_queue.errors import ConfigError, InvalidType, JobError, JobNotFound, LeaseConflict, short_repr
 from telha_queue.worker.execution.forks import ForkBoundary
 from telha_queue.worker.job import Job
+from telha_queue.worker.output_writer import OutputWriter
 from telha_queue.worker.typed import explain, format_of
 
 if TYPE_CHECKING:
@@ -82,7 +83,7 @@ def _writers(given: Job | list[Job]) -> Iterator[list[Any]]:
     """Give each job a writer, unless a handler that has called this one has done so."""
     jobs = [job for job in (given if isinstance(given, list) else [given]) if job._output is None]
     for job in jobs:
-        job._output = job._new_output()
+        job._output = job._forwarded_output() or OutputWriter(job)
     try:
         yield [job._output for job in jobs]
     finally:

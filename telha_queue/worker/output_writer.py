@@ -70,20 +70,25 @@ class OutputWriter:
                 self.retract(final)
 
     def add(self, item: bytes) -> None:
-        """Buffer an item's JSON. If the queue has fallen behind, also flush; an error then leaves it buffered."""
+        """Check the size of an item's JSON, and pass it to `extend`."""
         if len(item) > self._max_item_bytes:
             raise PayloadTooLarge("the emitted value", size_bytes=len(item), limit_bytes=self._max_item_bytes)
+        self.extend((item,))
+
+    def extend(self, items: Sequence[bytes]) -> None:
+        """Buffer items. If the queue has fallen behind, also flush; an error then leaves them buffered."""
         if self._stopped.is_set() or ((workflow := self._job._workflow) is not None and workflow.is_muted):
             return
         with self._buffer_lock:
             if not self._has_thread:
                 threading.Thread(target=self._flush_periodically, name="telha-output", daemon=True).start()
                 self._has_thread = True
-            if self._items_bytes + len(item) > self._max_row_bytes:
-                self._end_row()
-            self._items.append(item)
-            self._items_bytes += len(item) + 1
-            self._position += 1
+            for item in items:
+                if self._items_bytes + len(item) > self._max_row_bytes:
+                    self._end_row()
+                self._items.append(item)
+                self._items_bytes += len(item) + 1
+                self._position += 1
         if len(self._unwritten) >= _BUFFER_ROWS:
             with suppress(LeaseConflict, JobNotFound):
                 self.flush()

@@ -25,14 +25,15 @@ def emit(*values):
 @task("spell", process=True, output=str)
 def spell(job):
     if not job.durable_continuation:
-        job.emit("a")
+        for _ in range(3):
+            job.emit("a")
         job.checkpoint(b"a", durable=True)
         job.emit("x")
         os._exit(1)
     with pytest.raises(InvalidArgument, match="the emitted value is"):
         job.emit("x" * 2**24)
-    job.emit("b")
-    job.emit("c")
+    for letter in "bcd":
+        job.emit(letter)
 
 
 @pytest.mark.parametrize("is_async", [False, True])
@@ -69,7 +70,7 @@ def test_process_task_resumes_from_its_checkpoint(live_app, monkeypatch):
     monkeypatch.setattr(spell.limits, "backoff", Backoff(0.01, None, None))
     job = spell.enqueue(live_app.queue, live_app.scope)
     with live_app.worker(tasks=[spell]):
-        assert surviving(OutputReader(live_app.queue, job.scope, job.job_id).follow(60)) == [*"abc"]
+        assert surviving(OutputReader(live_app.queue, job.scope, job.job_id).follow(60)) == [*"aaabcd"]
 
 
 @pytest.mark.parametrize("is_debounced", [False, True])

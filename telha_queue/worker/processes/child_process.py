@@ -12,6 +12,7 @@ import logging
 import os
 import signal
 import threading
+import time
 import traceback
 from multiprocessing import parent_process
 from multiprocessing.connection import Connection
@@ -37,6 +38,7 @@ from telha_queue.worker.task import AnyTask
 
 SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 """The parent blocks these signals while spawning; the child unblocks them after installing its handlers."""
+_BURST_SECS, _BURST_BYTES = 0.005, 256 * 1024
 
 
 class ChildSettings(NamedTuple):
@@ -70,6 +72,8 @@ class _ChildJob(Job):
         raise JobError("job.queue is not available with process=True; use it from a thread or async task")
 
     def checkpoint(self, continuation: bytes, *, durable: bool = False) -> None:
+        if (output := self._output) is not None:
+            output.send()
         self._request(pipe.CHECKPOINT, pipe.encode_checkpoint(continuation, durable))
 
     def stats(self, detail: str) -> None:
@@ -83,7 +87,7 @@ class _ChildJob(Job):
         if not self._is_closed:
             self._channel.send(pipe.encode_message(pipe.COST, self.number, b"%d" % cost))
 
-    def _new_output(self) -> object:
+    def _forwarded_output(self) -> object:
         return _ChildOutput(self)
 
     def deliver_reply(self, error: JobError | None) -> None:
@@ -107,25 +111,40 @@ class _ChildJob(Job):
 
 
 class _ChildOutput:
-    """Forwards to the worker's `OutputWriter`."""
+    """Forwards to the worker's `OutputWriter`. Items that closely follow another share a message. Thread-safe."""
 
     def __init__(self, job: _ChildJob) -> None:
-        self._job = job
-        self._accepted_bytes = 0
         self.pid = os.getpid()
+        self._job = job
+        self._lock = threading.RLock()
+        self._lines = bytearray()
+        self._accepted_bytes, self._sent_at = 0, 0.0
 
     def open(self) -> None:
         self._job._request(pipe.OPEN_OUTPUT, b"")
 
     def add(self, item: bytes) -> None:
-        """Only the worker knows the size limit, so wait for its reply if the item is the largest so far."""
-        if len(item) <= self._accepted_bytes:
-            self._job._channel.send(pipe.encode_message(pipe.EMIT, self._job.number, item))
-        else:
-            self._job._request(pipe.EMIT_CHECKED, item)
-            self._accepted_bytes = len(item)
+        with self._lock:
+            if len(item) > self._accepted_bytes:  # only the worker knows the size limit, so wait for its reply
+                self.send()
+                self._job._request(pipe.EMIT_CHECKED, item)
+                self._accepted_bytes = len(item)
+                return
+            is_first = not self._lines
+            self._lines += item + b"\n"
+            if len(self._lines) > _BURST_BYTES or time.monotonic() > self._sent_at + _BURST_SECS:
+                self.send()
+            elif is_first:
+                threading.Timer(_BURST_SECS, self.send).start()
+
+    def send(self) -> None:
+        with self._lock:
+            if self._lines:
+                self._job._channel.send(pipe.encode_message(pipe.EMIT, self._job.number, bytes(self._lines)))
+                self._lines, self._sent_at = bytearray(), time.monotonic()
 
     def close(self) -> None:
+        self.send()
         self._job._request(pipe.CLOSE_OUTPUT, b"")
 
     def stop(self) -> None:

@@ -24,7 +24,7 @@ from telha_queue.worker.task import AnyTask, TaskWrapper, unwrap_task
 JOB, BATCHED_JOB, REPLY, LOST, CLOSE = b"j", b"b", b"r", b"l", b"x"
 # Child to worker. HELLO is sent at startup and, with a job number, just before a handler that has a timeout.
 HELLO, CHECKPOINT, STATS, PROGRESS, COST, LOG = b"h", b"c", b"s", b"p", b"t", b"o"
-# The worker does not reply to EMIT.
+# EMIT has one item per line, and gets no reply.
 OPEN_OUTPUT, EMIT, EMIT_CHECKED, CLOSE_OUTPUT = b"u", b"m", b"n", b"v"
 DONE, FAILED, REQUEUED = b"d", b"f", b"g"
 # Both directions: the telemetry context of a job, before the job and before its failure.

@@ -35,6 +35,7 @@ from telha_queue.worker.execution.stacks import process_stack
 from telha_queue.worker.hooks import CLOSE_TIMEOUT_SECS, NO_HOOKS, Hooks
 from telha_queue.worker.logs import current_job
 from telha_queue.worker.monitoring.telemetry import is_observed
+from telha_queue.worker.output_writer import OutputWriter
 from telha_queue.worker.processes import pipe
 from telha_queue.worker.processes.child_process import SIGNALS, ChildSettings, serve
 from telha_queue.worker.processes.descendants import kill_with_descendants
@@ -383,6 +384,10 @@ class _Child:
         if tag == pipe.COST:
             job.report_cost(int(content))
             return
+        if tag == pipe.EMIT:
+            with suppress(JobError):  # the items stay buffered, so a later flush reports it
+                job._output.extend(content.splitlines())
+            return
         error = b""
         try:
             if tag == pipe.CHECKPOINT:
@@ -390,10 +395,10 @@ class _Child:
                 job.checkpoint(continuation, durable=durable)
             elif tag == pipe.STATS:
                 job.stats(content.decode())
-            elif tag in (pipe.EMIT, pipe.EMIT_CHECKED):
+            elif tag == pipe.EMIT_CHECKED:
                 job._output.add(content)
             elif tag == pipe.OPEN_OUTPUT:
-                job._output = job._new_output()
+                job._output = OutputWriter(job)
                 job._output.open()
             elif tag == pipe.CLOSE_OUTPUT:
                 job._output.close()
@@ -401,8 +406,7 @@ class _Child:
                 raise ValueError(f"no message begins with {tag!r}")
         except JobError as rejection:
             error = pipe.encode_error(rejection)
-        if tag != pipe.EMIT:  # its item stays buffered, so a later flush reports the error
-            self._outbox.put(pipe.encode_message(pipe.REPLY, number, error))
+        self._outbox.put(pipe.encode_message(pipe.REPLY, number, error))
 
     def _send_lost(self, job: RunningJob, number: int) -> None:
         self._outbox.put(pipe.encode_message(pipe.LOST, number, (job.lost.reason or "lost").encode()))
