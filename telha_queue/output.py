@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, cast
 from uuid import UUID
 
 from telha_queue.data import STEPS_FAMILY, Rows
-from telha_queue.errors import CorruptRecord, NotEnded
+from telha_queue.errors import CorruptRecord, InvalidType, NotEnded
 from telha_queue.facade import arguments as check
 from telha_queue.facade.waiting import read_again
 from telha_queue.job import FINISHED_STATES, JobRecord, JobState
@@ -77,7 +77,7 @@ class OutputReader:
         self, queue: Source, scope: Scope, job_id: UUID, after: int = 0, decode: Callable[[bytes], Any] = json.loads
     ) -> None:
         check.uuid_bytes(job_id)
-        self.position = self._last_item = check.integer("after", after, 0, MAX_POSITION)
+        self.position = self._last_item = self._delivered = check.integer("after", after, 0, MAX_POSITION)
         """That of the last event that has been read."""
         self.state = JobState.PENDING
         """That of the job, when a read last found nothing."""
@@ -109,6 +109,7 @@ class OutputReader:
 
     def read_page(self) -> list[Item | Reset]:
         """Like `read`, with at most one scan. The list can therefore be empty while `is_behind` is true."""
+        self._delivered = self.position
         if not (events := [*islice(self._unread, _PAGE_EVENTS)]):
             if not (rows := read_again(self._scan)):
                 # A job's last rows precede its end, and a purge follows it, so the last scan is between two reads.
@@ -174,8 +175,17 @@ class OutputReader:
             for position, line in islice(
                 enumerate(_LINE.finditer(row), first), max(self.position + 1 - first, 0), None
             ):
+                try:
+                    value = self._decode(line[0])
+                except ValueError as error:
+                    if self.position != self._delivered:  # the next read finds it again
+                        return
+                    raise InvalidType(
+                        f"item {position} of job {self.job_id} does not match the task's output; "
+                        f"restore its type, or read on with after={position}"
+                    ) from error
                 self.position = self._last_item = position
-                yield Item(position, self._decode(line[0]))
+                yield Item(position, value)
 
 
 def last_position(queue: Source, job: JobRecord) -> int:

@@ -100,7 +100,7 @@ from telha_queue.reports import (
 )
 from telha_queue.scope import Scope, scope_as_stored
 from telha_queue.search import MAX_SCANNED_JOBS, JobFilter, SearchPage, Selection, read_cursor
-from telha_queue.transaction import Transaction, WriteSet
+from telha_queue.transaction import Transaction, WriteSet, checkpoint_hook
 
 if TYPE_CHECKING:
     from telha_queue.shared.launch import Launcher
@@ -386,6 +386,10 @@ class Queue(QueueBase):
         """
         data = check.continuation(continuation, self._max_payload_bytes)
         is_durable, ttl_us = check.flag("durable", durable), check.heartbeat_us(lease_ttl_secs)
+        if is_durable and checkpoint_hook(lease):
+            with self.transaction() as tx:
+                tx.checkpoint(lease, data, durable=True, lease_ttl_secs=lease_ttl_secs)
+            return tx.jobs[0]
         command = Command(Operation.CHECKPOINT, continuation=data, durable=is_durable, ttl_us=ttl_us)
         return self._engine.update(token(lease), command, self._now_us())
 

@@ -17,6 +17,14 @@ from telha_queue.job import JobRecord, JobSpec, Lease
 from telha_queue.model.transitions import Command, Operation
 from telha_queue.scope import Scope
 
+checkpoint_hooks: dict[tuple[UUID, int], Callable[[Transaction], None]] = {}
+"""By job id and lease generation: adds a running job's final output to each transaction with its durable checkpoint."""
+
+
+def checkpoint_hook(lease: JobRecord | Lease) -> Callable[[Transaction], None] | None:
+    """Return the entry of `checkpoint_hooks` for a lease, if any."""
+    return checkpoint_hooks.get((UUID(bytes=token(lease).job_id), lease.lease_generation)) if checkpoint_hooks else None
+
 
 class WriteSet(NamedTuple):
     """The buffered operations of a transaction."""
@@ -143,6 +151,8 @@ class Transaction:
         value = check.continuation(continuation, self._max_payload_bytes)
         ttl_us, is_durable = check.heartbeat_us(lease_ttl_secs), check.flag("durable", durable)
         self._add_fenced(lease, Command(Operation.CHECKPOINT, continuation=value, durable=is_durable, ttl_us=ttl_us))
+        if is_durable and (hook := checkpoint_hook(lease)):
+            hook(self)
 
     def retry(self, scope: Scope, job_id: UUID, *, actor: str = "") -> None:
         """Make a dead job pending again."""

@@ -47,9 +47,8 @@ def _emit_costs(emitters: Emitters, items: int, rounds: int) -> Iterator[Measure
         task.enqueue(1).result(LIMIT_SECS)
         samples = [(handle := task.enqueue(items)).result(LIMIT_SECS) for _ in range(rounds)]
         expect(sum(1 for _ in handle.output()) == items, "some items were not stored")
-        target = None if kind == "process" else MAX_EMIT_US
         detail = f"{format_secs(min(samples))} to {format_secs(max(samples))}"
-        yield Measurement(f"emit in a {kind}", median(samples) * 1e6, target, unit="us", detail=detail)
+        yield Measurement(f"emit in a {kind}", median(samples) * 1e6, MAX_EMIT_US, unit="us", detail=detail)
 
 
 def _one_reader(emitters: Emitters, per_sec: int, secs: int) -> Iterator[Measurement]:

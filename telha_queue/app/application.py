@@ -27,12 +27,7 @@ from telha_queue.worker import TYPED, Worker, task
 from telha_queue.worker.codecs.signatures import is_async_callable
 from telha_queue.worker.execution.backoff import Backoff
 from telha_queue.worker.execution.inline_loop import InlineLoop
-from telha_queue.worker.leasing.permissions import (
-    may_enqueue,
-    require_permissions,
-    require_support,
-    scope_for_token,
-)
+from telha_queue.worker.leasing.permissions import may_enqueue, require_feature, scope_for_token
 from telha_queue.worker.scheduling.cron import Recurrence
 from telha_queue.worker.task import AnyTask
 from telha_queue.workflows import CONTROL_TASKS, AsyncFlow, Flow
@@ -168,15 +163,12 @@ class App:
         if not self._declared and not options.get("tasks"):
             raise ConfigError("the app has no tasks; import the modules that declare them before starting a worker")
         queue, scope = self.queue, _optional_scope(scope)
-        feature = "workflows" if self._has_workflows else "output" if any(each.output for each in self.tasks) else None
         if self._source.location.is_server:
             scope = scope or scope_for_token(queue, self.scope)
-            if feature:
-                require_permissions(queue, scope, feature)
             if "stored_schedules" not in options:
                 options["stored_schedules"] = may_enqueue(queue, scope)
-        if feature:
-            require_support(queue, scope, feature)
+        if self._has_workflows:
+            require_feature(queue, scope, "workflows")
         extra = options["tasks"] = [*options.get("tasks", ())]
         if all(each.kind != WAKE_KIND for each in (*self.tasks, *extra)) and _has_wake_jobs(queue, scope):
             extra.append(wake)
@@ -275,8 +267,7 @@ def _has_wake_jobs(queue: Queue, scope: Scope | None) -> bool:
     with suppress(JobError):
         has_steps = queue.data(STEPS_FAMILY).scan(scope.key if scope else b"", limit=1)  # a count may scan all jobs
         if has_steps and queue.counts(scope, Exact(WAKE_KIND))[JobState.PENDING]:
-            if queue._engine.capabilities.remote:
-                require_permissions(queue, scope, "workflows")
+            require_feature(queue, scope, "workflows")
             return True
     return False
 

@@ -90,7 +90,7 @@ class _Text:
             text = f"{self.line_end}[reset: discard the output {f'after {place}' if event.to else 'above'}]\n"
         else:
             if event.value.startswith(b'"'):
-                text = re.sub(r"[^\n\t]+", lambda match: printable(match[0]), json.loads(event.value))
+                text = re.sub(r"[^\n\t\xa0\u2009\u202f\u3000]+", lambda match: printable(match[0]), json.loads(event.value))
             else:
                 text = f"{self.line_end}{_ascii(event.value)}\n"
             endings.append((event.position, ((endings[-1][1] if endings else "") + text)[-_QUOTED_CHARS:]))

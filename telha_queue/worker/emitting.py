@@ -29,7 +29,10 @@ class OutputType:
     @cached_property
     def format(self) -> TypedFormat:
         """Raises ConfigError for an unusable type."""
-        return format_of(self._annotation)
+        try:
+            return format_of(self._annotation)
+        except ConfigError as error:
+            raise ConfigError(f"output={short_repr(self._annotation)} is not usable: {error}") from None
 
     def encode(self, value: object) -> bytes:
         """Return a value's JSON, on one line. Raises InvalidType."""
@@ -53,7 +56,7 @@ def with_output(function: Callable[..., Any], *, is_async: bool) -> Callable[...
             try:
                 with ForkBoundary():
                     value = function(given, **arguments)
-            except Exception:
+            except (Exception, SystemExit):
                 with suppress(JobError):  # the handler's own error matters more
                     _apply("close", writers)
                 raise
@@ -67,7 +70,7 @@ def with_output(function: Callable[..., Any], *, is_async: bool) -> Callable[...
             try:
                 with ForkBoundary():
                     value = await function(given, **arguments)
-            except Exception:
+            except (Exception, SystemExit):
                 with suppress(JobError):
                     await asyncio.to_thread(_apply, "close", writers)
                 raise

@@ -227,7 +227,8 @@ class Job(JobBase):
     @property
     def durable_continuation(self) -> bytes | None:
         """The last durable checkpoint of an earlier attempt, or None."""
-        return self.record.durable_continuation
+        stored = self.record.durable_continuation
+        return (stored or None) if self._workflow and self._output else stored  # `OutputWriter.rewind` empties it
 
     def checkpoint(self, continuation: bytes, *, durable: bool = False) -> None:
         """Save the handler's position until this lease ends or, if `durable`, until the job is completed.
@@ -235,21 +236,15 @@ class Job(JobBase):
         Counts as progress. Raises LeaseConflict if the lease is lost. A durable checkpoint also makes the output so far
         final, unless it is between the steps of a workflow.
         """
-        output, workflow = self._output, self._workflow
-        if durable and output is not None and (workflow is None or workflow.is_in_step):
-            with self.queue.transaction() as tx:
-                tx.checkpoint(self.record, continuation, durable=durable)
-                output.finalize(tx, output.mark(), is_checkpoint=True)
-        else:
-            self.queue.checkpoint(self.record, continuation, durable=durable)
+        self.queue.checkpoint(self.record, continuation, durable=durable)
         self._report_progress(None)
 
     def emit(self, value: object) -> None:
         """Append a value to the job's live output. The task must declare its type, as in `output=str`. Thread-safe.
 
-        Values are stored every 50 ms, which counts as progress, and before the job ends. The call blocks, even in a
-        coroutine, only while the queue is 256 KiB or more behind. After a lost lease, and while a workflow replays its
-        stored steps, the value is dropped. Raises InvalidType, or PayloadTooLarge above `max_payload_bytes`.
+        Values are stored every 50 ms, which counts as progress, and before the job ends; the call does not wait.
+        After a lost lease, and while a workflow replays its stored steps, the value is dropped. Raises InvalidType, or
+        PayloadTooLarge above `max_payload_bytes`. Middleware cannot emit.
         """
         if self._task is None or self._task.output is None:
             raise ConfigError(f"task {self.kind!r} declares no output; give it the type of its items, as in output=str")
@@ -271,6 +266,9 @@ class Job(JobBase):
         if resets_attempts and self.record.attempts:
             self.record = tx.jobs[0]
         self._report_progress(None)
+
+    def _on_conflict(self) -> None:
+        """Note that the queue has rejected a write under this lease."""
 
     def _flush(self) -> None:
         """Write what cannot be written once the lease has ended."""

@@ -6,17 +6,25 @@ import os
 import struct
 import threading
 import time
-from collections import deque
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
+from contextvars import ContextVar
 from itertools import takewhile
 from typing import TYPE_CHECKING
 
 from telha_queue.data import STEPS_FAMILY
-from telha_queue.errors import JobError, JobNotFound, LeaseConflict, PayloadTooLarge, StorageError, TooBusy
+from telha_queue.errors import (
+    CorruptionError,
+    JobError,
+    JobNotFound,
+    LeaseConflict,
+    PayloadTooLarge,
+    StorageError,
+    TooBusy,
+)
 from telha_queue.facade.batching import batches
 from telha_queue.output import PAGE_ROWS, RESET, OutputKeys
-from telha_queue.transaction import Transaction
+from telha_queue.transaction import Transaction, checkpoint_hooks
 
 if TYPE_CHECKING:
     from telha_queue.worker.job import Job
@@ -25,15 +33,29 @@ FLUSH_SECS = 0.05
 MAX_OUTPUT_BYTES = 16 * 2**20
 """Above this, the oldest rows are deleted until a sixteenth is free."""
 _ROW_BYTES = 16 * 1024
-_BUFFER_ROWS = 16
-"""With this many unwritten rows, an emit waits for them."""
 _IDLE_FLUSHES = 100
 """The thread ends after this many intervals without output."""
-_RETRY_SECS = 30
 _HEAD = struct.Struct(">QQ")
 _FINAL = struct.Struct(">Q?")
 
 _Row = tuple[bytes, bytes]
+
+
+class StepOutput:
+    """Surrounds a step. If it fails, the tasks that it has left running can no longer emit."""
+
+    has_failed = False
+
+    def __enter__(self) -> None:
+        self._outer = _step.get()
+        _step.set(self)
+
+    def __exit__(self, error_type: object, *_: object) -> None:
+        self.has_failed = error_type is not None
+        _step.set(self._outer)
+
+
+_step: ContextVar[StepOutput | None] = ContextVar("telha_step", default=None)
 
 
 class OutputWriter:
@@ -45,6 +67,8 @@ class OutputWriter:
     def __init__(self, job: Job) -> None:
         self.is_at_checkpoint = False
         """Whether the final position was that of a checkpoint when the attempt began."""
+        self.is_closing = False
+        """Whether the handler has returned, and waits for its last items to be stored."""
         self._job = job
         self._keys = OutputKeys(job.scope, job.job_id)
         self._data = job.queue.data(STEPS_FAMILY)
@@ -53,10 +77,12 @@ class OutputWriter:
         self.pid = os.getpid()
         self._buffer_lock, self._write_lock = threading.Lock(), threading.RLock()
         self._items: list[bytes] = []
-        self._unwritten: deque[_Row] = deque()
-        self._position = self._items_bytes = self._stored_bytes = 0
+        self._unwritten: dict[bytes, bytes] = {}
+        self._position = self._items_bytes = self._unwritten_bytes = self._stored_bytes = 0
         self._has_thread = False
         self._stopped = threading.Event()
+        self._lease = job.job_id, job.record.lease_generation
+        checkpoint_hooks[self._lease] = self._on_checkpoint
 
     def open(self) -> None:
         """Continue from the final position of the earlier attempts. Blocks only if there were any."""
@@ -76,10 +102,12 @@ class OutputWriter:
         self.extend((item,))
 
     def extend(self, items: Sequence[bytes]) -> None:
-        """Buffer items. If the queue has fallen behind, also flush; an error then leaves them buffered."""
+        """Buffer items. Does not block."""
         if self._stopped.is_set() or ((workflow := self._job._workflow) is not None and workflow.is_muted):
             return
         with self._buffer_lock:
+            if workflow is not None and (step := _step.get()) is not None and step.has_failed:
+                return
             if not self._has_thread:
                 threading.Thread(target=self._flush_periodically, name="telha-output", daemon=True).start()
                 self._has_thread = True
@@ -89,9 +117,6 @@ class OutputWriter:
                 self._items.append(item)
                 self._items_bytes += len(item) + 1
                 self._position += 1
-        if len(self._unwritten) >= _BUFFER_ROWS:
-            with suppress(LeaseConflict, JobNotFound):
-                self.flush()
 
     def mark(self) -> int:
         """Return the current position, for `retract` or `finalize`. Does not block."""
@@ -101,19 +126,30 @@ class OutputWriter:
 
     def _end_row(self) -> None:
         if self._items:
-            self._unwritten.append((self._keys.row(self._position), b"\n".join(self._items)))
-            self._items, self._items_bytes = [], 0
+            key, value = self._keys.row(self._position), b"\n".join(self._items)
+            self._unwritten[key], self._items, self._items_bytes = value, [], 0
+            self._unwritten_bytes += _size_bytes((key, value))
+            for row in [*self._unwritten.items()] if self._unwritten_bytes > 2 * MAX_OUTPUT_BYTES else ():
+                if 0 < _size_bytes(row) < self._unwritten_bytes - MAX_OUTPUT_BYTES:  # the flush would delete it
+                    self._forget(row)
+                elif _size_bytes(row):
+                    break
+
+    def _forget(self, row: _Row) -> None:
+        if self._unwritten.pop(row[0], None) is not None:
+            self._unwritten_bytes -= _size_bytes(row)
 
     def flush(self) -> None:
         """Store everything that has been emitted."""
         with self._write_lock:
             with self._buffer_lock:
                 self._end_row()
-                rows, position = [*self._unwritten], self._position
+                rows, position = [*self._unwritten.items()], self._position
             for batch in batches(rows, _size_bytes):
                 self._commit(puts=batch)
-                for _ in batch:
-                    self._unwritten.popleft()
+                with self._buffer_lock:
+                    for row in batch:
+                        self._forget(row)
             if self._stored_bytes > MAX_OUTPUT_BYTES:
                 self._delete(self._oldest_rows(position))
 
@@ -123,6 +159,11 @@ class OutputWriter:
             self.flush()
             tx.put(STEPS_FAMILY, self._keys.final, _FINAL.pack(position, is_checkpoint))
 
+    def _on_checkpoint(self, tx: Transaction) -> None:
+        """The code between a workflow's steps runs again whatever its checkpoint."""
+        if self.pid == os.getpid() and (self._job._workflow is None or self._job._workflow.is_in_step):
+            self.finalize(tx, self.mark(), is_checkpoint=True)
+
     def retract(self, to: int) -> int:
         """Discard the items above a marked position, unless they are final. Returns the position that remains."""
         with self._write_lock:
@@ -131,28 +172,35 @@ class OutputWriter:
             with self._buffer_lock:
                 self._end_row()
                 reset = self._position = self._position + 1
-                self._unwritten.append((self._keys.row(reset), RESET + to.to_bytes(8)))
+                self._unwritten[self._keys.row(reset)] = RESET + to.to_bytes(8)
             self.flush()  # first, so that readers are right even if the deletion is interrupted
             self._delete(self._rows_between(to, reset))
             return to
 
     def rewind(self, to: int) -> None:
-        """Like `retract`, for final items too."""
+        """Like `retract`, for final items too. It empties the job's checkpoint, so that they are emitted again."""
         if self._position > to:
             with self._job._fenced() as tx:
+                if self._job.durable_continuation:
+                    tx.checkpoint(self._job.record, b"", durable=True)
                 tx.put(STEPS_FAMILY, self._keys.final, _FINAL.pack(to, False))
-            self.is_at_checkpoint = False
+            self._job.record, self.is_at_checkpoint = tx.jobs[-1], False
             self.retract(to)
 
     def close(self) -> None:
         """Store the rest, unless the handler has ended its lease."""
         self.stop()
         if not (self._job.is_completed or self._job._released):
-            self.flush()
+            try:
+                self.is_closing = True
+                self.flush()
+            finally:
+                self.is_closing = False
 
     def stop(self) -> None:
         """Drop further items. Does not block."""
         self._stopped.set()
+        checkpoint_hooks.pop(self._lease, None)
 
     def _flush_periodically(self) -> None:
         idle_flushes = 0
@@ -186,9 +234,9 @@ class OutputWriter:
             self._commit(deletes=batch)
 
     def _commit(self, puts: Sequence[_Row] = (), deletes: Sequence[_Row] = ()) -> None:
-        """Write rows with the head. A short outage must not fail a handler that has done its work."""
+        """Write rows with the head. Like an outcome, they are retried for as long as a lease lasts."""
         stored_bytes = max(self._stored_bytes + sum(map(_size_bytes, puts)) - sum(map(_size_bytes, deletes)), 0)
-        deadline = time.monotonic() + _RETRY_SECS
+        deadline = time.monotonic() + (self._job.record.lease_ttl_us or 0) / 1_000_000
         while True:
             try:
                 with self._job._fenced() as tx:
@@ -198,6 +246,9 @@ class OutputWriter:
                         tx.delete(STEPS_FAMILY, key)
             except (LeaseConflict, JobNotFound):
                 self.stop()
+                self._job._on_conflict()
+                raise
+            except CorruptionError:
                 raise
             except (StorageError, TooBusy):
                 if self._job.queue._is_closed or time.monotonic() > deadline or self._job.lost.wait(4 * FLUSH_SECS):

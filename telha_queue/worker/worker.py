@@ -54,6 +54,7 @@ from telha_queue.worker.leasing.lease_recovery import LeaseRecovery
 from telha_queue.worker.leasing.limited_backlog import LimitedBacklog
 from telha_queue.worker.leasing.limited_outcomes import LimitedOutcomes
 from telha_queue.worker.leasing.outcome_writer import OutcomeWriter
+from telha_queue.worker.leasing.permissions import require_feature
 from telha_queue.worker.leasing.poller import Poller
 from telha_queue.worker.logs import enable_loggers
 from telha_queue.worker.monitoring.announcer import Announcer
@@ -189,6 +190,8 @@ class Worker:
         self._tasks = tasks
         self.grace_secs = grace_secs
         capabilities = queue._engine.capabilities
+        if [task.output.format for task in tasks if task.output is not None]:  # raises for an unusable type
+            require_feature(queue, scope, "output")
         self._reaper = reaper and not capabilities.remote
         self.counters = Counters([task.kind for task in tasks])
         self._failures = FailureLog()

@@ -13,6 +13,7 @@ from telha_queue.job import JobSpec
 from telha_queue.worker import Job
 from telha_queue.worker.execution.forks import ForkBoundary
 from telha_queue.worker.monitoring import tracing
+from telha_queue.worker.output_writer import StepOutput
 from telha_queue.worker.typed import explain
 from telha_queue.workflows import waits
 from telha_queue.workflows.children import ChildFailed, TaskSpec
@@ -99,7 +100,7 @@ class Flow(_BaseFlow):
             step = replay.begin("step", name, digest, (function, args, kwargs))
         if step.ended_at is None:
             try:
-                with tracing.use_span(replay.span), ForkBoundary():
+                with tracing.use_span(replay.span), StepOutput(), ForkBoundary():
                     value = function(*args, **kwargs)
             except Exception as error:
                 replay.fail(step, error)
@@ -240,7 +241,7 @@ class AsyncFlow(_BaseFlow):
             step = await self._start(replay.begin, "step", name, digest, (function, args, kwargs))
         if step.ended_at is None:
             try:
-                with tracing.use_span(replay.span):
+                with tracing.use_span(replay.span), StepOutput():
                     value = await _call(function, args, kwargs)
             except Exception as error:
                 await asyncio.to_thread(replay.fail, step, error)

@@ -446,6 +446,8 @@ class Replay:
 
     def put_open(self, tx: Transaction, step: Step) -> None:
         """Add the row of a step that has not ended to a transaction."""
+        if self._output is not None and step.type == "step" and step.number > self._last_number + 1:
+            return  # the row of a removed wait must stay, since it marks the end of the final output
         self._history.has_open_row = True
         tx.put(STEPS_FAMILY, self.rows.open_step, self._encode(step)[1])
         if self._output is not None and step.type != "step":  # a later run replays up to this row
@@ -507,6 +509,8 @@ class Replay:
     def _check_ending(self, value: Any, error: BaseException | None) -> None:
         if error is None and self._ahead:
             raise self._mismatch("returned")
+        if error is None and self._active is not None and self._output is not None:  # its output would be cut short
+            raise InvalidStep(f"the workflow returned before step {self._active!r} ended; put timeouts inside a step")
         for step, handled in self._handled:
             if isinstance(error, AttributeError) and error.obj is handled:
                 _add_note(error, f"that attribute could not be stored; catch the error inside step {step.name!r}")

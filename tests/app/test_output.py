@@ -2,6 +2,7 @@
 
 import asyncio
 import os
+import sys
 import threading
 from datetime import date
 
@@ -9,12 +10,23 @@ import pytest
 
 from telha_queue import Item, QueueConfig, Reset, Unique, current_job, current_jobs
 from telha_queue.data import STEPS_FAMILY
-from telha_queue.errors import ConfigError, InvalidArgument, JobError, JobFailed, JobNotFound, NotEnded, StorageError
+from telha_queue.engines.memory import MemoryEngine
+from telha_queue.errors import (
+    ConfigError,
+    InvalidArgument,
+    InvalidType,
+    JobError,
+    JobFailed,
+    JobNotFound,
+    NotEnded,
+    StorageError,
+)
 from telha_queue.output import OutputReader
 from telha_queue.render.workflows import has_rows
 from telha_queue.worker import output_writer, task
 from telha_queue.worker.execution.backoff import Backoff
 from tests.output_events import surviving
+from tests.polling import wait_until
 
 
 def emit(*values):
@@ -79,7 +91,8 @@ def test_output_lasts_as_long_as_its_checkpoint(app, is_debounced):
     def answer(text: str):
         if current_job().attempt == 1:
             emit("final")
-            current_job().checkpoint(b"1", durable=True)
+            with app.queue.transaction() as tx:
+                tx.checkpoint(current_job().record, b"1", durable=True)
             emit("lost")
             raise OSError
 
@@ -171,3 +184,55 @@ def test_invalid_declarations_and_calls(app):
             leak.enqueue().output(-1)
         with pytest.raises(NotEnded):
             next(leak.options(delay_secs=100_000).enqueue().output())
+
+
+def test_items_before_an_exit_or_a_changed_type_arrive(app):
+    mixed = app.task("mixed", output=str | int, max_attempts=1)(lambda: emit("a", 2, "c") or sys.exit(2))
+    with app.testing() as queue:
+        handle = mixed.enqueue()
+        queue.run_due()
+        mixed.task.output = spell.output
+        events = handle.output()
+        assert next(events) == Item(1, "a")
+        with pytest.raises(InvalidType, match="after=2"):
+            next(events)
+
+
+def test_outage_neither_blocks_an_emit_nor_times_out_a_handler_that_has_returned(app, monkeypatch):
+    monkeypatch.setattr(output_writer, "MAX_OUTPUT_BYTES", 100_000)
+    holds, transact = {}, MemoryEngine.transact
+
+    def fail_until_the_timeout(*args):
+        if any(job.held is held for job, held in holds.items()):
+            app.queue.clock.advance(2 * all(job._output.is_closing for job in holds))
+            raise StorageError("the disk is full")
+        return transact(*args)
+
+    @app.task(output=str, timeout_secs=1, max_attempts=1)
+    def flood():
+        holds[current_job()] = current_job().held
+        emit(*["x" * 10_000] * 50, "end")
+        assert current_job()._output._unwritten_bytes <= 200_000
+
+    monkeypatch.setattr(MemoryEngine, "transact", fail_until_the_timeout)
+    with app.testing(), app.worker():
+        handle = flood.enqueue()
+        wait_until(lambda: handle.record().ended_at)
+        assert (handle.result(0), [*handle.output()][-1]) == (None, Item(51, "end"))
+
+
+def test_batch_that_has_dropped_items_does_not_complete_late(app):
+    @app.task(output=str, batch=2, batch_wait_secs=60)
+    def late(text: list[str]) -> None:
+        queue.clock.advance(1000)
+        queue.reap_expired()
+        for job in current_jobs():
+            job.emit("dropped")
+            reasons.append(job.lost.wait(20) and job.lost.reason)
+
+    reasons = []
+    with app.testing() as queue:
+        handles = late.enqueue("a"), late.enqueue("b")
+        with app.worker(late="accept_if_unclaimed"):
+            wait_until(lambda: reasons == ["lost", "lost"])
+        assert not any(handle.record().ended_at for handle in handles)

@@ -1,5 +1,7 @@
 """A workflow's output is the same however often it is interrupted."""
 
+import asyncio
+
 import pytest
 
 from telha_queue import current_job
@@ -54,7 +56,7 @@ def test_retry_from_a_step_retracts_its_output(app):
 
 def test_step_resumes_from_its_checkpoint(app):
     def chapters():
-        if not current_job().durable_continuation:
+        if current_job().durable_continuation is None:
             say("b")
             current_job().checkpoint(b"b", durable=True)
         say("c", ConnectionError())
@@ -67,6 +69,48 @@ def test_step_resumes_from_its_checkpoint(app):
         flow.job.checkpoint(b"between steps", durable=True)
         say("e")
         flow.step("retried", say, "f", ConnectionError())
+        raise Permanent
 
     with app.testing():
-        assert surviving(story.enqueue().output()) == [*"abcdef"]
+        run = story.enqueue()
+        assert surviving(run.output()) == [*"abcdef"]
+        run.retry(from_step=1)
+        assert surviving(run.output()) == [*"abcdef"]
+
+
+def test_task_that_a_failed_step_left_running_cannot_emit(app):
+    @app.workflow(output=str)
+    async def story(flow):
+        resumed, tasks = asyncio.Event(), []
+
+        async def straggle():
+            await resumed.wait()
+            say("late")
+
+        async def ask():
+            tasks.append(asyncio.create_task(straggle()))
+            raise KeyError
+
+        try:
+            await flow.step("ask", ask)
+        except KeyError:
+            resumed.set()
+            await tasks[0]
+            say("fallback")
+
+    with app.testing():
+        assert surviving(story.enqueue().output()) == ["fallback"]
+
+
+def test_removing_a_waiting_step_repeats_nothing(app):
+    @app.workflow(output=str)
+    def story(flow):
+        say("a")
+        flow.removed("pause") if is_deployed else flow.sleep("pause", 5)
+        flow.step("retried", say, "b", ConnectionError())
+
+    with app.testing() as queue:
+        is_deployed, run = False, story.enqueue()
+        queue.run_due()
+        is_deployed = True
+        assert surviving(run.output()) == ["a", "b"]

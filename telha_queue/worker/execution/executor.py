@@ -154,6 +154,9 @@ class Executor:
         holder = self._batch_of.get(job, job)
         if reason == "lost":
             job.mark_lost()
+        elif not job.lost and any(getattr(each._output, "is_closing", False) for each in holder.jobs):
+            self._monitor.set_timeouts(job, job.task.limits.timeout_secs, job.task.limits.progress_secs)
+            return  # the handler has returned in time, and the queue is slow
         else:
             self._limited.give_up(job)
         expired = self._claim_outcomes(_expired_jobs(holder, job, reason))
@@ -344,6 +347,8 @@ class Executor:
         if job.is_completed or job._released is not None:
             log_ignored_error(job, outcome)
             outcome = DONE
+        elif job.task.output is not None and job.lost:
+            outcome = Requeued()  # rejected, whereas a late completion would lack the dropped items
         if not job.claim_outcome():
             self._limited.submit(job)
             return

@@ -61,6 +61,10 @@ class RunningJob(RunningJobBase, Job):
             is_cancelled = stored.dead_reason == "cancelled" and stored.lease_generation == self.record.lease_generation
         self.lost.set("cancelled" if is_cancelled else "lost")
 
+    def _on_conflict(self) -> None:
+        if not self.is_completed and self._release_ended is None:
+            self.mark_lost()
+
     def _report_progress(self, update: tuple[float, str | None] | None) -> None:
         self.held.progress()
         self.has_progress, self.progressed_at = True, time.monotonic()

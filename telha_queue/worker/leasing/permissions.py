@@ -34,7 +34,14 @@ def may_enqueue(queue: Queue, scope: Scope | None) -> bool:
     return not queue._engine.capabilities.remote or _denial(_probes(queue, scope)[Permission.ENQUEUE]) is None
 
 
-def require_permissions(queue: Queue, scope: Scope | None, feature: str) -> None:
+def require_feature(queue: Queue, scope: Scope | None, feature: str) -> None:
+    """Raise ConfigError unless a worker of this scope can use "workflows" or "output"."""
+    if queue._engine.capabilities.remote:
+        _require_permissions(queue, scope, feature)
+    _require_support(queue, scope, feature)
+
+
+def _require_permissions(queue: Queue, scope: Scope | None, feature: str) -> None:
     """Raise ConfigError unless the token may lease jobs and store rows, and for "workflows" enqueue children."""
     if denial := _denial(lambda: queue.ready_ticket(scope)):  # first, since the scope may be at fault
         raise ConfigError(str(denial))
@@ -48,7 +55,7 @@ def require_permissions(queue: Queue, scope: Scope | None, feature: str) -> None
         )
 
 
-def require_support(queue: Queue, scope: Scope | None, feature: str) -> None:
+def _require_support(queue: Queue, scope: Scope | None, feature: str) -> None:
     """Raise ConfigError if the server or the queue's owner cannot store rows under a lease, before a job runs."""
     try:
         with queue.transaction() as tx:

@@ -260,6 +260,10 @@ class _Child:
         finally:
             with self._lock:
                 self._job = None
+            for job in bodies:
+                if job._output is not None and job not in outcomes and not job.lost:  # the child has died
+                    with suppress(JobError):
+                        job._output.close()
             detach_output(bodies)
 
     def stack(self, holder: RunningJob) -> list[FrameSummary]:
@@ -385,8 +389,7 @@ class _Child:
             job.report_cost(int(content))
             return
         if tag == pipe.EMIT:
-            with suppress(JobError):  # the items stay buffered, so a later flush reports it
-                job._output.extend(content.splitlines())
+            job._output.extend(content.splitlines())
             return
         error = b""
         try:
