@@ -20,6 +20,8 @@ from telha_queue.worker.task import Task
 from telha_queue.worker.typed import TypedCodec
 from telha_queue.workflows import AsyncFlow, Flow, read_steps, run_workflow, run_workflow_async
 from telha_queue.workflows.restarts import decode_arguments
+from telha_queue.workflows.rows import Rows
+from telha_queue.workflows.steps import read_restart
 
 log = logging.getLogger("telha_queue.worker")
 
@@ -121,6 +123,8 @@ def tolerate_removed_fields(task: Task[..., Any]) -> None:
         try:
             return strict(job)
         except BadPayload:
+            if read_restart(Rows(job.queue, job.scope, job.job_id)):
+                return {}  # the run takes its arguments from that step
             if isinstance(task.codec, TypedCodec) and any(read_steps(job.queue, job.scope, job.job_id)):
                 with suppress(ValueError, TypeError):
                     return decode_arguments(task, job.payload)

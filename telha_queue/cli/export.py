@@ -88,8 +88,9 @@ def export(
         )
     if exporter.has_workflows:
         click.echo(
-            "warning: the export has unfinished workflows or signals; after an import, the workflows start again and "
-            "the signals are not delivered; telha copy moves them whole",
+            "warning: the export has unfinished workflows or signals; after an import, the workflows start again "
+            "from their first arguments and keep their deferred jobs, and the signals are not delivered; "
+            "telha copy moves them whole",
             err=True,
         )
     if exporter.unordered:

@@ -5,10 +5,11 @@ from __future__ import annotations
 import re
 import secrets
 from collections.abc import Callable
+from contextlib import suppress
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 from uuid import UUID
 
-from telha_queue.errors import JobFailed
+from telha_queue.errors import InvalidTransition, JobFailed, JobNotFound
 from telha_queue.facade.batching import batches
 from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec, shown_error
 from telha_queue.queue import Queue
@@ -25,13 +26,14 @@ R_co = TypeVar("R_co", covariant=True)
 _KEY = re.compile(r"child [0-9]+ of ([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}) step [0-9]+ lease [0-9]+")
 _PARENT_ENDED = "its workflow has ended"
 DEADLINE_PASSED = "it did not complete by its workflow's deadline"
+RACE_LOST = "another child completed first"
 
 
 class ChildFailed(JobFailed, Permanent):
     """A child is dead. If uncaught, this ends the workflow, whose retry also retries the child.
 
-    `dead_reason` is "deadline" if the child did not complete within `timeout_secs`. If it had not even been enqueued,
-    `job_id` is the nil UUID.
+    `dead_reason` is "deadline" if the child did not complete within `timeout_secs`, and "purged" if it was purged
+    before the workflow had its outcome. If it was purged or never enqueued, `job_id` is the nil UUID.
     """
 
 
@@ -78,13 +80,26 @@ def parent_id(job: JobRecord) -> UUID | None:
 
 
 def cancel_children(queue: Queue, scope: Scope, parent: UUID, step: Step, reason: str = _PARENT_ENDED) -> None:
-    """Cancel a gather's unfinished children."""
+    """Cancel a gather's unfinished children, and end its timer."""
     for positions in batches(range(step.enqueued)):
         while True:  # a child that has changed state since it was read is skipped
             children = (queue.get_by_idempotency_key(scope, child_key(parent, step, each)) for each in positions)
             unfinished = [child for child in children if child is not None and child.state not in FINISHED_STATES]
             if not unfinished or len(queue.operate_many("cancel", unfinished, reason=reason)) == len(unfinished):
                 break
+    end_timer(queue, scope, parent, step)
+
+
+def timer_key(parent: UUID, step: Step) -> str:
+    """Return the idempotency key of a *timer*, the wake job that is due at a gather's deadline."""
+    return f"deadline {step.until} of {parent} lease {step.generation}"
+
+
+def end_timer(queue: Queue, scope: Scope, parent: UUID, step: Step) -> None:
+    """Run a gather's timer now, because a cancelled one would stay as a dead job."""
+    if step.until and step.generation and (timer := queue.get_by_idempotency_key(scope, timer_key(parent, step))):
+        with suppress(InvalidTransition, JobNotFound):
+            queue.reschedule(scope, timer.job_id, delay_secs=0)
 
 
 def was_cancelled(child: JobRecord, reason: str = _PARENT_ENDED) -> bool:

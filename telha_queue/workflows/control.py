@@ -20,7 +20,7 @@ from telha_queue.facade.unfinished import last_interruption
 from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec, JobState, Unique
 from telha_queue.model.key_ownership import owns_idempotency_key
 from telha_queue.worker import JSON, BadPayload, Job, Permanent, task
-from telha_queue.workflows.children import DEADLINE_PASSED, cancel_children
+from telha_queue.workflows.children import DEADLINE_PASSED, RACE_LOST, cancel_children, child_of
 from telha_queue.workflows.retention import sweep
 from telha_queue.workflows.rows import MAX_NAME_BYTES, Rows
 from telha_queue.workflows.signal_keys import encode_receipt, has_receipt, key_of
@@ -28,6 +28,8 @@ from telha_queue.workflows.steps import Step, decode_step, encode_step, read_ope
 
 RECHECK_SECS = 86_400
 """How long a workflow waits for signals or children before it checks for itself, in case a control job was removed."""
+CLEAN_UP_HEADER = "telha-clean-up"
+"""Marks the wake job of a retried workflow that waits for a deferred job."""
 _MAX_ATTEMPTS = 100
 _GATHER_HEADER = "telha-gather"
 
@@ -101,7 +103,8 @@ def watch(workflow: JobRecord, gather: Step) -> JobSpec:
     It names the gather, because a purge may delete the workflow's rows before it runs.
     """
     children = Step(gather.number, "gather", "", 0, enqueued=gather.enqueued, generation=gather.generation)
-    return _watch(workflow, {_GATHER_HEADER: encode_step(children).decode().strip()}, "coalesce")
+    header = encode_step(children._replace(until=gather.until)).decode().strip()
+    return _watch(workflow, {_GATHER_HEADER: header}, "coalesce")
 
 
 def _watch(workflow: JobRecord, headers: Mapping[str, str], on_conflict: str) -> JobSpec:
@@ -135,13 +138,21 @@ def oldest_signal(rows: Rows, step: Step) -> StoredSignal | None:
 
 def _wake_if_ready(job: Job, workflow: JobRecord, rows: Rows) -> None:
     """A workflow that is running either sees the signal, or enqueues another wake job. A backoff is kept."""
-    if not is_released(workflow) or (step := read_open_step(rows)) is None or step.error is not None:
-        return
-    if is_late := step.until is not None and step.until <= job.queue.now_us():
-        cancel_children(job.queue, job.scope, workflow.job_id, step, DEADLINE_PASSED)  # they may fill every slot
-    if is_late or (step.type in ("gather", "first") and job.kind == WAKE_KIND) or oldest_signal(rows, step):
+    if is_released(workflow) and (CLEAN_UP_HEADER in job.headers or _settle_wait(job, workflow, rows)):
         with suppress(InvalidTransition, JobNotFound):
             job.queue.reschedule(job.scope, workflow.job_id, delay_secs=0)
+
+
+def _settle_wait(job: Job, workflow: JobRecord, rows: Rows) -> bool:
+    """Return whether a wait may be over. Cancels the children that no longer count, since they may fill every slot."""
+    if (step := read_open_step(rows)) is None or step.error is not None:
+        return False
+    children = (child_of(job.queue, workflow, step, each) for each in range(step.enqueued))
+    if is_late := step.until is not None and step.until <= job.queue.now_us():
+        cancel_children(job.queue, job.scope, workflow.job_id, step, DEADLINE_PASSED)
+    elif step.type == "first" and any(child and child.state is JobState.COMPLETED for child in children):
+        cancel_children(job.queue, job.scope, workflow.job_id, step, RACE_LOST)
+    return is_late or (step.type in ("gather", "first") and job.kind == WAKE_KIND) or bool(oldest_signal(rows, step))
 
 
 def _repeats_signal(job: Job, rows: Rows, key: str) -> bool:

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 from telha_queue.job import JobRecord, JobSpec, JobState, Unique
+from telha_queue.workflows.children import RACE_LOST
 from telha_queue.workflows.control import wake_after
 from telha_queue.workflows.gather import Gather
 from telha_queue.workflows.replay import InvalidStep, Replay
@@ -28,7 +29,7 @@ class _First(Gather):
         children = [] if self._results else [*super()._undecided()]
         if not self._completed(children):
             return children
-        self._cancel("another child completed first")
+        self._cancel(RACE_LOST)
         return [min(self._completed(super()._undecided()))[1:]]  # another may have completed between two reads
 
     def _completed(self, children: Iterable[tuple[int, JobRecord | None]]) -> list[tuple[int, int, JobRecord]]:

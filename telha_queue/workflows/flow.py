@@ -176,6 +176,7 @@ class Flow(_BaseFlow):
         """Like `start`, for a job in the workflow's scope that runs when the workflow first ends, in any way.
 
         After that, a retry that resumes past this step ends with InvalidStep; retry from this step or an earlier one.
+        Repeating a name and spec returns the same job. The spec cannot have a key, an expiry or the policy "cancel".
         """
         return start(self._replay, "defer", name, spec)
 

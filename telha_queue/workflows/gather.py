@@ -10,7 +10,7 @@ from typing import Any, NoReturn
 from uuid import UUID
 
 from telha_queue.data import STEPS_FAMILY
-from telha_queue.errors import BacklogFull, IdempotencyConflict, InvalidTransition, JobNotFound
+from telha_queue.errors import BacklogFull, IdempotencyConflict, InvalidTransition
 from telha_queue.facade.batching import batches
 from telha_queue.job import MAX_DEPENDENCIES, JobRecord, JobSpec, JobState, shown_error
 from telha_queue.scope import Scope
@@ -23,14 +23,16 @@ from telha_queue.workflows.children import (
     cancel_children,
     child_key,
     child_of,
+    end_timer,
     new_generation,
     scope_of,
+    timer_key,
     was_cancelled,
 )
 from telha_queue.workflows.control import RECHECK_SECS, wake_after, watch
 from telha_queue.workflows.inputs import DIGEST_BYTES, child_digest, match_children, spec_digest, value_digest
 from telha_queue.workflows.replay import DETERMINISM_HINT, POLL_SECS, InvalidStep, Replay, StepMismatch
-from telha_queue.workflows.steps import Step
+from telha_queue.workflows.steps import Step, last_retry
 from telha_queue.workflows.waits import deadline_of
 
 _ROW_DIGESTS = 32
@@ -40,13 +42,13 @@ _UNKNOWN = bytes(DIGEST_BYTES)
 _MAX_ERROR_CHARACTERS = 1000
 
 
-def _checked_digest(name: str, spec: JobSpec, scope: Scope) -> bytes:
+def _checked_digest(label: str, spec: JobSpec, scope: Scope) -> bytes:
     if not isinstance(spec, JobSpec):
-        raise InvalidStep(f"each child of gather {name!r} must be a task's spec(...), not {type(spec).__name__}")
+        raise InvalidStep(f"each child of {label} must be a task's spec(...), not {type(spec).__name__}")
     if spec.idempotency_key is not None or spec.unique is not None:
-        raise InvalidStep(f"a child of gather {name!r} has an idempotency or unique key; remove it")
+        raise InvalidStep(f"a child of {label} has an idempotency or unique key; remove it")
     if (own := scope_of(spec, scope)) != scope:
-        raise InvalidStep(f"a child of gather {name!r} has scope {own}; children run in the workflow's scope")
+        raise InvalidStep(f"a child of {label} has scope {own}; children run in the workflow's scope")
     return spec_digest(spec)
 
 
@@ -68,9 +70,9 @@ class Gather:
 
     def run(self, name: str, specs: Sequence[JobSpec]) -> dict[int, Any]:
         """Return the outcomes by the index of their specs, in that order. See `Flow.gather`."""
-        replay = self._replay
+        replay, self._label = self._replay, f"{self.step_type} {name!r}"
         with replay.halting():
-            digests = [_checked_digest(name, spec, replay.job.scope) for spec in specs]
+            digests = [_checked_digest(self._label, spec, replay.job.scope) for spec in specs]
         self.step = replay.begin(self.step_type, name, value_digest(b"".join(sorted(digests))))
         replay.raise_stored(self.step)
         with replay.halting():
@@ -92,7 +94,7 @@ class Gather:
             )
         indexes = match_children(digests, [*map(self._stored_digests.get, range(step.enqueued))])
         if indexes is None:
-            raise StepMismatch(f"the children of gather {step.name!r} have changed and moved; {DETERMINISM_HINT}")
+            raise StepMismatch(f"the children of {self._label} have changed and moved; {DETERMINISM_HINT}")
         self._indexes = indexes
         self._specs, self._digests = [specs[each] for each in indexes], [digests[each] for each in indexes]
 
@@ -100,13 +102,13 @@ class Gather:
         rows, step = self._replay.rows, self.step
         if step.children != children:
             raise StepMismatch(
-                f"gather {step.name!r} has {children} children, but was stored with {step.children}; {DETERMINISM_HINT}"
+                f"{self._label} has {children} children, but was stored with {step.children}; {DETERMINISM_HINT}"
             )
         for key, row in islice(rows.scan(prefix := rows.results(step.number)), children):
             position = int.from_bytes(key.removeprefix(prefix)[:4])
             (self._dead if key == rows.failure(step.number, position) else self._results)[position] = row
         if self._dead and not self._is_partial:
-            raise StepMismatch(f"gather {step.name!r} has stored the failure of a child; restore partial=True")
+            raise StepMismatch(f"{self._label} has stored the failure of a child; restore partial=True")
         for key, row in rows.scan(rows.digests(step.number, step.generation)):
             digests = (row[start : start + DIGEST_BYTES] for start in range(0, len(row), DIGEST_BYTES))
             self._stored_digests.update(enumerate(digests, int.from_bytes(key[-4:])))
@@ -115,8 +117,7 @@ class Gather:
 
     def _advance(self) -> ChildFailed | None:
         """End the step if it has its outcomes, or return the failure if all children have ended. Otherwise suspend."""
-        trail = enumerate(self._parent.events, self._parent.events_dropped)
-        retry_event = max((index for index, event in trail if event.transition == "retried"), default=0)
+        retry_event = last_retry(self._parent)
         self._is_retried = retry_event > self.step.retry_event
         self._apply_deadline()
         self._collect()
@@ -149,6 +150,7 @@ class Gather:
         """Cancel the children if their time is up. An operator's retry gives them that time again."""
         now_us, secs = self._replay.queue.now_us(), self._timeout_secs
         if self._is_retried and self.step.until is not None:
+            self._end_timer()
             until = None if secs is None else deadline_of(self.step._replace(started_at=now_us), "timeout_secs", secs)
             self.step = self.step._replace(until=until)
         if self.step.until is not None and self.step.until <= now_us:
@@ -159,21 +161,16 @@ class Gather:
         cancel_children(self._replay.queue, self._parent.scope, self._parent.job_id, self.step, reason)
 
     def _suspend(self, delay_secs: float, jobs: list[JobSpec]) -> NoReturn:
-        """A *timer*, a wake job that is due at the deadline, cancels the children even if no slot is free."""
+        """A timer cancels the children at the deadline, even if no slot is free."""
         if (until := self.step.until) is not None:
             delay_secs = min(delay_secs, max(until - self._replay.queue.now_us(), 0) / 1_000_000)
-            jobs.append(wake_after(self._parent)._replace(not_before=until, idempotency_key=self._timer_key()))
+            key = timer_key(self._parent.job_id, self.step)
+            if self._replay.queue.get_by_idempotency_key(self._parent.scope, key) is None:  # the key may have expired
+                jobs.append(wake_after(self._parent)._replace(not_before=until, idempotency_key=key))
         self._replay.suspend(self.step, delay_secs, jobs)
 
-    def _timer_key(self) -> str:
-        return f"deadline {self.step.until} of {self._parent.job_id} lease {self.step.generation}"
-
     def _end_timer(self) -> None:
-        """Run it now, because a cancelled one would stay as a dead job."""
-        queue, scope = self._replay.queue, self._parent.scope
-        if self.step.until is not None and (timer := queue.get_by_idempotency_key(scope, self._timer_key())):
-            with suppress(InvalidTransition, JobNotFound):
-                queue.reschedule(scope, timer.job_id, delay_secs=0)
+        end_timer(self._replay.queue, self._parent.scope, self._parent.job_id, self.step)
 
     def _ended_in_time(self, child: JobRecord) -> bool:
         return self.step.until is None or (child.ended_at or 0) <= self.step.until
@@ -188,14 +185,16 @@ class Gather:
                     tx.put(STEPS_FAMILY, key, row)
 
     def _undecided(self) -> Iterable[tuple[int, JobRecord | None]]:
-        """Yield the children without an outcome, by position. None is one that it is too late to enqueue."""
+        """Yield the children without an outcome, by position. None is one that is purged, or too late to enqueue."""
         for position in range(self.step.children if self._is_late else self.step.enqueued):
             if position not in self._results and position not in self._dead:
                 yield position, self._child(position) if position < self.step.enqueued else None
 
     def _new_rows(self, children: Iterable[tuple[int, JobRecord | None]]) -> Iterator[tuple[bytes, bytes]]:
         for position, child in children:
-            if child is None or not self._ended_in_time(child):
+            if child is None and position < self.step.enqueued:
+                yield from self._record_failure(position, None, "purged", "its outcome is unknown")
+            elif child is None or not self._ended_in_time(child):
                 yield from self._record_failure(position, child, "deadline", DEADLINE_PASSED)
             elif child.state is JobState.COMPLETED:
                 if self._stored_digests.get(position, _UNKNOWN) not in (_UNKNOWN, child_digest(child)):
@@ -231,9 +230,9 @@ class Gather:
                 values[self._indexes[position]] = spec.decode_result(result) if isinstance(spec, TaskSpec) else result
             except ValueError as error:
                 if not result:
-                    raise InvalidStep(f"a child of gather {self.step.name!r} needs keeps_result: {spec.kind}") from None
+                    raise InvalidStep(f"a child of {self._label} needs keeps_result: {spec.kind}") from None
                 raise StepMismatch(
-                    f"the result of child {position} of gather {self.step.name!r} does not match the return "
+                    f"the result of child {position} of {self._label} does not match the return "
                     f"annotation of {spec.kind}: {explain(error)}"
                 ) from None
         values = self._replay.ordered(values) | {self._indexes[each]: self._failure(each) for each in self._dead}
@@ -258,14 +257,16 @@ class Gather:
             self._replay.put_open(tx, step)
             yield tx
 
-    def _child(self, position: int) -> JobRecord:
+    def _child(self, position: int) -> JobRecord | None:
         """Return a child. One that was purged before its result was stored runs again, but only on request."""
         child = child_of(self._replay.queue, self._parent, self.step, position)
         if child is not None:
             return child
         if not self._is_retried:
+            if self._is_partial or self.step_type == "first":
+                return None
             raise InvalidStep(
-                f"child {position} of gather {self.step.name!r} was purged before the workflow had its result; "
+                f"child {position} of {self._label} was purged before the workflow had its result; "
                 "retry the workflow to run that child again"
             )
         return self._start_children(self.step, [position])[0]
@@ -310,8 +311,8 @@ class Gather:
         with self._replay.writing() as tx:
             tx.put(STEPS_FAMILY, self._replay.rows.rewind, self.step.number.to_bytes(4))
         raise InvalidStep(
-            f"job {job_id} of another producer has the key of a child of gather {self.step.name!r}; "
-            "retry the workflow to run the gather again under new keys"
+            f"job {job_id} of another producer has the key of a child of {self._label}; "
+            "retry the workflow to run the step again under new keys"
         )
 
     def _keyed(self, position: int) -> JobSpec:

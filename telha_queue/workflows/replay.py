@@ -15,7 +15,7 @@ from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import BacklogFull, InvalidArgument, JobError, LeaseConflict, PayloadTooLarge
 from telha_queue.facade import arguments as check
 from telha_queue.facade.batching import batches
-from telha_queue.job import JobSpec
+from telha_queue.job import FINISHED_STATES, JobSpec
 from telha_queue.transaction import Transaction
 from telha_queue.worker import Job, Permanent, Released, Retry
 from telha_queue.worker.execution.outcome import DONE, Failed, Outcome, error_message, summarize
@@ -24,6 +24,7 @@ from telha_queue.worker.output_writer import OutputWriter
 from telha_queue.worker.retry_classification import classify_exception
 from telha_queue.worker.typed import explain
 from telha_queue.workflows.children import cancel_children
+from telha_queue.workflows.control import CLEAN_UP_HEADER, RECHECK_SECS, wake_after
 from telha_queue.workflows.failures import (
     MAX_ERROR_BYTES,
     MissingClass,
@@ -36,7 +37,7 @@ from telha_queue.workflows.inputs import Call, digests_with, value_digest
 from telha_queue.workflows.ordered_sets import SetOrderer
 from telha_queue.workflows.replay_check import ReplayCheck
 from telha_queue.workflows.rows import MAX_NAME_BYTES, Rows
-from telha_queue.workflows.steps import Step, decode_step, encode_step, read_restart, read_steps
+from telha_queue.workflows.steps import Step, decode_step, encode_step, last_retry, read_restart, read_steps
 from telha_queue.workflows.versions import Declarations, differs_in_0_2
 
 if TYPE_CHECKING:
@@ -112,6 +113,7 @@ class Replay:
         self.last_restart: Step | None = None
         self.has_restarted = False
         """Whether this run has ended with a restart, so that another must follow under the same lease."""
+        self._may_have_ended = job.record.lease_generation > 1 and not follows_restart
         if follows_restart or job.record.lease_generation > 1:
             if (rewind := self.rows.get(self.rows.rewind)) is not None:
                 self._discard_from(int.from_bytes(rewind))
@@ -132,15 +134,31 @@ class Replay:
             keys.append(key)
             if key == self.rows.open_step:
                 cancel_children(self.queue, self.job.scope, self.job.job_id, decode_step(row))
-        self._delete_rows(self.rows.of_children(1 if restart else number))
-        self._delete_rows(reversed(keys[2:]))
-        self._delete_rows(keys[:2])  # together, because release 0.2.0 would leave a request that matches no step
+        self.delete_rows(self.rows.of_children(1 if restart else number))
+        self.delete_rows(reversed(keys[2:]))
+        self.delete_rows(keys[:2])  # together, because release 0.2.0 would leave a request that matches no step
 
-    def _delete_rows(self, keys: Iterable[bytes]) -> None:
+    def delete_rows(self, keys: Iterable[bytes]) -> None:
+        """Delete any number of rows under the lease."""
         for batch in batches(keys):
             with self.writing() as tx:
                 for key in batch:
                     tx.delete(STEPS_FAMILY, key)
+
+    def _await_clean_up(self) -> None:
+        """After a retry, suspend until the jobs that were deferred before it have ended. They could undo new steps."""
+        workflow, self._may_have_ended = self.job.record, False
+        if not (workflow.events_dropped or last_retry(workflow)):
+            return
+        for key, job_key in self.rows.scan(self.rows.deferred, page_rows=2):
+            job = self.queue.get_by_idempotency_key(workflow.scope, job_key.decode())
+            if job is None or job.state in FINISHED_STATES:
+                self.delete_rows([key])
+            elif workflow.job_id in job.waits_for:
+                return  # it was deferred after this check, and the workflow has not ended since
+            else:
+                wake = wake_after(workflow, [job.job_id])._replace(headers={CLEAN_UP_HEADER: "1"})
+                self.suspend(None, RECHECK_SECS, [wake])
 
     # Matching calls to the stored steps
 
@@ -187,6 +205,8 @@ class Replay:
                 del self._displaced[name, digest]
             step = self._match(step_type, name, digest) if self._ahead else self._create(step_type, name, digest)
             if step.ended_at is None:
+                if self._may_have_ended:
+                    self._await_clean_up()
                 self._active, self.span = name, tracing.start_step_span(step_type, name, step.number)
                 self._restore_progress()
                 self.job._flush_progress()  # the step may run for long
@@ -230,9 +250,10 @@ class Replay:
 
     def _reject_reordering(self, name: str, digest: str) -> None:
         if (number := self._displaced.get((name, digest))) is not None:
+            hint = "read job.attempt only inside the step, " if self.has_read_attempt else ""
             raise StepMismatch(
                 f"the calls of step {name!r} are in another order than before, so the value of step {number} would go "
-                f"to another input; sort the items of the loop, and {DETERMINISM_HINT}"
+                f"to another input; {hint}sort the items of the loop, and {DETERMINISM_HINT}"
             )
 
     def _differs_by_attempt(self, name: str, call: Call | None) -> bool:
@@ -424,7 +445,7 @@ class Replay:
             row = encode_step(step := step._replace(progress=None, lease=0, input=""))
         return step, row
 
-    def suspend(self, step: Step, delay_secs: float, control_jobs: Sequence[JobSpec] = ()) -> NoReturn:
+    def suspend(self, step: Step | None, delay_secs: float, control_jobs: Sequence[JobSpec] = ()) -> NoReturn:
         """Release the job for at most `delay_secs`, and in the same write enqueue the jobs that can wake it earlier."""
         expires_at = self.job.record.expires_at
         if expires_at is not None:  # a release beyond the expiry would end the job at once
@@ -432,7 +453,8 @@ class Replay:
             delay_secs = min(delay_secs, remaining_secs) if remaining_secs > 0 else delay_secs
         try:
             with self.job.releasing(delay_secs=min(delay_secs, MAX_SECS)) as tx:
-                self.put_open(tx, step)
+                if step is not None:
+                    self.put_open(tx, step)
                 if control_jobs:
                     tx.enqueue_many(self.job.scope, control_jobs)
         except BacklogFull:

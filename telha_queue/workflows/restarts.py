@@ -9,6 +9,7 @@ from telha_queue.job import JobSpec
 from telha_queue.worker.typed import TypedCodec
 from telha_queue.workflows.inputs import spec_digest
 from telha_queue.workflows.replay import InvalidStep, Replay, StepMismatch, Suspended
+from telha_queue.workflows.signal_keys import expired_receipts
 
 
 def restart(replay: Replay, spec: JobSpec) -> NoReturn:
@@ -19,10 +20,12 @@ def restart(replay: Replay, spec: JobSpec) -> NoReturn:
             raise InvalidStep(f"restart needs a spec(...) of {replay.job.kind}, not {given}; see also flow.start")
         step = replay.begin("restart", "restart", spec_digest(spec).hex())
         try:
-            decode_arguments(replay.job._task, spec.payload)
+            decode_arguments(replay.job._task, payload := bytes(memoryview(spec.payload)))
         except (ValueError, TypeError) as error:
             raise InvalidStep(f"the arguments of restart do not fit {spec.kind}: {error}") from None
-        replay.end(step._replace(number=1, value=bytes(spec.payload), excludes_0_2=True))
+        if replay.queue.config.idempotency_secs:
+            replay.delete_rows(expired_receipts(replay.rows, replay.queue.now_us()))
+        replay.end(step._replace(number=1, value=payload, excludes_0_2=True))
         replay.has_restarted = True
         raise Suspended
 

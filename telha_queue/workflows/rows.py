@@ -29,6 +29,9 @@ class Rows:
         """Holds the step that is waiting or has failed."""
         self.mailbox = self._job + b"m"
         """The prefix of all signals that no wait has consumed."""
+        self.receipts = self._job + b"k"
+        self.deferred = self._job + b"c"
+        """The prefix of the rows that hold the idempotency keys of deferred jobs. They outlive the steps."""
 
     def step(self, number: int) -> bytes:
         """Return the key of a stored step. The first has number 1."""
@@ -65,7 +68,7 @@ class Rows:
 
     def receipt(self, idempotency_key: str) -> bytes:
         """Return the key of the row that records the delivery of a signal."""
-        return self._job + b"k" + sha256(idempotency_key.encode()).digest()[:16]
+        return self.receipts + sha256(idempotency_key.encode()).digest()[:16]
 
     def get(self, key: bytes) -> bytes | None:
         """Return the value of a row, or None."""

@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+import os
 import struct
+from collections.abc import Iterator
 from hashlib import sha256
+from itertools import chain, islice
 from uuid import UUID
 
 from telha_queue.config import MAX_IDEMPOTENCY_KEY_BYTES, SIGNAL_KIND, QueueConfig
@@ -15,6 +18,9 @@ from telha_queue.workflows.rows import Rows
 
 _RECEIPT = struct.Struct(">16s8sQ")
 """The id and digest of the signal's job, and when its key expires, or 0."""
+_SAMPLE_ROWS = 32
+_DELIVERY_MARGIN_US = 600_000_000
+"""A repeated signal may be sent before its key expires, and delivered afterwards."""
 
 
 def signal_key(job_id: UUID, key: str) -> str:
@@ -43,6 +49,14 @@ def encode_receipt(signal: JobRecord, config: QueueConfig) -> bytes:
     """Return the value of a signal's receipt."""
     lifetime_us = round(config.idempotency_secs * 1_000_000)
     return _RECEIPT.pack(signal.job_id.bytes, child_digest(signal), lifetime_us and signal.created_at + lifetime_us)
+
+
+def expired_receipts(rows: Rows, now_us: int) -> Iterator[bytes]:
+    """Yield the keys of the expired receipts in a random sample."""
+    scans = (rows.scan(rows.receipts, _SAMPLE_ROWS, after) for after in (rows.receipts + os.urandom(4), None))
+    for key, row in dict(islice(chain.from_iterable(scans), _SAMPLE_ROWS)).items():
+        if len(row) >= _RECEIPT.size and 0 < _RECEIPT.unpack_from(row)[2] <= now_us - _DELIVERY_MARGIN_US:
+            yield key
 
 
 def has_receipt(rows: Rows, key: str, signal: JobRecord | JobSpec, sent_at_us: int) -> bool:

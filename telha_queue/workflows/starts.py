@@ -7,16 +7,17 @@ them, the job is found by its key. The step's `enqueued` stays 0, so that no rel
 from __future__ import annotations
 
 import json
-from contextlib import suppress
+from collections.abc import Iterable
 from uuid import UUID
 
+from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import BacklogFull, IdempotencyConflict, JobNotFound, UniqueConflict
-from telha_queue.job import JobRecord, JobSpec
+from telha_queue.job import JobRecord, JobSpec, JobState, Unique
 from telha_queue.scope import Scope
-from telha_queue.workflows.children import child_key, new_generation, scope_of
-from telha_queue.workflows.inputs import spec_digest
+from telha_queue.workflows.children import child_key, new_generation, parent_id, scope_of
+from telha_queue.workflows.inputs import spec_digest, value_digest
 from telha_queue.workflows.replay import POLL_SECS, InvalidStep, Replay
-from telha_queue.workflows.steps import Step
+from telha_queue.workflows.steps import Step, last_retry
 
 
 def start(replay: Replay, step_type: str, name: str, spec: JobSpec) -> UUID:
@@ -27,12 +28,14 @@ def start(replay: Replay, step_type: str, name: str, spec: JobSpec) -> UUID:
             raise InvalidStep(f"{step_type} {name!r} needs a task's spec(...), not {type(spec).__name__}")
         scope, spec = scope_of(spec, workflow.scope), JobSpec._make(spec)
         if step_type == "defer":
-            if scope != workflow.scope:
-                raise InvalidStep(f"the job of defer {name!r} has scope {scope}; it must run in the workflow's scope")
-            spec = spec._replace(depends_on=[*(spec.depends_on or ()), workflow.job_id], dependency_policy="proceed")
+            spec = _deferred(workflow, name, scope, spec)
     step = replay.begin(step_type, name, spec_digest(spec).hex())._replace(excludes_0_2=True)
     replay.raise_stored(step)
     with replay.halting():
+        if step_type == "defer":
+            if step.value or step.generation:
+                _reject_retry(workflow, step)
+            step = step._replace(retry_event=last_retry(workflow))
         try:
             job_id = UUID(json.loads(step.value)) if step.value else _enqueue(replay, step, scope, spec).job_id
         except BacklogFull:
@@ -40,8 +43,6 @@ def start(replay: Replay, step_type: str, name: str, spec: JobSpec) -> UUID:
         except (IdempotencyConflict, UniqueConflict, JobNotFound) as error:
             failure = error
         else:
-            if step_type == "defer":
-                _require_waiting(replay, step, job_id)
             if step.ended_at is None:
                 replay.end(step._replace(value=json.dumps(str(job_id)).encode()))
             return job_id
@@ -60,22 +61,40 @@ def _enqueue(replay: Replay, step: Step, scope: Scope, spec: JobSpec) -> JobReco
                 f"the job of {step.type} {step.name!r} was purged before the workflow had its id; "
                 f"to enqueue another, retry from step {step.number}"
             )
+        spec = spec._replace(unique=Unique(spec.unique.key, spec.unique.until))  # do not change the holder again
+    row = None
+    if step.type == "defer":
+        row = replay.rows.deferred + bytes.fromhex(value_digest([step.name, step.input, spec._asdict()]))
+        job = replay.queue.get_by_idempotency_key(scope, same.decode()) if (same := replay.rows.get(row)) else None
+        if job is not None and job.state is JobState.PENDING:
+            return job
     with replay.writing() as tx:
         replay.put_open(tx, step)
+        if row is not None:
+            tx.put(STEPS_FAMILY, row, key.encode())
         tx.enqueue_many(scope, [spec._replace(idempotency_key=key)])
     return tx.jobs[-1]
 
 
-def _require_waiting(replay: Replay, step: Step, job_id: UUID) -> None:
+def _deferred(workflow: JobRecord, name: str, scope: Scope, spec: JobSpec) -> JobSpec:
+    """Make a job wait for the workflow. Rejects the options with which it might never run."""
+    if scope != workflow.scope:
+        raise InvalidStep(f"the job of defer {name!r} has scope {scope}; it must run in the workflow's scope")
+    for option in "idempotency_key", "unique", "expires_at", "expires_secs":
+        if getattr(spec, option) is not None:
+            raise InvalidStep(f"the job of defer {name!r} sets {option}, so it might never run; set that to None")
+    if not isinstance(others := spec.depends_on or (), Iterable):
+        raise InvalidStep(f"depends_on of defer {name!r} must be a list, not {type(others).__name__}")
+    if others and spec.dependency_policy == "cancel":
+        raise InvalidStep(f'the job of defer {name!r} runs even if a dependency dies; use dependency_policy "proceed"')
+    return spec._replace(depends_on=[*others, workflow.job_id], dependency_policy="proceed")
+
+
+def _reject_retry(workflow: JobRecord, step: Step) -> None:
     """A workflow must not go on once its clean-up may have run."""
-    workflow = replay.job.record
-    may_have_ended = workflow.events_dropped or any(event.transition == "retried" for event in workflow.events)
-    if step.ended_at is not None and not may_have_ended:
-        return
-    with suppress(JobNotFound):
-        if workflow.job_id in replay.queue.get(workflow.scope, job_id).waits_for:
-            return
-    raise InvalidStep(
-        f"job {job_id} of defer {step.name!r} is not waiting for the workflow, and may have run; "
-        f"to defer another, retry from step {step.number} or earlier"
-    )
+    if last_retry(workflow) > step.retry_event:
+        child = f" on child {workflow.job_id}, then retry its parent if that is dead" if parent_id(workflow) else ""
+        raise InvalidStep(
+            f"the job of defer {step.name!r} may have run when the workflow ended; "
+            f"to defer another, retry from step {step.number} or earlier{child}"
+        )

@@ -49,7 +49,7 @@ class Step(NamedTuple):
     generation: int = 0
     """A random number in the keys of a gather's children, which no other producer or earlier run has used."""
     retry_event: int = 0
-    """The position in the job's trail of the latest operator's retry that a gather has applied to its children."""
+    """The position in the job's trail of the latest operator's retry that a gather has applied, or a defer follows."""
     error: str | None = None
     """The message of the exception that the step raised."""
     exception: dict[str, Any] | None = None
@@ -115,6 +115,12 @@ def _is_valid(step: Step) -> bool:
         and all(type(each) is str for each in texts)
         and isinstance(step.exception, dict | None)
     )
+
+
+def last_retry(workflow: JobRecord) -> int:
+    """Return the current value for `Step.retry_event`, or 0 if the trail shows no retry."""
+    trail = enumerate(workflow.events, workflow.events_dropped)
+    return max((index for index, event in trail if event.transition == "retried"), default=0)
 
 
 def read_open_step(rows: Rows) -> Step | None:

@@ -2,7 +2,7 @@
 
 import pytest
 
-from telha_queue import AsyncFlow, Flow, JobSpec, JobState, Unique
+from telha_queue import AsyncFlow, Flow, JobSpec, JobState
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import InvalidArgument, JobFailed
 from telha_queue.worker import Permanent
@@ -18,7 +18,7 @@ def invert(number: int) -> float:
     return 1 / number
 
 
-def check_every_call(app, monkeypatch):
+def check_every_call(app, monkeypatch, late_secs=0.05):
     monkeypatch.setattr(retention, "JOBS_PER_SWEEP", 1)
     monkeypatch.setattr(retention, "KEPT_JOBS", 0)
     monkeypatch.setitem(retention.GRACE_SECS, "telha.signal", 0)
@@ -26,11 +26,11 @@ def check_every_call(app, monkeypatch):
 
     @app.workflow(output=float)
     async def loop(flow: AsyncFlow, ids: list[str]) -> list[str]:
-        ids.append(str(await flow.defer("end", child.options(unique=Unique("end")).spec(1))))
+        ids.append(str(await flow.defer("end", child.spec(1))))
         if not (number := await flow.wait("next", int)):
             return [*ids, str(await flow.start("last", child.spec(1)))]
         _, value = await flow.gather("all", [child.spec(0), child.spec(number)], partial=True, timeout_secs=600)
-        await flow.gather("late", [JobSpec("idle")], partial=True, timeout_secs=0.05)
+        await flow.gather("late", [JobSpec("idle")], partial=True, timeout_secs=late_secs)
         flow.job.emit(value + (await flow.first("any", [JobSpec("idle"), child.spec(number)]))[1])
         return await flow.restart(loop.spec(ids))
 
@@ -52,7 +52,7 @@ def test_every_call_at_every_location(live_app, monkeypatch):
 
 @pytest.mark.parametrize("is_interrupted", [False, True])
 def test_restart_leaves_only_its_arguments(app, monkeypatch, is_interrupted):
-    child, delete, errors = app.task()(invert), replay.Replay._delete_rows, [None, OSError()] * 2 * is_interrupted
+    child, delete, errors = app.task()(invert), replay.Replay.delete_rows, [None, OSError()] * 2 * is_interrupted
 
     def flaky_delete(*args):
         if errors and (error := errors.pop()):
@@ -66,7 +66,7 @@ def test_restart_leaves_only_its_arguments(app, monkeypatch, is_interrupted):
             flow.restart(loop.spec([*values, value]))
         return values
 
-    monkeypatch.setattr(replay.Replay, "_delete_rows", flaky_delete)
+    monkeypatch.setattr(replay.Replay, "delete_rows", flaky_delete)
     with app.testing():
         assert loop.enqueue([]).result(3600) == [1, 0.5, 0.25]
         assert len(app.queue.data(STEPS_FAMILY).scan()) == 1
@@ -90,6 +90,23 @@ def test_retry_keeps_the_restart(app):
             tx.put(STEPS_FAMILY, Rows(queue, app.scope, run.job_id).rewind, (1).to_bytes(4))
         queue.run_due()
     assert calls == [0, 1, 1]
+
+
+def test_parameter_can_become_required_after_a_restart(app):
+    @app.workflow()
+    def loop(flow, size=0):
+        return flow.wait("go") if size else flow.restart(loop.spec(1))
+
+    with app.testing() as queue:
+        run = loop.enqueue()
+        queue.run_due()
+
+        @app.workflow()
+        def loop(flow, size):
+            return flow.wait("go") and size
+
+        run.signal("go")
+        assert run.result(0) == 1
 
 
 def test_restart_must_be_awaited(app):

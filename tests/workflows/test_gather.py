@@ -222,7 +222,42 @@ def test_first_takes_the_earliest_completion(queue, clock, calls, echo):
     for kind in "ba":
         finish(queue, kind)
         clock.advance(1)
-    assert (run.result(), states(queue, "c")) == ([2, "b"], ["cancelled"])
+    run_due(queue, CONTROL_TASKS)
+    assert (states(queue, "c"), run.result()) == (["cancelled"], [2, "b"])
+
+
+@pytest.mark.parametrize(("method", "options", "head"), [("first", {}, 1), ("gather", {"partial": True}, "purged")])
+def test_purged_child_counts_as_failed(queue, method, options, head):
+    run = Run(queue, lambda flow: reasons(getattr(flow, method)("all", by_hand(*"ab"), **options)))
+    run.run()
+    [job] = queue.list(ACME, kinds="a")
+    queue.purge(ACME, [queue.cancel(ACME, job.job_id).job_id])
+    finish(queue, "b")
+    assert run.result() == [head, "b"]
+
+
+@pytest.mark.parametrize("ending", ["cancel", "purge", "retry", "removed"])
+def test_no_timer_outlives_its_step(make_queue, clock, ending):
+    queue = make_queue(idempotency_secs=60)
+    run = Run(queue, lambda flow: flow.gather("all", by_hand("a"), timeout_secs=1e6))
+    for _ in range(2):
+        run.run()
+        clock.advance(86_400)
+    if ending == "removed":
+        run.function = lambda flow: flow.removed("all") or flow.step("next", int)
+    else:
+        queue.cancel(ACME, run.job_id)
+    if ending == "purge":
+        queue.purge(ACME, [run.job_id])
+    elif ending == "retry":
+        run.retry()
+        finish(queue, "a")
+    run_due(queue, [workflow_task(run.function), *CONTROL_TASKS])
+    assert queue.counts(ACME)[JobState.PENDING] == 0
+
+
+def test_errors_of_first_name_it(queue):
+    assert "child of first 'any'" in Run(queue, lambda flow: flow.first("any", [1])).run().last_error
 
 
 @pytest.mark.parametrize(("count", "secs"), [(0, 1), (33, 1), (1, "1"), (1, float("nan"))])

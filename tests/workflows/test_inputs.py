@@ -37,6 +37,14 @@ def test_reordered_calls_run_nothing(queue, clock, order):
     assert calls == ["a", "b", "c"]
 
 
+def test_reordering_names_the_attempt_if_it_was_read(queue, clock):
+    calls = Calls(b=[OSError()])
+    run = Run(queue, lambda flow: bills(calls, "ab" if flow.job.attempt == 1 else "ba")(flow))
+    run.run()
+    clock.advance(10)
+    assert "read job.attempt only inside the step" in run.run().last_error
+
+
 def test_input_that_only_differs_is_a_warning(queue, clock, caplog):
     def flow_function(flow):
         for _ in range(3):

@@ -9,6 +9,7 @@ from telha_queue.errors import IdempotencyConflict
 from telha_queue.worker import task
 from telha_queue.workflows import retention
 from telha_queue.workflows.control import deliver, wake
+from telha_queue.workflows.rows import Rows
 from tests.workflows.harness import ACME, Run
 
 
@@ -69,6 +70,25 @@ def test_key_still_expires(make_queue, clock):
         run.signal("go", value, idempotency_key="key")
         sweep(run, clock)
     assert run.result() == [1, 2]
+
+
+def test_restart_deletes_expired_receipts(make_queue, clock):
+    run = Run(make_queue(idempotency_secs=60), lambda flow: flow.wait("go") and flow.restart(JobSpec("flow", b"{}")))
+    for key in "ab":
+        clock.advance(660)
+        last = run.signal("go", idempotency_key=key)
+        run.run()
+    rows = Rows(run.queue, ACME, run.job_id)
+    assert [key for key, _ in rows.scan(rows.receipts)] == [rows.receipt(last.idempotency_key)]
+
+
+def test_sweep_keeps_up_with_other_urgent_jobs(queue, clock):
+    run = Run(queue, id, task("urgent")(id))
+    for _ in range(3):
+        queue.enqueue_many(ACME, [*(JobSpec("urgent", priority=0) for _ in range(9)), wake.spec(str(run.job_id))])
+        run.run()
+        clock.advance(1)
+    assert queue.counts(ACME, WAKE_KIND)[JobState.COMPLETED] == 1
 
 
 def test_key_of_a_signal_that_release_0_2_delivered_is_kept(queue, clock):

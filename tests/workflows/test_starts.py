@@ -1,5 +1,7 @@
 """Independent jobs: `flow.start` and `flow.defer`."""
 
+from uuid import uuid4
+
 import pytest
 
 from telha_queue import JobSpec, JobState, Scope, Unique
@@ -9,9 +11,9 @@ from telha_queue.worker import task
 from telha_queue.workflows import CONTROL_TASKS, TaskSpec, retry_from
 from telha_queue.workflows.replay import Replay
 from telha_queue.workflows.status import read_status
-from tests.workflows.harness import ACME, Run
+from tests.workflows.harness import ACME, Calls, Run
 
-MAIL = JobSpec("mail")
+MAIL, AGAIN = JobSpec("mail"), JobSpec("flow", b"{}")
 
 
 @pytest.mark.parametrize(
@@ -73,13 +75,91 @@ def test_deferred_job_runs_once_after_any_ending(make_queue, clock, ending):
     assert seen == [JobState.COMPLETED if ending == "completion" else JobState.DEAD]
 
 
-def test_retry_cannot_pass_a_defer_even_before_its_job_has_run(queue):
-    run = Run(queue, lambda flow: flow.defer("clean", JobSpec("clean")) and flow.wait("go"))
+def test_recovery_leaves_the_holder_of_a_unique_key_alone(queue, clock, monkeypatch):
+    unique = Unique("key", on_conflict="coalesce")
+    queue.enqueue(ACME, "mail", unique=unique)
+    run = Run(queue, lambda flow: str(flow.start("mail", MAIL._replace(unique=unique))))
+    with monkeypatch.context() as between_the_writes:
+        between_the_writes.delattr(Replay, "end")
+        run.run()
+    holder = queue.enqueue(ACME, "mail", b"newer", unique=unique).job_id
+    clock.advance(60)
+    assert (run.result(), queue.get(ACME, holder).payload) == (str(holder), b"newer")
+
+
+@pytest.mark.parametrize(
+    "options",
+    [
+        {"idempotency_key": "own"},
+        {"unique": Unique("own")},
+        {"expires_secs": 60},
+        {"expires_at": 2**52},
+        {"depends_on": uuid4()},
+        {"dependency_policy": "cancel", "depends_on": [uuid4()]},
+    ],
+)
+def test_invalid_defer(queue, options):
+    error = Run(queue, lambda flow: flow.defer("mail", MAIL._replace(**options))).run().last_error
+    assert ("InvalidStep" in error, next(iter(options)) in error) == (True, True)
+
+
+def test_restart_needs_bytes(queue):
+    assert "InvalidStep" in Run(queue, lambda flow: flow.restart(JobSpec("flow", "{}"))).run().last_error
+
+
+def test_loop_defers_each_spec_once_per_workflow(queue):
+    def loop(flow):
+        for group in "ab":
+            flow.defer("mail", MAIL._replace(group=group))
+        flow.wait("go")
+        flow.restart(AGAIN)
+
+    for run in Run(queue, loop), Run(queue, loop):
+        run.signal("go")
+        run.run()
+    assert sorted(job.group for job in queue.list(ACME, kinds="mail")) == [*"aabb"]
+
+
+@pytest.mark.parametrize("is_cancelled", [False, True])
+def test_retry_cannot_pass_a_defer_even_if_its_job_has_not_run(queue, is_cancelled):
+    key = f"child 0 of {uuid4()} step 1 lease 1"
+    run = Run(queue, lambda flow: flow.defer("mail", MAIL) and flow.wait("go"), idempotency_key=key)
     run.run()
+    if is_cancelled:
+        queue.operate_many("cancel", queue.list(ACME, kinds="mail"))
     queue.cancel(ACME, run.job_id)
     run.retry()
-    assert "retry from step 1" in run.run().last_error
-    retry_from(queue, ACME, run.job_id, "clean")
+    assert f"retry from step 1 or earlier on child {run.job_id}, then retry its parent" in run.run().last_error
+
+
+@pytest.mark.parametrize("restarts", [0, 1])
+def test_retry_waits_for_the_earlier_clean_up(queue, restarts):
+    def flow_function(flow):
+        flow.step("reserve", calls, "reserve")
+        flow.defer("mail", MAIL)
+        if flow.wait("again"):
+            flow.restart(AGAIN)
+
+    run, calls = Run(queue, flow_function), Calls()
+    if restarts:
+        run.signal("again")
     run.run()
+    queue.cancel(ACME, run.job_id)
+    retry_from(queue, ACME, run.job_id, "reserve")
+    run.run()
+    run.tasks = [task("mail")(lambda job: calls("release"))]
+    run.run()
+    run.signal("again", False)
+    assert (run.result(), calls[restarts:]) == (None, ["reserve", "release"] * 2)
+
+
+@pytest.mark.matrix(keep=["memory"])
+def test_truncated_trail_is_not_an_ending(queue):
+    run = Run(queue, lambda flow: flow.defer("mail", MAIL) and flow.wait("go"))
+    run.run()
+    [job] = queue.list(ACME, kinds="mail")
+    queue.purge(ACME, [queue.cancel(ACME, job.job_id).job_id])
+    while not queue.reschedule(ACME, run.job_id, delay_secs=0).events_dropped:
+        pass
     run.signal("go")
-    assert (run.result(), len(queue.list(ACME, kinds="clean"))) == (True, 2)
+    assert run.result()
