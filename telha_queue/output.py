@@ -35,7 +35,7 @@ _JSON_CHECK = json.JSONDecoder(parse_int=len, parse_constant=int)  # accepts int
 _INVALID_ITEM_BYTES = 200
 _MIN_PAUSE_SECS, _MAX_PAUSE_SECS = 0.04, 0.25
 _PAUSE_SHARE = 0.05
-"""Of the time since the last event."""
+"""A pause is this fraction of the time since the last event."""
 
 
 class Item(NamedTuple):
@@ -78,9 +78,9 @@ class OutputReader:
     ) -> None:
         check.uuid_bytes(job_id)
         self.position = self._last_item = self._delivered = check.integer("after", after, 0, MAX_POSITION)
-        """That of the last event that has been read."""
+        """The position of the last event that has been read."""
         self.state = JobState.PENDING
-        """That of the job, when a read last found nothing."""
+        """The job's state when a read last found nothing."""
         self._queue: Any = queue
         self._scope, self.job_id, self._decode = scope, job_id, decode
         self._keys = OutputKeys(scope, job_id)
@@ -120,6 +120,7 @@ class OutputReader:
             self._page_rows = fitting + 1 if fitting < len(rows) else min(2 * self._page_rows, PAGE_ROWS)
             self._unread = self._events(rows[:fitting])
             events = [*islice(self._unread, _PAGE_EVENTS)]
+            # A reader that keeps up finds one or two rows, and another scan at once would find none.
             self.is_behind = not events or len(rows) > min(fitting, 2) or self.state in FINISHED_STATES
         self.is_behind |= len(events) == _PAGE_EVENTS
         if events:

@@ -87,10 +87,11 @@ class _Text:
             while endings and endings[-1][0] > event.to:
                 endings.pop()
             place = repr(endings[-1][1]) if endings else f"position {event.to}"
-            text = f"{self.line_end}[reset: discard the output {f'after {place}' if event.to else 'above'}]\n"
+            text = f"{self.line_end}[reset: discard the output {f'after {place}' if event.to else 'so far'}]\n"
         else:
             if event.value.startswith(b'"'):
-                text = re.sub(r"[^\n\t\xa0\u2009\u202f\u3000]+", lambda match: printable(match[0]), json.loads(event.value))
+                string = json.loads(event.value).replace("\r\n", "\n")
+                text = re.sub(r"[^\n\t\xa0\u2009\u202f\u3000]+", lambda match: printable(match[0]), string)
             else:
                 text = f"{self.line_end}{_ascii(event.value)}\n"
             endings.append((event.position, ((endings[-1][1] if endings else "") + text)[-_QUOTED_CHARS:]))

@@ -160,7 +160,7 @@ class OutputWriter:
             tx.put(STEPS_FAMILY, self._keys.final, _FINAL.pack(position, is_checkpoint))
 
     def _on_checkpoint(self, tx: Transaction) -> None:
-        """The code between a workflow's steps runs again whatever its checkpoint."""
+        """Make the output final, except between a workflow's steps, where the code runs again in any case."""
         if self.pid == os.getpid() and (self._job._workflow is None or self._job._workflow.is_in_step):
             self.finalize(tx, self.mark(), is_checkpoint=True)
 
@@ -221,7 +221,7 @@ class OutputWriter:
         return takewhile(lambda row: row[0] < self._keys.row(before), rows)
 
     def _oldest_rows(self, position: int) -> Iterator[_Row]:
-        """Resets stay, because a reader that resumes may still hold their items."""
+        """Yield the rows to trim. Resets stay, because a reader that resumes may still hold their items."""
         excess_bytes = self._stored_bytes - MAX_OUTPUT_BYTES * 15 // 16
         for row in self._rows_between(0, position):
             if size_bytes := _size_bytes(row):

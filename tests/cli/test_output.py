@@ -19,14 +19,14 @@ def test_text_and_json(telha, open_queue):
         job = queue.enqueue(ACME, "answer")
         store_output(queue, job, 3, b'"It"', b'" is"', b'" 41"')
         store_output(queue, job, 4, reset_to=2)
-        store_output(queue, job, 7, rb'" 42\n\u001b[2J\r\ud800"', '{"a":\r"\x9b"}'.encode(), b"\x1b[")
+        store_output(queue, job, 7, rb'" 42\r\n\u001b[2J\r\ud800"', '{"a":\r"\x9b"}'.encode(), b"\x1b[")
         queue.cancel(ACME, job.job_id)
     rest = ' 42\n\\x1b[2J\\r\\ud800\n{"a":"\\u009b"}\n[invalid item: \\x1b[]\n'
     result = telha("jobs", "output", job.job_id)
     assert (result.exit_code, result.stdout) == (0, f"It is{rest}")
     assert [*map(json.loads, telha("jobs", "output", job.job_id, "--after", 3, "--json").stdout.splitlines())][:3] == [
         {"event": "reset", "position": 4, "to": 2},
-        {"event": "item", "position": 5, "value": " 42\n\x1b[2J\r\ud800"},
+        {"event": "item", "position": 5, "value": " 42\r\n\x1b[2J\r\ud800"},
         {"event": "item", "position": 6, "value": {"a": "\x9b"}},
     ]
     result = telha("jobs", "output", job.job_id, "--follow")
@@ -62,5 +62,5 @@ def test_follow_ends_with_the_job_an_interrupt_or_the_pipe(queue, telha, telha_p
     store_output(queue, job, 3, b'"two"')
     queue.complete(queue.lease_next(ACME, worker_id="w"))
     assert [(each.wait(TIMEOUT_SECS), each.stderr.read()) for each in followers] == [(0, ""), (130, ""), (141, "")]
-    assert whole.stdout.read() == "\n[reset: discard the output above]\ntwo\n"
+    assert whole.stdout.read() == "\n[reset: discard the output so far]\ntwo\n"
     assert telha("jobs", "output", job.job_id).stdout == "two\n"

@@ -143,7 +143,8 @@ def test_with_uvicorn_and_worker(example, processes):
 
 @pytest.mark.matrix
 def test_answer_is_exact_after_killing_the_worker_and_the_web_server(processes, browser, monkeypatch):
-    monkeypatch.setenv("TELHA_JOBS_REAPER_INTERVAL_SECS", "0.2")
+    monkeypatch.setenv("TELHA_JOBS_REAPER_INTERVAL_SECS", "1")
+    monkeypatch.setenv("TELHA_JOBS_BACKOFF_BASE_SECS", "1")
     base_url, start_web, start_worker = processes
     web, worker = start_web(), start_worker()
     with browser.new_page() as page:

@@ -50,6 +50,7 @@ function show(section) {
     .map((item, i, all) => (item.isText || !i || all[i - 1].text.endsWith("\n") ? item.text : `\n${item.text}`))
     .join("")
     .slice(-MAX_CHARS)
+    .replaceAll("\r\n", "\n")
     .replace(INVISIBLE, (char) => `\\u{${char.codePointAt(0).toString(16)}}`);
   const pre = section.querySelector("pre");
   const node = pre.firstChild ?? pre.appendChild(new Text());
