@@ -176,7 +176,8 @@ class Flow(_BaseFlow):
         """Like `start`, for a job in the workflow's scope that runs when the workflow first ends, in any way.
 
         After that, a retry that resumes past this step ends with InvalidStep; retry from this step or an earlier one.
-        Repeating a name and spec returns the same job. The spec cannot have a key, an expiry or the policy "cancel".
+        A restart discards the step, and so that check, but keeps the job for a later round that makes the same call.
+        The spec cannot have a key, an expiry or the policy "cancel".
         """
         return start(self._replay, "defer", name, spec)
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import logging
 import threading
+from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager, contextmanager, suppress
 from copy import copy
@@ -104,7 +105,9 @@ class Replay:
         """The names and inputs of the calls that received those steps."""
         self._first_attempt = job.record.attempts + 1
         self.has_read_attempt = False
-        """Whether the code between the steps has."""
+        """Whether the code between the steps has read `job.attempt`."""
+        self.defer_counts: Counter[tuple[str, str]] = Counter()
+        """How often this run has called `defer`, by name and input."""
         self._has_ordered_sets = self._has_stored = self._has_warned = False
         self._progress: tuple[float, str | None] | None = None
         self._is_progress_due = False

@@ -14,7 +14,7 @@ from telha_queue.workflows.rows import Rows
 from telha_queue.workflows.signal_keys import encode_receipt, key_of, recipient
 
 KEPT_JOBS = 100
-"""Of each kind in a scope, outside the archive."""
+"""How many of each kind stay in a scope, outside the archive."""
 GRACE_SECS = {SIGNAL_KIND: 600, WAKE_KIND: 0}
 """A sender may read or wait for its signal's job."""
 JOBS_PER_SWEEP = 16
@@ -30,8 +30,9 @@ def sweep(job: Job) -> None:
     if crc32(job.job_id.bytes) % JOBS_PER_SWEEP:
         return
     with suppress(JobError):  # the job's own work is done, and a later one tries again
-        excess = {kind: job.queue.counts(job.scope, Exact(kind))[JobState.COMPLETED] - KEPT_JOBS for kind in GRACE_SECS}
-        for archived, quota in (False, excess), (True, dict.fromkeys(GRACE_SECS, _PAGE_JOBS)):
+        kinds = [WAKE_KIND] if job.queue.config.purge_after_secs else [*GRACE_SECS]  # a restore may need the signals
+        excess = {kind: job.queue.counts(job.scope, Exact(kind))[JobState.COMPLETED] - KEPT_JOBS for kind in kinds}
+        for archived, quota in (False, excess), (True, dict.fromkeys(kinds, _PAGE_JOBS)):
             for _ in range(_MAX_PAGES if job.queue.config.archive_after_secs or not archived else 0):
                 if max(quota.values()) <= 0 or not _purge_page(job, quota, archived=archived):
                     break

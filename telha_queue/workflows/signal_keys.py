@@ -32,7 +32,7 @@ def signal_key(job_id: UUID, key: str) -> str:
 
 
 def key_of(signal: JobRecord, workflow: UUID) -> str | None:
-    """Return a signal's key in that form. Release 0.2.0 stores the sender's key as it is."""
+    """Return a signal's key as `signal_key` does. Release 0.2.0 stores the sender's key as it is."""
     key = signal.idempotency_key
     return key if key is None or key.startswith(f"signal to {workflow}") else signal_key(workflow, key)
 

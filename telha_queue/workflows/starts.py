@@ -33,6 +33,7 @@ def start(replay: Replay, step_type: str, name: str, spec: JobSpec) -> UUID:
     replay.raise_stored(step)
     with replay.halting():
         if step_type == "defer":
+            replay.defer_counts[name, step.input] += 1
             if step.value or step.generation:
                 _reject_retry(workflow, step)
             step = step._replace(retry_event=last_retry(workflow))
@@ -64,7 +65,8 @@ def _enqueue(replay: Replay, step: Step, scope: Scope, spec: JobSpec) -> JobReco
         spec = spec._replace(unique=Unique(spec.unique.key, spec.unique.until))  # do not change the holder again
     row = None
     if step.type == "defer":
-        row = replay.rows.deferred + bytes.fromhex(value_digest([step.name, step.input, spec._asdict()]))
+        identity = step.name, step.input, spec.group, replay.defer_counts[step.name, step.input]
+        row = replay.rows.deferred + bytes.fromhex(value_digest(identity))  # a round before a restart may have it
         job = replay.queue.get_by_idempotency_key(scope, same.decode()) if (same := replay.rows.get(row)) else None
         if job is not None and job.state is JobState.PENDING:
             return job

@@ -44,6 +44,13 @@ def test_only_old_completed_control_jobs_are_purged(queue, clock, monkeypatch):
     assert queue.get(ACME, dead.job_id).state is JobState.DEAD
 
 
+def test_configured_retention_keeps_signals_for_a_restore(make_queue, clock):
+    run = Run(queue := make_queue(purge_after_secs=86_400), twice)
+    signal = run.signal("go")
+    sweep(run, clock)
+    assert queue.get(ACME, signal.job_id).state is JobState.COMPLETED
+
+
 @pytest.mark.parametrize("archive_secs", [0, 60])
 def test_key_lasts_until_the_workflow_is_purged(make_queue, clock, archive_secs):
     run = Run(queue := make_queue(archive_after_secs=archive_secs), twice)

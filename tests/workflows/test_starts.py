@@ -107,17 +107,17 @@ def test_restart_needs_bytes(queue):
     assert "InvalidStep" in Run(queue, lambda flow: flow.restart(JobSpec("flow", "{}"))).run().last_error
 
 
-def test_loop_defers_each_spec_once_per_workflow(queue):
+def test_loop_reuses_the_deferred_jobs_of_its_last_round(queue):
     def loop(flow):
-        for group in "ab":
-            flow.defer("mail", MAIL._replace(group=group))
+        for group in "abb":
+            flow.defer("mail", MAIL._replace(group=group, headers={"trace": str(uuid4())}))
         flow.wait("go")
         flow.restart(AGAIN)
 
     for run in Run(queue, loop), Run(queue, loop):
         run.signal("go")
         run.run()
-    assert sorted(job.group for job in queue.list(ACME, kinds="mail")) == [*"aabb"]
+    assert sorted(job.group for job in queue.list(ACME, kinds="mail")) == [*"aabbbb"]
 
 
 @pytest.mark.parametrize("is_cancelled", [False, True])
