@@ -191,8 +191,8 @@ class OutputReader:
 
 def last_position(queue: Source, job: JobRecord) -> int:
     """Return the highest position that a job has used, or 0 if it has stored no output."""
-    head = cast(Any, queue).data(STEPS_FAMILY).get(OutputKeys(job.scope, job.job_id).head)
-    return int.from_bytes((head or b"")[:8])
+    data, keys = cast(Any, queue).data(STEPS_FAMILY), OutputKeys(job.scope, job.job_id)
+    return max(int.from_bytes((data.get(key) or b"")[:8]) for key in (keys.head, keys.final))
 
 
 def json_line(item: bytes) -> bytes:

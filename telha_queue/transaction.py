@@ -59,6 +59,7 @@ class Transaction:
         self._work = WriteSet([], {}, [])
         self._order: list[tuple[Scope | None, int]] = []
         """Where to find each operation's result: (scope, index) for a new job, (None, index) for an update."""
+        self._hooks: list[Callable[[Transaction], None]] = []
         self._size_bytes = 0
         self._is_open = self._is_finished = False
         self._jobs: JobRecords | None = None
@@ -80,7 +81,11 @@ class Transaction:
         return self
 
     def __exit__(self, exc_type: object, *exc_info: object) -> None:
-        self._is_open, self._is_finished = False, True
+        try:
+            while self._hooks and exc_type is None:
+                self._hooks.pop()(self)
+        finally:
+            self._is_open, self._is_finished = False, True
         if exc_type is not None:
             return
         changed, stored = self._commit(self._work)
@@ -152,7 +157,7 @@ class Transaction:
         ttl_us, is_durable = check.heartbeat_us(lease_ttl_secs), check.flag("durable", durable)
         self._add_fenced(lease, Command(Operation.CHECKPOINT, continuation=value, durable=is_durable, ttl_us=ttl_us))
         if is_durable and (hook := checkpoint_hook(lease)):
-            hook(self)
+            self._hooks.append(hook)
 
     def retry(self, scope: Scope, job_id: UUID, *, actor: str = "") -> None:
         """Make a dead job pending again."""

@@ -226,7 +226,7 @@ class Job(JobBase):
 
     @property
     def durable_continuation(self) -> bytes | None:
-        """The last durable checkpoint of an earlier attempt, or None."""
+        """The last durable checkpoint of an earlier attempt, or None. A workflow with output ignores an empty one."""
         stored = self.record.durable_continuation
         return (stored or None) if self._workflow and self._output else stored  # `OutputWriter.rewind` empties it
 
@@ -269,6 +269,11 @@ class Job(JobBase):
 
     def _on_conflict(self) -> None:
         """Note that the queue has rejected a write under this lease."""
+        if not self.is_completed and self._release_ended is None:
+            self._mark_lost()
+
+    def _mark_lost(self) -> None:
+        self.lost.set("lost")
 
     def _flush(self) -> None:
         """Write what cannot be written once the lease has ended."""

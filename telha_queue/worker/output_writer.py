@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import (
     CorruptionError,
+    InvalidArgument,
     JobError,
     JobNotFound,
     LeaseConflict,
@@ -35,6 +36,7 @@ MAX_OUTPUT_BYTES = 16 * 2**20
 _ROW_BYTES = 16 * 1024
 _IDLE_FLUSHES = 100
 """The thread ends after this many intervals without output."""
+_RETRY_SECS = 600
 _HEAD = struct.Struct(">QQ")
 _FINAL = struct.Struct(">Q?")
 
@@ -42,16 +44,18 @@ _Row = tuple[bytes, bytes]
 
 
 class StepOutput:
-    """Surrounds a step. If it fails, the tasks that it has left running can no longer emit."""
+    """Surrounds a step. If it fails, the tasks that it has left running can no longer emit for its job."""
 
-    has_failed = False
+    def __init__(self, writer: OutputWriter | None) -> None:
+        self._writer = writer
+        self.silenced: OutputWriter | None = None
 
     def __enter__(self) -> None:
         self._outer = _step.get()
         _step.set(self)
 
     def __exit__(self, error_type: object, *_: object) -> None:
-        self.has_failed = error_type is not None
+        self.silenced = None if error_type is None else self._writer
         _step.set(self._outer)
 
 
@@ -87,9 +91,12 @@ class OutputWriter:
     def open(self) -> None:
         """Continue from the final position of the earlier attempts. Blocks only if there were any."""
         record = self._job.record
-        if record.lease_generation > 1 and (head := self._data.get(self._keys.head)) is not None:
-            self._position, self._stored_bytes = _HEAD.unpack_from(head)
+        if record.lease_generation > 1:
+            self._position, self._stored_bytes = _HEAD.unpack_from(self._data.get(self._keys.head) or bytes(_HEAD.size))
             final, self.is_at_checkpoint = self._read_final()
+            if final > self._position:  # a checkpoint does not write the head
+                self._position = final
+                self._commit()
             if self.is_at_checkpoint and record.durable_continuation is None:  # the job has a new payload
                 self.rewind(0)
             else:
@@ -106,7 +113,7 @@ class OutputWriter:
         if self._stopped.is_set() or ((workflow := self._job._workflow) is not None and workflow.is_muted):
             return
         with self._buffer_lock:
-            if workflow is not None and (step := _step.get()) is not None and step.has_failed:
+            if workflow is not None and (step := _step.get()) is not None and step.silenced is self:
                 return
             if not self._has_thread:
                 threading.Thread(target=self._flush_periodically, name="telha-output", daemon=True).start()
@@ -129,11 +136,20 @@ class OutputWriter:
             key, value = self._keys.row(self._position), b"\n".join(self._items)
             self._unwritten[key], self._items, self._items_bytes = value, [], 0
             self._unwritten_bytes += _size_bytes((key, value))
-            for row in [*self._unwritten.items()] if self._unwritten_bytes > 2 * MAX_OUTPUT_BYTES else ():
-                if 0 < _size_bytes(row) < self._unwritten_bytes - MAX_OUTPUT_BYTES:  # the flush would delete it
-                    self._forget(row)
-                elif _size_bytes(row):
-                    break
+            if self._unwritten_bytes > 2 * MAX_OUTPUT_BYTES:
+                self._trim_buffer()
+
+    def _trim_buffer(self) -> None:
+        """Drop the rows that the next flush would delete."""
+        for row in [*filter(_size_bytes, self._unwritten.items())]:
+            if self._unwritten_bytes - _size_bytes(row) <= MAX_OUTPUT_BYTES:
+                return
+            self._forget(row)
+
+    def _unwritten_rows(self) -> tuple[list[_Row], int]:
+        with self._buffer_lock:
+            self._end_row()
+            return [*self._unwritten.items()], self._position
 
     def _forget(self, row: _Row) -> None:
         if self._unwritten.pop(row[0], None) is not None:
@@ -142,9 +158,7 @@ class OutputWriter:
     def flush(self) -> None:
         """Store everything that has been emitted."""
         with self._write_lock:
-            with self._buffer_lock:
-                self._end_row()
-                rows, position = [*self._unwritten.items()], self._position
+            rows, position = self._unwritten_rows()
             for batch in batches(rows, _size_bytes):
                 self._commit(puts=batch)
                 with self._buffer_lock:
@@ -153,16 +167,27 @@ class OutputWriter:
             if self._stored_bytes > MAX_OUTPUT_BYTES:
                 self._delete(self._oldest_rows(position))
 
-    def finalize(self, tx: Transaction, position: int, *, is_checkpoint: bool = False) -> None:
+    def finalize(self, tx: Transaction, position: int) -> None:
         """Flush, and make a marked position final if a transaction commits."""
         if position:
             self.flush()
-            tx.put(STEPS_FAMILY, self._keys.final, _FINAL.pack(position, is_checkpoint))
+            tx.put(STEPS_FAMILY, self._keys.final, _FINAL.pack(position, False))
 
     def _on_checkpoint(self, tx: Transaction) -> None:
-        """Make the output final, except between a workflow's steps, where the code runs again in any case."""
-        if self.pid == os.getpid() and (self._job._workflow is None or self._job._workflow.is_in_step):
-            self.finalize(tx, self.mark(), is_checkpoint=True)
+        """Make the output final, except between a workflow's steps, where the code runs again in any case.
+
+        The unwritten rows join the transaction. A flush could wait for the application's own lock on the job.
+        """
+        workflow = self._job._workflow
+        if self.pid != os.getpid() or not self._position or (workflow is not None and not workflow.is_in_step):
+            return
+        rows, position = self._unwritten_rows()
+        tx.put(STEPS_FAMILY, self._keys.final, _FINAL.pack(position, True))
+        try:
+            for key, value in rows:
+                tx.put(STEPS_FAMILY, key, value)
+        except InvalidArgument:  # the transaction is full
+            self.flush()
 
     def retract(self, to: int) -> int:
         """Discard the items above a marked position, unless they are final. Returns the position that remains."""
@@ -183,6 +208,7 @@ class OutputWriter:
             with self._job._fenced() as tx:
                 if self._job.durable_continuation:
                     tx.checkpoint(self._job.record, b"", durable=True)
+                    tx._hooks.clear()
                 tx.put(STEPS_FAMILY, self._keys.final, _FINAL.pack(to, False))
             self._job.record, self.is_at_checkpoint = tx.jobs[-1], False
             self.retract(to)
@@ -234,9 +260,9 @@ class OutputWriter:
             self._commit(deletes=batch)
 
     def _commit(self, puts: Sequence[_Row] = (), deletes: Sequence[_Row] = ()) -> None:
-        """Write rows with the head. Like an outcome, they are retried for as long as a lease lasts."""
+        """Write rows with the head. An outage must not fail a handler that has done its work and holds its lease."""
         stored_bytes = max(self._stored_bytes + sum(map(_size_bytes, puts)) - sum(map(_size_bytes, deletes)), 0)
-        deadline = time.monotonic() + (self._job.record.lease_ttl_us or 0) / 1_000_000
+        deadline = time.monotonic() + _RETRY_SECS
         while True:
             try:
                 with self._job._fenced() as tx:

@@ -190,7 +190,8 @@ class Worker:
         self._tasks = tasks
         self.grace_secs = grace_secs
         capabilities = queue._engine.capabilities
-        if [task.output.format for task in tasks if task.output is not None]:  # raises for an unusable type
+        output_formats = [task.output.format for task in tasks if task.output]  # raises for an unusable type
+        if output_formats:
             require_feature(queue, scope, "output")
         self._reaper = reaper and not capabilities.remote
         self.counters = Counters([task.kind for task in tasks])
@@ -720,7 +721,7 @@ def _validate_tasks(tasks: Iterable[AnyTask]) -> list[AnyTask]:
 
 
 def _report_rejection(job: RunningJob, error: Exception) -> None:
-    job.mark_lost()
+    job._mark_lost()
     if job.lost.reason == "cancelled":
         log.warning("job %s (%s) was cancelled while it ran", job.record.job_id, job.task.kind)
     else:

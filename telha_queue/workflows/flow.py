@@ -100,7 +100,7 @@ class Flow(_BaseFlow):
             step = replay.begin("step", name, digest, (function, args, kwargs))
         if step.ended_at is None:
             try:
-                with tracing.use_span(replay.span), StepOutput(), ForkBoundary():
+                with tracing.use_span(replay.span), StepOutput(replay.job._output), ForkBoundary():
                     value = function(*args, **kwargs)
             except Exception as error:
                 replay.fail(step, error)
@@ -243,7 +243,7 @@ class AsyncFlow(_BaseFlow):
             step = await self._start(replay.begin, "step", name, digest, (function, args, kwargs))
         if step.ended_at is None:
             try:
-                with tracing.use_span(replay.span), StepOutput():
+                with tracing.use_span(replay.span), StepOutput(replay.job._output):
                     value = await _call(function, args, kwargs)
             except Exception as error:
                 await asyncio.to_thread(replay.fail, step, error)

@@ -160,6 +160,9 @@ class Replay:
             elif workflow.job_id in job.waits_for:
                 return  # it was deferred after this check, and the workflow has not ended since
             else:
+                log.warning(
+                    "workflow %s waits for its deferred job %s to run or be cancelled", workflow.job_id, job.job_id
+                )
                 wake = wake_after(workflow, [job.job_id])._replace(headers={CLEAN_UP_HEADER: "1"})
                 self.suspend(None, RECHECK_SECS, [wake])
 

@@ -6,9 +6,10 @@ import sys
 import threading
 from datetime import date
 
+import psycopg
 import pytest
 
-from telha_queue import Item, QueueConfig, Reset, Unique, current_job, current_jobs
+from telha_queue import App, Item, QueueConfig, Reset, Unique, current_job, current_jobs
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.engines.memory import MemoryEngine
 from telha_queue.errors import (
@@ -90,9 +91,9 @@ def test_output_lasts_as_long_as_its_checkpoint(app, is_debounced):
     @app.task(output=str)
     def answer(text: str):
         if current_job().attempt == 1:
-            emit("final")
             with app.queue.transaction() as tx:
                 tx.checkpoint(current_job().record, b"1", durable=True)
+                emit("final")
             emit("lost")
             raise OSError
 
@@ -236,3 +237,22 @@ def test_batch_that_has_dropped_items_does_not_complete_late(app):
         with app.worker(late="accept_if_unclaimed"):
             wait_until(lambda: reasons == ["lost", "lost"])
         assert not any(handle.record().ended_at for handle in handles)
+
+
+def test_checkpoints_in_an_application_transaction_survive_a_crash(postgres_url, monkeypatch):
+    monkeypatch.setattr(output_writer, "FLUSH_SECS", 600)
+    app = App(postgres_url)
+
+    @app.task(output=int, backoff_base_secs=0)
+    def count():
+        if current_job().attempt == 1:
+            with psycopg.connect(postgres_url.partition("schema=")[0].rstrip("?&")) as connection:
+                for number in 1, 2:
+                    emit(number)
+                    with app.queue.using(connection).transaction() as tx:
+                        tx.checkpoint(current_job().record, b"done", durable=True)
+            raise KeyboardInterrupt  # skips the last flush
+        emit(3)
+
+    with app.queue, app.worker():
+        assert [*count.enqueue().output(timeout_secs=60)] == [Item(1, 1), Item(2, 2), Item(3, 3)]

@@ -16,7 +16,9 @@ def is_async_handler(function: Callable[..., Any]) -> bool:
     if not callable(function):
         raise ConfigError(f"@task must decorate a callable, not {function!r}")
     if inspect.isgeneratorfunction(function) or inspect.isasyncgenfunction(function):
-        raise ConfigError(f"{function!r} is a generator, so its body would never run; remove the yield, or use job.emit")
+        raise ConfigError(
+            f"{function!r} is a generator, so its body would never run; remove the yield, or use job.emit"
+        )
     return is_async_callable(function)
 
 

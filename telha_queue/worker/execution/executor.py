@@ -153,7 +153,7 @@ class Executor:
         """Notify a handler that its lease has ended. On a timeout, also fail the attempt and stop the handler."""
         holder = self._batch_of.get(job, job)
         if reason == "lost":
-            job.mark_lost()
+            job._mark_lost()
         elif not job.lost and any(getattr(each._output, "is_closing", False) for each in holder.jobs):
             self._monitor.set_timeouts(job, job.task.limits.timeout_secs, job.task.limits.progress_secs)
             return  # the handler has returned in time, and the queue is slow
@@ -305,7 +305,7 @@ class Executor:
             return Requeued()
         job.start_clock()
         if job.held.over is not None:  # the lease was lost while the job waited for a slot
-            job.mark_lost()
+            job._mark_lost()
             return Requeued()  # the queue rejects the release, so the job is counted as lost
         try:
             if (skipped := self._scheduler.prepare(job.record)) is not None:

@@ -137,6 +137,8 @@ def _run_handler(invoker: Invoker, loop: InlineLoop, task: AnyTask, jobs: Sequen
 
 def _settle_handled(invoker: Invoker, task: AnyTask, job: Job, outcome: Outcome) -> JobRecord:
     if (committed := job._completed or job._released) is None:
+        if task.output is not None and job.lost:  # as in a worker, it must not complete late
+            outcome = Requeued()
         invoker.telemetry.end(job, limit_result_size(outcome, job.queue.config.max_payload_bytes))
         return _settle(job.queue, task, job.record, with_backoff(outcome, job))
     invoker.telemetry.end(job, Done())

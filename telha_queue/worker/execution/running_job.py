@@ -51,7 +51,7 @@ class RunningJob(RunningJobBase, Job):
         """True until the job is started or has an outcome."""
         return not (self.started_ns or self.has_outcome)
 
-    def mark_lost(self) -> None:
+    def _mark_lost(self) -> None:
         """Notify the handler of a lost lease. Reads the job to distinguish "cancelled" from "lost"."""
         try:
             stored = self.queue.get(self.record.scope, self.record.job_id)
@@ -60,10 +60,6 @@ class RunningJob(RunningJobBase, Job):
         else:
             is_cancelled = stored.dead_reason == "cancelled" and stored.lease_generation == self.record.lease_generation
         self.lost.set("cancelled" if is_cancelled else "lost")
-
-    def _on_conflict(self) -> None:
-        if not self.is_completed and self._release_ended is None:
-            self.mark_lost()
 
     def _report_progress(self, update: tuple[float, str | None] | None) -> None:
         self.held.progress()
