@@ -68,7 +68,7 @@ async function poll(state, stored) {
   let pauseMs = POLL_MS;
   if (section && (!state || stored !== section.dataset.position || (isLive && state === "leased"))) {
     stored = section.dataset.position;
-    if (position === null || (state && stored - position > MAX_ITEMS)) startBefore(stored);
+    if (position === null || (state && stored - Math.max(position, lastReset) > MAX_ITEMS)) startBefore(stored);
     let problem = "";
     state = await read(section.dataset.output).catch(({ data }) => {
       problem = `The output could not be read${data ? `: ${JSON.parse(data).message}` : ""}. Retrying…`;
