@@ -24,7 +24,7 @@ from telha_queue.errors import (
     TooBusy,
 )
 from telha_queue.facade.batching import batches
-from telha_queue.output import PAGE_ROWS, RESET, OutputKeys
+from telha_queue.output import MAX_POSITION, PAGE_ROWS, RESET, OutputKeys
 from telha_queue.transaction import Transaction, checkpoint_hooks
 
 if TYPE_CHECKING:
@@ -94,8 +94,9 @@ class OutputWriter:
         if record.lease_generation > 1:
             self._position, self._stored_bytes = _HEAD.unpack_from(self._data.get(self._keys.head) or bytes(_HEAD.size))
             final, self.is_at_checkpoint = self._read_final()
-            if final > self._position:  # a checkpoint does not write the head
-                self._position = final
+            if uncounted := [*self._rows_between(self._position, MAX_POSITION)]:  # a checkpoint does not write the head
+                self._position = int.from_bytes(uncounted[-1][0][-8:])
+                self._stored_bytes += sum(map(_size_bytes, uncounted))
                 self._commit()
             if self.is_at_checkpoint and record.durable_continuation is None:  # the job has a new payload
                 self.rewind(0)
@@ -186,8 +187,12 @@ class OutputWriter:
         try:
             for key, value in rows:
                 tx.put(STEPS_FAMILY, key, value)
-        except InvalidArgument:  # the transaction is full
-            self.flush()
+        except InvalidArgument:  # the transaction is full, so write them before it, on the same connection
+            for batch in batches(rows, _size_bytes):
+                with Transaction(tx._commit, tx._now_us, self._max_item_bytes) as earlier:
+                    earlier.extend(self._job.record)
+                    for key, value in batch:
+                        earlier.put(STEPS_FAMILY, key, value)
 
     def retract(self, to: int) -> int:
         """Discard the items above a marked position, unless they are final. Returns the position that remains."""

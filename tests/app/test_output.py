@@ -251,6 +251,8 @@ def test_checkpoints_in_an_application_transaction_survive_a_crash(postgres_url,
                     emit(number)
                     with app.queue.using(connection).transaction() as tx:
                         tx.checkpoint(current_job().record, b"done", durable=True)
+                        for row in range(999 * (number - 1)):  # leaves no room for the items
+                            tx.put("own", b"%d" % row, b"")
             raise KeyboardInterrupt  # skips the last flush
         emit(3)
 

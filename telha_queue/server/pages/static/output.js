@@ -10,7 +10,7 @@ const INVISIBLE = /(?![\n\t\u200c\u200d])[\p{Cc}\p{Cf}]/gu;
 let items = [];
 let position = null; // Of the last event.
 let omitted = 0; // Items up to this position are not shown in full.
-let lastReset = 0;
+const longResets = new Set(); // The positions of those that reached omitted items.
 
 function startBefore(end) {
   items = [];
@@ -30,8 +30,8 @@ function read(url) {
       position = Number(lastEventId);
       const { to } = JSON.parse(data);
       while (items.at(-1)?.position > to) items.pop();
-      if (to > omitted || !omitted || position <= lastReset) return;
-      lastReset = position;
+      if (to > omitted || !omitted || longResets.has(position)) return;
+      longResets.add(position);
       resolve(startBefore(to)); // What survives had been omitted.
     });
     source.addEventListener("end", ({ data }) => resolve(JSON.parse(data).state));
@@ -68,7 +68,7 @@ async function poll(state, stored) {
   let pauseMs = POLL_MS;
   if (section && (!state || stored !== section.dataset.position || (isLive && state === "leased"))) {
     stored = section.dataset.position;
-    if (position === null || (state && stored - Math.max(position, lastReset) > MAX_ITEMS)) startBefore(stored);
+    if (position === null || (state && stored - Math.max(position, ...longResets) > MAX_ITEMS)) startBefore(stored);
     let problem = "";
     state = await read(section.dataset.output).catch(({ data }) => {
       problem = `The output could not be read${data ? `: ${JSON.parse(data).message}` : ""}. Retrying…`;
