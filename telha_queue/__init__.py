@@ -15,6 +15,7 @@ except ModuleNotFoundError as error:  # usually a clone that shadows the install
     )
     raise
 
+from telha_queue._internal import platform as _platform
 from telha_queue._internal.clock import Clock, GuardedClock
 from telha_queue._internal.process import reserve_standard_descriptors as _reserve_standard_descriptors
 from telha_queue.config import QueueConfig
@@ -77,8 +78,10 @@ def build_info() -> dict[str, str | bool]:
     """Describe the build: versions, whether RocksDB is "system" or "bundled", and whether its assertions are enabled.
 
     With assertions, RocksDB aborts the process on some errors that it otherwise returns.
-    See docs/guides/installation.md.
+    A build without RocksDB reports only its own version. See docs/guides/installation.md.
     """
+    if not _platform.has_rocksdb():
+        return {"telha_queue": __version__}
     from telha_queue.engines.rocks import build_info as rocks_build_info
 
     return {"telha_queue": __version__, **rocks_build_info()}
@@ -96,6 +99,7 @@ def restore(
     A server rejects the original's access tokens, and callers without a token, until `telha token reinstate` or
     `telha token create` is run. That does not apply if the snapshot shows that the original never had a token.
     """
+    _platform.require_rocksdb(directory)
     from telha_queue.engines.rocks.snapshots import restore_snapshot
 
     _reserve_standard_descriptors()

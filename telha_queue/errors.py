@@ -286,7 +286,7 @@ def _path_remedy(path: str, number: int | None) -> str:
             os.getcwd()
         except OSError:
             return "; the working directory was deleted, so use an absolute path"
-    if number == errno.EACCES:
+    if number == errno.EACCES and hasattr(os, "geteuid"):
         with suppress(OSError):
             existing = path if os.path.lexists(path) else os.path.dirname(os.path.abspath(path))
             if (owner := os.stat(existing).st_uid) != os.geteuid():

@@ -24,6 +24,7 @@ from uuid import UUID
 
 from telha_queue._internal._facade import QueueBase, kind_filter, new_jobs, scope_key, token, tokens, worker
 from telha_queue._internal.clock import MAX_TIME_US, Clock, ForkedClock, GuardedClock
+from telha_queue._internal.platform import require_rocksdb
 from telha_queue._internal.process import close_queues_before_stores, reserve_standard_descriptors, unwatch, watch
 from telha_queue.bulk import Bulk, BulkReport, action_of
 from telha_queue.config import MAX_BATCH_JOBS, MAX_IDEMPOTENCY_KEY_BYTES, MAX_SECS, QueueConfig
@@ -187,6 +188,7 @@ class Queue(QueueBase):
         """
         check.queue_components(None, config, clock)  # fail before creating or locking the directory
         recovers = check.recover(recover)
+        require_rocksdb(path)
         reserve_standard_descriptors()
         if check.flag("shared", shared):
             from telha_queue.shared.launch import Launcher

@@ -5,15 +5,21 @@ The number may then refer to one of the application's files, so it is compared w
 
 from __future__ import annotations
 
-import fcntl
 import os
 import socket
+import sys
 import weakref
 from functools import cache
 from typing import TYPE_CHECKING, Any
 
+from telha_queue._internal.platform import O_PATH
+
+if sys.platform != "win32":  # which has neither queue directories nor Unix sockets
+    import fcntl
+
+    _FIXED_FLAGS = os.O_ACCMODE | O_PATH | os.O_NOFOLLOW
+
 _Identity = tuple[int, int, int]
-_FIXED_FLAGS = os.O_ACCMODE | os.O_PATH | os.O_NOFOLLOW
 
 _claims: dict[int, _Claim] = {}
 """The latest claim to each number. A second `Descriptor` of the same file often gets the number of a closed one."""

@@ -5,11 +5,12 @@ from __future__ import annotations
 import os
 
 from telha_queue._internal.descriptors import Descriptor
+from telha_queue._internal.platform import IS_WINDOWS, O_PATH
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue.errors import InvalidPath, path_error
 
 _DESCRIPTORS = "/proc/self/fd"
-_FLAGS = os.O_PATH | os.O_DIRECTORY | os.O_CLOEXEC
+_FLAGS = 0 if IS_WINDOWS else O_PATH | os.O_DIRECTORY | os.O_CLOEXEC
 
 
 class DirectoryHandle:

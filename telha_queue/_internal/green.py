@@ -132,6 +132,10 @@ def wait_for_socket(descriptor: int, is_writing: bool, timeout_ms: int) -> None:
         elif not green_library():
             import select  # deferred: an embedded queue does not need it
 
+            if sys.platform == "win32":  # it reports a failed connection in the third list
+                watched = [descriptor]
+                select.select([] if is_writing else watched, watched if is_writing else [], watched, timeout_secs)
+                return
             poller = select.poll()
             poller.register(descriptor, select.POLLOUT if is_writing else select.POLLIN)
             poller.poll(timeout_ms)

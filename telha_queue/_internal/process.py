@@ -3,12 +3,16 @@
 from __future__ import annotations
 
 import atexit
+import errno
 import os
 import signal
+import sys
 from contextlib import ExitStack, suppress
 from functools import cache
 from typing import Protocol
 from weakref import WeakSet
+
+from telha_queue._internal.platform import O_PATH, after_fork
 
 
 class OpenQueue(Protocol):
@@ -64,7 +68,7 @@ def _occupy_lowest_descriptor() -> None:
     try:
         descriptor = os.open(os.devnull, os.O_RDWR)
     except OSError:  # a chroot without /dev
-        descriptor = os.open("/", os.O_PATH)
+        descriptor = os.open("/", O_PATH)
     if descriptor in range(3):
         os.set_inheritable(descriptor, os.path.exists(os.devnull))  # Python cannot start with a directory as stdin
     else:  # another thread took the free descriptor first
@@ -76,7 +80,7 @@ def _abandon_all() -> None:
         queue._abandon()
 
 
-os.register_at_fork(after_in_child=_abandon_all)
+after_fork(_abandon_all)
 
 
 def describe_exit(code: int) -> str:
@@ -91,6 +95,8 @@ def describe_exit(code: int) -> str:
 
 def pidfd_open(pid: int) -> int:
     """Like `os.pidfd_open`, which is missing from a Python built against old kernel headers, such as conda-forge's."""
+    if sys.platform != "linux":  # the number below is another call there
+        raise OSError(errno.ENOSYS, "only Linux has pidfd_open")
     if hasattr(os, "pidfd_open"):
         return os.pidfd_open(pid)
     import ctypes

@@ -27,7 +27,7 @@ def main() -> None:
 
         for stream in filter(None, (sys.stdout, sys.stderr)):
             stream.reconfigure(errors="backslashreplace")  # escape characters that the encoding lacks
-        telha(prog_name="telha")
+        telha(prog_name="telha", windows_expand_args=False)  # click would expand * and %NAME% in payloads
     except ModuleNotFoundError as missing:
         if (missing.name or "").partition(".")[0] not in _CLI_DEPENDENCIES:
             raise

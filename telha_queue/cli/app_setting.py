@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 import click
 from click.core import ParameterSource
 
+from telha_queue._internal.platform import has_trusted_owner
 from telha_queue._internal.text import environment_value
 from telha_queue.cli.connection import LOCATION_KEY, PATH_VARIABLE, SERVER_KEY, SERVER_VARIABLE, has_queue_flag
 from telha_queue.cli.exits import CommandError
@@ -88,6 +89,6 @@ def _project_target() -> Target | None:
         raise CommandError(f"cannot read [tool.telha] in {file}: {error}") from None
     if not isinstance(name, str):
         raise CommandError(f'tool.telha.app in {file} must be a string such as "tasks:app", not {name!r}')
-    if file.lstat().st_uid not in (0, os.geteuid()):  # anyone can leave one in /tmp
+    if not has_trusted_owner(file):  # anyone can leave one in /tmp
         raise CommandError(f"{file} belongs to another user; to import its app, pass --app {name}")
     return Target(name, file.parent)

@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Any, Literal
 
 import click
 
+from telha_queue._internal.platform import require_rocksdb
 from telha_queue._internal.postgres_url import is_postgres_url, redact
 from telha_queue._internal.text import environment_value, unquote
 from telha_queue.cli import exits
@@ -235,13 +236,14 @@ def server_at(directory: str) -> str | None:
 
 
 def require_path(path: str | None) -> str:
-    """Return `path`, or raise CommandError if none was configured."""
+    """Return `path`, or raise CommandError if none was configured and ConfigError if this build cannot open it."""
     if not path and LOCATION_KEY in click.get_current_context().meta:  # only commands that cannot use a server get here
         raise directory_required("an app that uses a server")
     if not path and environment_value(SERVER_VARIABLE):
         raise directory_required(SERVER_VARIABLE)
     if not path:
         raise CommandError(f"no queue specified; pass --path DIR or set {PATH_VARIABLE}, or pass --app MODULE:NAME")
+    require_rocksdb(path)
     return path
 
 

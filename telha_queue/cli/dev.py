@@ -12,7 +12,7 @@ import subprocess
 import sys
 from contextlib import ExitStack, closing, suppress
 from importlib.util import cache_from_source
-from multiprocessing.connection import Connection, Pipe
+from multiprocessing.connection import Pipe
 from typing import TYPE_CHECKING
 
 import click
@@ -23,6 +23,13 @@ from telha_queue.cli.dev_worker import configure_output, run_worker, say
 from telha_queue.cli.exits import CommandError
 from telha_queue.cli.options import create_option, target_options
 from telha_queue.errors import JobError
+
+if sys.platform == "win32":
+    from multiprocessing.connection import PipeConnection as Connection
+    from os import set_handle_inheritable as set_inheritable
+else:
+    from multiprocessing.connection import Connection
+    from os import set_inheritable
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -54,7 +61,7 @@ def dev(
     configure_output()
     if inherited := os.environ.pop(LINK_VARIABLE, None):
         descriptor, run_id = inherited.split()
-        os.set_inheritable(int(descriptor), False)
+        set_inheritable(int(descriptor), False)
         raise click.exceptions.Exit(run_worker(found, path, create, Connection(int(descriptor)), run_id))
     try:
         watchfiles = import_extra("watchfiles", "cli")
@@ -113,7 +120,13 @@ class _Reloader:
         self._link, other = Pipe()
         with other:
             env = {**os.environ, LINK_VARIABLE: f"{other.fileno()} {self._run_id}", "PYTHONUNBUFFERED": "1"}
-            self._process = subprocess.Popen([sys.executable, *sys.orig_argv[1:]], env=env, pass_fds=[other.fileno()])
+            command = [sys.executable, *sys.orig_argv[1:]]
+            if sys.platform == "win32":
+                set_inheritable(other.fileno(), True)
+                info = subprocess.STARTUPINFO(lpAttributeList={"handle_list": [other.fileno()]})
+                self._process = subprocess.Popen(command, env=env, startupinfo=info, stdout=1, stderr=2)
+            else:
+                self._process = subprocess.Popen(command, env=env, pass_fds=[other.fileno()])
 
     def poll(self) -> None:
         """Answer a worker that has imported the app, or report one that has exited."""
@@ -122,8 +135,9 @@ class _Reloader:
         if (code := self._process.poll()) is not None:
             say(f"the worker exited with code {code}; save a Python file to start it again", "red")
             self._stop()
-        elif self._link.poll():
-            with suppress(EOFError, ConnectionError):  # it is exiting
+            return
+        with suppress(EOFError, ConnectionError):  # it is exiting
+            if self._link.poll():
                 self._open(*self._link.recv())
 
     def close(self) -> None:

@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING
 
 import click
 
+from telha_queue._internal.platform import IS_WINDOWS
 from telha_queue.cli.app_setting import Target
 from telha_queue.config import CONTROL_KINDS
 from telha_queue.errors import InvalidTransition, JobError, JobNotFound, UniqueConflict
@@ -81,7 +82,10 @@ def _follow(link: Connection, is_open: threading.Event) -> None:
         link.recv()
         is_open.set()
         link.recv()
-    os.kill(os.getpid(), signal.SIGTERM)
+    if IS_WINDOWS:  # `os.kill` would bypass the handler
+        signal.raise_signal(signal.SIGTERM)
+    else:
+        os.kill(os.getpid(), signal.SIGTERM)
 
 
 def retry_failed(queue: Queue, which: JobFilter) -> int:

@@ -142,9 +142,11 @@ def _poll(queue: Queue, job: JobRecord, deadline: float) -> JobRecord:
 
 def _is_in_use(queue: Queue, path: str | None) -> bool:
     """Return whether a server, a worker or a program has the queue open, and so could finish a job."""
+    if is_remote(queue) or database_url() or path is None:
+        return True
     from telha_queue.shared import launch
 
-    if is_remote(queue) or database_url() or path is None or launch.is_in_use(path):
+    if launch.is_in_use(path):
         return True
     owner = launch.describe(path)
     return owner is not None and owner.role == "server"

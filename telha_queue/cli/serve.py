@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 import click
 
+from telha_queue._internal.platform import HANGUP_SIGNAL, IS_WINDOWS
 from telha_queue.cli import arguments
 from telha_queue.cli.connection import (
     app_config,
@@ -90,7 +91,7 @@ def serve(path: str | None, create: bool, log_format: str, grpc_addresses: tuple
     import_listeners(settings)  # slow, and clients wait from the takeover until the server has started
     with open_queue(None, create=create, is_brief=False) if directory is None else _open(directory, create) as queue:
         server = Server(queue, directory, settings)
-        for signum in (signal.SIGINT, signal.SIGTERM):
+        for signum in (signal.SIGINT, HANGUP_SIGNAL if IS_WINDOWS else signal.SIGTERM):
             signal.signal(signum, lambda *_: server.stop())
         with server:
             for position, listener in enumerate(server.listeners, 1):

@@ -5,12 +5,15 @@ from __future__ import annotations
 import os
 from contextlib import ExitStack
 
+from telha_queue._internal.platform import has_rocksdb
 from telha_queue._internal.unix_socket import is_dead_socket
 from telha_queue.config import QueueConfig
 from telha_queue.errors import PermissionDenied, StoreLocked
 from telha_queue.queue import Queue
-from telha_queue.shared import launch
-from telha_queue.shared.protocol import SOCKET_NAME
+
+if has_rocksdb():  # otherwise `require_path` rejects every directory
+    from telha_queue.shared import launch
+    from telha_queue.shared.protocol import SOCKET_NAME
 
 _SHARED_SETTINGS = frozenset(QueueConfig._fields) - {"lease_ttl_secs"}  # each worker requests its own TTL
 _OWNER_EXIT_SECS = 3.0

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 import click
 
+from telha_queue._internal.platform import reject_on_windows
 from telha_queue.cli import arguments
 from telha_queue.cli.app_setting import require_target
 from telha_queue.cli.connection import open_and_log, require_path, required_server, worker_queue
@@ -214,6 +215,8 @@ def worker(
         raise CommandError("--wait-for-limits requires --batch")
     if processes is not None and (batch or max_tasks):
         raise CommandError("--processes restarts workers that exit; omit it to use --batch or --max-tasks")
+    if processes is not None:
+        reject_on_windows("--processes", "start several workers, or give tasks process=True")
     link = SupervisorLink.inherit()
     if processes is not None and link is None:
         raise click.exceptions.Exit(_supervise(processes))

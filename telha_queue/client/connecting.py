@@ -12,6 +12,7 @@ from typing import Any, cast
 
 import grpc
 
+from telha_queue._internal.platform import has_rocksdb, require_address_family
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue._internal.unix_socket import LENGTH_RULE, is_addressable
 from telha_queue.client.address import UNIX, ServerAddress
@@ -19,7 +20,6 @@ from telha_queue.client.async_engine import AsyncEngine
 from telha_queue.client.async_queue import Connecting
 from telha_queue.client.async_transport import AsyncTransport
 from telha_queue.client.engine import ServerEngine
-from telha_queue.client.local_engine import LocalEngine
 from telha_queue.client.local_transport import LocalTransport
 from telha_queue.client.transport import Transport
 from telha_queue.config import ENV_PREFIX, QueueConfig
@@ -48,7 +48,11 @@ class RemoteQueue(Queue):
 def connect(address: str, *, token: str | None = None, tls: bool | str = False, patience_secs: float = 30) -> Queue:
     """Connect to a server. See `telha_queue.connect`."""
     server = _parse_address(address, token, tls, patience_secs)
-    return _open(LocalTransport, LocalEngine if address.startswith(UNIX) else ServerEngine, server)
+    if address.startswith(UNIX) and has_rocksdb():
+        from telha_queue.client.local_engine import LocalEngine
+
+        return _open(LocalTransport, LocalEngine, server)
+    return _open(LocalTransport, ServerEngine, server)
 
 
 def connect_async(
@@ -63,6 +67,7 @@ def _parse_address(address: str, token: str | None, tls: bool | str, patience_se
         raise ConfigError(
             f"an address must be unix:PATH or HOST:PORT, not {short_repr(address)}{_address_hint(address)}"
         )
+    require_address_family(address)
     if address.startswith(UNIX) and not is_addressable(address.removeprefix(UNIX)):
         raise ConfigError(f"cannot connect to {address}: {LENGTH_RULE}")
     if address.startswith(UNIX) and "," in os.path.basename(address):

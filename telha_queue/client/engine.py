@@ -59,7 +59,7 @@ from telha_queue.reports import (
     WorkerInfo,
 )
 from telha_queue.scope import Scope, scope_as_stored
-from telha_queue.shared.older_releases import metering_in
+from telha_queue.shared.older_values import metering_in
 from telha_queue.wire import messages
 from telha_queue.wire.features import (
     DIAGNOSE_FEATURE,

@@ -17,6 +17,7 @@ from typing import Any, Self
 import grpc
 
 from telha_queue._internal import unix_socket
+from telha_queue._internal.platform import IS_WINDOWS
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue.client.address import UNIX, ServerAddress
 from telha_queue.client.transport import Transport
@@ -109,7 +110,7 @@ class LocalTransport(Transport):
         """Return an idle or new connection, or None if the local socket is unavailable."""
         with suppress(IndexError):
             return self._idle.pop()[1]
-        if not self.greeting.local_socket:
+        if not self.greeting.local_socket or IS_WINDOWS:  # a TCP proxy can lead to a Unix socket
             return None
         try:
             sock = self.connect_beside(self.greeting.local_socket)

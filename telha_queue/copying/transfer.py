@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import closing
 from typing import Literal, NamedTuple
 
+from telha_queue._internal.platform import require_rocksdb
 from telha_queue._internal.postgres_url import is_postgres_url
 from telha_queue.copying.interface import BATCH_BYTES, BATCH_ROWS, Row, Rows, Section, Source, Target
 from telha_queue.errors import CorruptionError, InvalidArgument, StorageError
@@ -65,6 +66,7 @@ def copy_queue(
         )
     if any("://" in str(location) and not is_postgres_url(location) for location in (source, target)):
         raise InvalidArgument("only postgresql:// URLs can be copied; stop the server and pass its directory instead")
+    require_rocksdb(target if is_postgres_url(source) else source)
     import telha_queue.engines.postgres  # noqa: F401 - reports a missing extra
     from telha_queue.copying.directory import DirectorySource, DirectoryTarget
     from telha_queue.copying.postgres import PostgresSource, PostgresTarget

@@ -9,6 +9,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Never, cast
 
+from telha_queue._internal.platform import has_rocksdb
 from telha_queue.doctor.results import NotApplicable, Unknown
 from telha_queue.engines.optional import has_database, shares_directory
 from telha_queue.engines.rules.settings import STORABLE
@@ -16,7 +17,9 @@ from telha_queue.errors import JobError, UnsupportedByEngine
 from telha_queue.queue import Queue
 from telha_queue.render.disk import DiskUsage, directory_of, directory_usage
 from telha_queue.reports import Setting
-from telha_queue.shared import launch
+
+if has_rocksdb():
+    from telha_queue.shared import launch
 
 if TYPE_CHECKING:
     from telha_queue.postgres import PostgresEngine

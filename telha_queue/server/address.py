@@ -7,6 +7,7 @@ import os
 from enum import Enum
 from typing import NamedTuple
 
+from telha_queue._internal.platform import require_address_family
 from telha_queue._internal.unix_socket import LENGTH_RULE, is_addressable
 from telha_queue.errors import ConfigError
 
@@ -34,6 +35,7 @@ class Address(NamedTuple):
     @classmethod
     def parse(cls, text: str, directory: str) -> Address:
         """Parse `unix:PATH`, relative to the queue directory, or `HOST:PORT`. Port 0 picks a free port."""
+        require_address_family(text)
         if text.startswith("unix:"):
             path = os.path.join(os.path.abspath(directory), text[5:])
             if not text[5:] or "\0" in text:

@@ -17,6 +17,7 @@ from typing import Protocol, Self
 from telha_queue._internal.directory import DirectoryHandle
 from telha_queue._internal.extras import install_command
 from telha_queue._internal.green import green_library, reject_green_threads
+from telha_queue._internal.platform import has_rocksdb
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue._internal.unix_socket import is_dead_socket
 from telha_queue.engines.optional import has_database, owns_directory
@@ -28,10 +29,12 @@ from telha_queue.server.settings import ServerSettings, message_limit_bytes
 from telha_queue.server.snapshots import Snapshots
 from telha_queue.server.sockets import connection_limit
 from telha_queue.server.tokens import Tokens
-from telha_queue.shared.election import require_files
-from telha_queue.shared.protocol import SOCKET_NAME
-from telha_queue.shared.service import Service
 from telha_queue.worker.logs import enable_loggers
+
+if has_rocksdb():
+    from telha_queue.shared.election import require_files
+    from telha_queue.shared.protocol import SOCKET_NAME
+    from telha_queue.shared.service import Service
 
 _STOP_POLL_SECS = 0.05
 _DIRECTORY_POLL_SECS = 0.1

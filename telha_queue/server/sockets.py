@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import logging
-import resource
 import socket
+import sys
 from contextlib import suppress
 
 from telha_queue._internal.unix_socket import BACKLOG, SocketFile
@@ -12,6 +12,8 @@ from telha_queue.errors import ConfigError
 from telha_queue.server.address import Address
 
 _MAX_OPEN_FILES = 65_536
+_MACOS_OPEN_MAX = 10_240
+"""macOS may refuse a higher soft limit, whatever the hard one is."""
 
 _log = logging.getLogger("telha_queue.server")
 
@@ -36,18 +38,20 @@ def connection_limit(wanted: int, addresses: int) -> int:
 
     First raises the process's soft limit to the hard limit, up to 65,536.
     """
-    soft, hard = (_MAX_OPEN_FILES if limit == resource.RLIM_INFINITY else limit for limit in _open_file_limits())
-    if soft < min(hard, _MAX_OPEN_FILES):
-        with suppress(ValueError, OSError):
-            resource.setrlimit(resource.RLIMIT_NOFILE, (min(hard, _MAX_OPEN_FILES), _open_file_limits()[1]))
-            soft = min(hard, _MAX_OPEN_FILES)
+    if sys.platform == "win32":  # sockets do not count as open files
+        return wanted
+    import resource
+
+    limits = resource.getrlimit(resource.RLIMIT_NOFILE)
+    soft, hard = (_MAX_OPEN_FILES if limit == resource.RLIM_INFINITY else limit for limit in limits)
+    for target in (min(hard, _MAX_OPEN_FILES), min(hard, _MACOS_OPEN_MAX)):
+        if soft < target:
+            with suppress(ValueError, OSError):
+                resource.setrlimit(resource.RLIMIT_NOFILE, (target, limits[1]))
+                soft = target
     share = max(soft // 2 // addresses, 1)
     if share < wanted:
         _log.warning(
             "the open file limit is %d: allowing %d connections per address instead of %d", soft, share, wanted
         )
     return min(wanted, share)
-
-
-def _open_file_limits() -> tuple[int, int]:
-    return resource.getrlimit(resource.RLIMIT_NOFILE)

@@ -8,7 +8,6 @@ were revoked after it.
 
 from __future__ import annotations
 
-import fcntl
 import hashlib
 import hmac
 import logging
@@ -20,6 +19,7 @@ from collections.abc import Callable, Iterable
 from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
 
 from telha_queue._internal.directory import DirectoryHandle
+from telha_queue._internal.platform import fsync, require_rocksdb
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue._internal.token_document import DAMAGE_ERRORS, TokenDocument
 from telha_queue._internal.token_document import FILE_NAME as FILE_NAME
@@ -327,6 +327,7 @@ class _TokenFile:
     noun = "token file"
 
     def __init__(self, directory: str | os.PathLike[str]) -> None:
+        require_rocksdb(directory)
         self._directory = DirectoryHandle(directory)
         self._path = self._directory.join(FILE_NAME)
 
@@ -354,6 +355,8 @@ class _TokenFile:
             raise path_error(self.location, error.errno) from error
 
     def update(self, edit: Callable[[bytes | None], bytes | None]) -> None:
+        import fcntl  # Windows lacks it
+
         if not os.path.lexists(self._directory.join("CURRENT")):
             raise InvalidPath(f"{self._directory.path}: there is no queue here")
         directory = os.open(self._directory.join(""), os.O_RDONLY | os.O_DIRECTORY | os.O_CLOEXEC)
@@ -361,7 +364,7 @@ class _TokenFile:
             fcntl.flock(directory, fcntl.LOCK_EX)
             if (document := edit(self.read())) is not None:
                 self._replace(document)
-                os.fsync(directory)
+                fsync(directory)
         except OSError as error:
             raise path_error(self.location, error.errno) from error
         finally:
@@ -378,5 +381,5 @@ class _TokenFile:
         with open(descriptor, "wb") as file:
             file.write(document)
             file.flush()
-            os.fsync(file.fileno())
+            fsync(file.fileno())
         os.rename(temp_path, self._path)

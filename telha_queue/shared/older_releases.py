@@ -6,8 +6,7 @@ decides for each connection, because a call can be resent to an owner of another
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from typing import Any, cast
 
@@ -27,46 +26,11 @@ from telha_queue.engines.interface import (
 from telha_queue.engines.separate_calls import finish_separately
 from telha_queue.errors import InvalidArgument, UnsupportedByEngine
 from telha_queue.model.transitions import Operation
-from telha_queue.reports import FindingKind, FsckReport
+from telha_queue.shared.older_values import metering_in, with_older_findings
 from telha_queue.shared.protocol import NEW_JOBS, REVISION, Channel, encode_terms
 
 _NO_METERING = 0, 0, 0, None, None
 """The last fields of a row of `KeyUsages`."""
-_OLDER_FINDINGS = {
-    FindingKind.SETTING_WRONG: FindingKind.CLOCK_WRONG,
-    FindingKind.STEPS_ORPHAN: FindingKind.RESULT_ORPHAN,
-}
-"""For each kind that older releases cannot decode, a similar one that all of them know."""
-
-
-def with_older_findings(report: FsckReport) -> FsckReport:
-    """Return a report that an older client can decode. The detail of a renamed finding starts with its true kind."""
-
-    def renamed(counts: dict[FindingKind, int]) -> dict[FindingKind, int]:
-        totals: Counter[FindingKind] = Counter()
-        for kind, count in counts.items():
-            totals[_OLDER_FINDINGS.get(kind, kind)] += count
-        return dict(totals)
-
-    findings = tuple(
-        each._replace(kind=_OLDER_FINDINGS[each.kind], detail=": ".join(filter(None, (each.kind.value, each.detail))))
-        if each.kind in _OLDER_FINDINGS
-        else each
-        for each in report.findings
-    )
-    return report._replace(found=renamed(report.found), repaired=renamed(report.repaired), findings=findings)
-
-
-def metering_in(jobs: Iterable[NewJob]) -> str | None:
-    """Name an option of these jobs that an older release lacks, or return None."""
-    for job in jobs:
-        if job.max_wait_us:
-            return "debouncing"
-        if job.cost != 1:
-            return "job costs"
-    return None
-
-
 _REFUSED: dict[str, Callable[..., str | None]] = {
     "set_limit": lambda spec, _: None if spec.cost_count is None else "cost_rate",
     "pause.1": lambda *args: None if args[-1] is None else "timed pauses",

@@ -26,6 +26,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import ExitStack, closing, suppress
 from typing import Any, Self, cast
 
+from telha_queue._internal.platform import after_fork
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue.config import MAX_FILTER_KINDS
 from telha_queue.errors import (
@@ -698,7 +699,7 @@ class Worker:
 
 _LOGGED_KINDS = 10
 _started_workers: set[Worker] = set()
-os.register_at_fork(after_in_child=_started_workers.clear)
+after_fork(_started_workers.clear)
 
 
 @atexit.register  # runs before the process pool's exit handler kills the children, which would count as crashes

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import os
 import threading
 from collections import OrderedDict, deque
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from itertools import islice
 
+from telha_queue._internal.platform import after_fork
 from telha_queue.workflows.rows import Rows
 from telha_queue.workflows.steps import Step, decode_step
 
@@ -54,7 +54,7 @@ class _Cache:
 
 
 cache = _Cache()
-os.register_at_fork(after_in_child=cache.reset)
+after_fork(cache.reset)
 
 
 class History:

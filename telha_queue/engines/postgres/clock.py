@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from time import CLOCK_BOOTTIME, clock_gettime_ns
 
 from telha_queue._internal.clock import GuardedClock
+from telha_queue._internal.platform import uptime_ns
 
 TIME_QUERY = "SELECT (extract(epoch FROM clock_timestamp()) * 1000000)::bigint"
 _SYNC_INTERVAL_US = 10_000_000
@@ -48,4 +48,4 @@ class DatabaseClock:
 
 
 def _uptime_us() -> int:
-    return clock_gettime_ns(CLOCK_BOOTTIME) // 1000
+    return uptime_ns() // 1000

@@ -18,6 +18,7 @@ from typing import Any, TypeVar
 
 import psycopg
 
+from telha_queue._internal.platform import after_fork
 from telha_queue.engines.postgres import failures, migration, timeouts
 from telha_queue.engines.postgres.address import parse_url
 from telha_queue.engines.postgres.clock import DatabaseClock
@@ -477,4 +478,4 @@ def _restart_all() -> None:
         database.notice_fork()
 
 
-os.register_at_fork(after_in_child=_restart_all)
+after_fork(_restart_all)

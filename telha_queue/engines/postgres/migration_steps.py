@@ -6,7 +6,6 @@ The catalog shows which steps are pending, so any process can continue after ano
 from __future__ import annotations
 
 import math
-import os
 import threading
 import time
 from collections.abc import Callable, Iterator
@@ -14,6 +13,7 @@ from contextlib import closing, contextmanager
 from functools import partial
 from typing import TypeVar
 
+from telha_queue._internal.platform import after_fork
 from telha_queue.engines.postgres.address import Address
 from telha_queue.engines.postgres.failures import ROLLED_BACK, sqlstate
 from telha_queue.engines.postgres.migration_script import LOCK_TIMEOUT, NAMESPACE, Step, steps
@@ -133,4 +133,4 @@ def _abandon_sessions() -> None:
         _sessions.pop().abandon()
 
 
-os.register_at_fork(after_in_child=_abandon_sessions)
+after_fork(_abandon_sessions)

@@ -21,6 +21,7 @@ from contextlib import closing, suppress
 import psycopg
 
 from telha_queue._internal.green import wait_for_socket
+from telha_queue._internal.platform import IS_WINDOWS
 from telha_queue.engines.postgres.address import Address
 from telha_queue.engines.postgres.pool import Pool
 from telha_queue.engines.postgres.session import OwnedSession, Session, log
@@ -149,8 +150,9 @@ class Notifications:
         self.wake()
         with self._listener_lock, suppress(OSError, psycopg.Error):
             if self._listener is not None:
-                with socket.socket(fileno=os.dup(self._listener.pgconn.socket)) as duplicate:
-                    duplicate.shutdown(socket.SHUT_RD)  # ends the listener's wait
+                with socket.socket(fileno=socket.dup(self._listener.pgconn.socket)) as duplicate:
+                    # Ends the listener's wait. On Windows, only the server's closing of its end does.
+                    duplicate.shutdown(socket.SHUT_RDWR if IS_WINDOWS else socket.SHUT_RD)
 
     def close(self, wait_secs: float) -> None:
         """Stop the threads and wait for them, unless they are stuck on an unreachable server."""

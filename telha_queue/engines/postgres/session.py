@@ -21,6 +21,7 @@ from psycopg.pq import ConnStatus, ExecStatus, Format, TransactionStatus
 from psycopg.pq.abc import PGconn, PGresult
 
 from telha_queue._internal.green import wait_for_socket
+from telha_queue._internal.platform import IS_WINDOWS
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue.engines.postgres import failures, timeouts
 from telha_queue.engines.postgres.address import Address
@@ -166,7 +167,8 @@ class OwnedSession(Session):
         self._unreplicated: list[bool] = []
         self.connection.add_notice_handler(partial(_note_unreplicated, self._unreplicated))
         try:
-            self._socket_stat = os.fstat(self.pgconn.socket)
+            if not IS_WINDOWS:  # only for forked children
+                self._socket_stat = os.fstat(self.pgconn.socket)
             self._set_up()
         except BaseException:
             self.close()

@@ -18,7 +18,7 @@ from telha_queue.scope import Scope
 from telha_queue.search import JobFilter
 from telha_queue.server.grpc.caller import DISCONNECT_POLL_SECS, Caller
 from telha_queue.server.session import Jobs
-from telha_queue.shared.older_releases import with_older_findings
+from telha_queue.shared.older_values import with_older_findings
 from telha_queue.wire import messages
 from telha_queue.wire.jobs import job_message, jobs_message, outcomes_message
 from telha_queue.wire.limits import (

@@ -6,6 +6,7 @@ import asyncio
 import re
 import socket
 import ssl
+import sys
 import threading
 from collections.abc import Callable, Iterable
 from typing import Any
@@ -100,7 +101,12 @@ class _Loop(asyncio.SelectorEventLoop):
     """Event loop that sets the TLS handshake timeout, which uvicorn does not expose."""
 
     def __init__(self, handshake_secs: float) -> None:
-        super().__init__()
+        selector = None
+        if sys.platform == "win32":  # its default loop stops listening after one failed accept
+            from telha_queue._internal.windows import UnboundedSelector
+
+            selector = UnboundedSelector()
+        super().__init__(selector)
         self._handshake_secs = handshake_secs
 
     async def create_server(self, *args: Any, **options: Any) -> asyncio.Server:

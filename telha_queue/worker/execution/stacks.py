@@ -3,12 +3,16 @@
 from __future__ import annotations
 
 import asyncio
+import faulthandler
+import json
 import os
 import re
 import signal
 import sys
+import threading
 import time
 import traceback
+from contextlib import suppress
 from itertools import dropwhile
 from multiprocessing.connection import Connection, wait
 from traceback import FrameSummary
@@ -16,8 +20,9 @@ from typing import Any
 
 from telha_queue.worker.execution.outcome import RUNTIME_DIRS
 
-STACK_SIGNAL = getattr(signal, "SIGRTMAX", signal.SIGUSR2)
-"""Makes `faulthandler` dump the stack of a task process, even while native code holds its GIL."""
+if sys.platform != "win32":
+    _STACK_SIGNAL = getattr(signal, "SIGRTMAX", signal.SIGUSR2)
+    """Makes `faulthandler` dump the stack of a task process, even while native code holds its GIL."""
 _DUMP_SECS = 0.25
 _MAX_FRAMES = 50
 
@@ -42,9 +47,30 @@ def task_stack(task: Any, thread_id: int) -> list[FrameSummary]:
     return frames
 
 
+def serve_stacks(dumps: Connection) -> None:
+    """Make this process answer `process_stack` with the calling thread's stack. On Windows, that needs the GIL."""
+
+    def answer(thread_id: int) -> None:
+        with suppress(EOFError, OSError):
+            while dumps.recv_bytes():
+                stack = [(frame.filename, frame.lineno, frame.name) for frame in thread_stack(thread_id)]
+                dumps.send_bytes(json.dumps(stack).encode())
+
+    if sys.platform == "win32":
+        threading.Thread(target=answer, args=(threading.get_ident(),), daemon=True, name="telha-stack").start()
+    else:
+        faulthandler.register(_STACK_SIGNAL, dumps.fileno(), all_threads=False)
+
+
 def process_stack(pid: int, dumps: Connection) -> list[FrameSummary]:
     """Ask a task process for its stack, and wait briefly. Raises OSError if it has exited."""
-    os.kill(pid, STACK_SIGNAL)
+    if sys.platform == "win32":
+        dumps.send_bytes(b"?")
+        with suppress(EOFError):
+            if dumps.poll(_DUMP_SECS):
+                return [FrameSummary(*frame) for frame in json.loads(dumps.recv_bytes())]
+        return []
+    os.kill(pid, _STACK_SIGNAL)
     dump, deadline = b"", time.monotonic() + _DUMP_SECS
     while b" in spawn_main\n" not in dump and wait([dumps], max(deadline - time.monotonic(), 0)):
         if not (part := os.read(dumps.fileno(), 65536)):

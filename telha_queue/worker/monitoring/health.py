@@ -25,6 +25,7 @@ from http.server import BaseHTTPRequestHandler
 from typing import Any
 
 from telha_queue._internal.extras import MISSING_METRICS_BODY, MissingExtra
+from telha_queue._internal.platform import require_address_family
 from telha_queue._internal.unix_socket import SocketFile
 from telha_queue.errors import ConfigError, JobError
 from telha_queue.worker.metrics import exposition
@@ -120,6 +121,7 @@ class HealthServer:
         self.address = address
         """The bound address."""
         self._file: SocketFile | None = None
+        require_address_family(address)
         tcp_address = None if address.startswith("unix:") else _parse_tcp(address, is_public)
         try:
             if tcp_address is None:

@@ -6,6 +6,7 @@ import http.client
 import json
 from typing import Any
 
+from telha_queue._internal.platform import require_address_family
 from telha_queue._internal.unix_socket import connect
 from telha_queue.errors import ConfigError
 
@@ -20,6 +21,7 @@ def check_address(address: str) -> str:
     """Return `address`, or raise ConfigError unless it has the form HOST:PORT or unix:PATH."""
     if ":" not in address:
         raise ConfigError(f"address must be HOST:PORT or unix:PATH, not {address!r}")
+    require_address_family(address)
     return address
 
 

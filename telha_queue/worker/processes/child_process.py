@@ -7,10 +7,10 @@ dies with its descendants. It survives SIGNALS from a terminal or systemd, becau
 from __future__ import annotations
 
 import errno
-import faulthandler
 import logging
 import os
 import signal
+import sys
 import threading
 import time
 import traceback
@@ -19,6 +19,7 @@ from multiprocessing.connection import Connection
 from queue import SimpleQueue
 from typing import NamedTuple
 
+from telha_queue._internal.platform import HANGUP_SIGNAL, after_fork
 from telha_queue.errors import ConfigError, JobError
 from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
@@ -26,7 +27,7 @@ from telha_queue.worker.execution.event_loop import LoopThread
 from telha_queue.worker.execution.forks import ForkBoundary, flush_output
 from telha_queue.worker.execution.invoker import Invoker
 from telha_queue.worker.execution.outcome import Failed, Outcome, format_error
-from telha_queue.worker.execution.stacks import STACK_SIGNAL
+from telha_queue.worker.execution.stacks import serve_stacks
 from telha_queue.worker.hooks import Hooks
 from telha_queue.worker.job import Job
 from telha_queue.worker.logs import current_job
@@ -36,7 +37,7 @@ from telha_queue.worker.processes.descendants import kill_group_on_close, kill_w
 from telha_queue.worker.retry_classification import ErrorRules, classify_exception
 from telha_queue.worker.task import AnyTask
 
-SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
+SIGNALS = (signal.SIGINT, signal.SIGTERM, HANGUP_SIGNAL)
 """The parent blocks these signals while spawning; the child unblocks them after installing its handlers."""
 _BURST_SECS, _BURST_BYTES = 0.005, 256 * 1024
 
@@ -226,7 +227,7 @@ class _PipeLogHandler(logging.Handler):
 def serve(connection: Connection, dumps: Connection, settings: ChildSettings, log_level: int) -> None:
     """Run jobs until the pipe closes or the worker sends CLOSE."""
     _install_signal_handlers()
-    faulthandler.register(STACK_SIGNAL, dumps.fileno(), all_threads=False)
+    serve_stacks(dumps)
     try:
         channel = _Channel(connection, track_descendants())
         channel.send(pipe.encode_message(pipe.HELLO, pipe.NO_JOB, b"%d" % channel.group))
@@ -293,20 +294,22 @@ class _Runner:
 def _install_signal_handlers() -> None:
     """Install no-op signal handlers. SIG_IGN would be inherited by programs that a task starts."""
     for number in SIGNALS:
-        if number == signal.SIGHUP and signal.getsignal(number) is signal.SIG_IGN:
+        if number == HANGUP_SIGNAL and signal.getsignal(number) is signal.SIG_IGN:
             continue  # under nohup, those programs must ignore it too
         signal.signal(number, lambda number, frame: None)
-        signal.siginterrupt(number, False)
-    os.register_at_fork(after_in_child=_restore_signal_handlers)
-    signal.pthread_sigmask(signal.SIG_UNBLOCK, SIGNALS)
+        if sys.platform != "win32":
+            signal.siginterrupt(number, False)
+    after_fork(_restore_signal_handlers)
+    if sys.platform != "win32":
+        signal.pthread_sigmask(signal.SIG_UNBLOCK, SIGNALS)
 
 
 def _restore_signal_handlers() -> None:
     """Restore the defaults in processes forked by a task: a multiprocessing pool stops its workers by signal."""
     signal.signal(signal.SIGINT, signal.default_int_handler)
     signal.signal(signal.SIGTERM, signal.SIG_DFL)
-    if signal.getsignal(signal.SIGHUP) is not signal.SIG_IGN:
-        signal.signal(signal.SIGHUP, signal.SIG_DFL)
+    if signal.getsignal(HANGUP_SIGNAL) is not signal.SIG_IGN:
+        signal.signal(HANGUP_SIGNAL, signal.SIG_DFL)
 
 
 def _die() -> None:

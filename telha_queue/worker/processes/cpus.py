@@ -14,7 +14,7 @@ _PROC = Path("/proc/self")
 def usable_cpus() -> int:
     """Return the lowest of the CPU affinity's size and the quotas of the enclosing control groups, rounded up."""
     # From Python 3.13 on, PYTHON_CPU_COUNT overrides the affinity.
-    counts = [getattr(os, "process_cpu_count", lambda: len(os.sched_getaffinity(0)))() or 1]
+    counts = [getattr(os, "process_cpu_count", _affinity_size)() or 1]
     with suppress(OSError, ValueError):  # no /proc
         for group in _control_groups():
             for names in (["cpu.max"], ["cpu.cfs_quota_us", "cpu.cfs_period_us"]):  # versions 2 and 1
@@ -23,6 +23,10 @@ def usable_cpus() -> int:
                     if quota_us > 0:
                         counts.append(math.ceil(quota_us / period_us))
     return min(counts)
+
+
+def _affinity_size() -> int | None:
+    return len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count()
 
 
 def _control_groups() -> Iterator[Path]:

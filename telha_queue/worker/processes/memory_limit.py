@@ -9,6 +9,7 @@ from collections.abc import Callable, Sequence
 from functools import partial
 from pathlib import Path
 
+from telha_queue._internal.platform import IS_LINUX
 from telha_queue._internal.text import size
 from telha_queue.errors import ConfigError
 
@@ -26,6 +27,11 @@ class MemoryLimit:
     def __init__(self, limit_bytes: int, task_pids: Callable[[], Sequence[int]]) -> None:
         if type(limit_bytes) is not int or limit_bytes < 1:
             raise ConfigError(f"max_memory_bytes must be a positive integer, not {limit_bytes!r}")
+        if not IS_LINUX:
+            raise ConfigError(
+                "--max-memory (max_memory_bytes) is available only on Linux; "
+                "use --max-tasks (max_jobs) and restart the worker when it exits"
+            )
         self._limit_bytes = limit_bytes
         self._task_pids = task_pids
         self._check_at = 0.0

@@ -13,10 +13,11 @@ import multiprocessing.util  # registers its atexit hook (which joins children) 
 import os
 import signal
 import socket
+import sys
 import threading
 import time
 from collections.abc import Callable, Sequence
-from contextlib import suppress
+from contextlib import ExitStack, suppress
 from functools import partial
 from multiprocessing import resource_tracker
 from multiprocessing.connection import Connection, wait
@@ -26,6 +27,7 @@ from queue import SimpleQueue
 from traceback import FrameSummary
 from weakref import WeakSet
 
+from telha_queue._internal.platform import IS_LINUX, IS_WINDOWS
 from telha_queue._internal.process import describe_exit, pidfd_open, reserve_standard_descriptors
 from telha_queue.errors import ConfigError, JobError
 from telha_queue.worker.emitting import detach_output
@@ -38,14 +40,19 @@ from telha_queue.worker.monitoring.telemetry import is_observed
 from telha_queue.worker.output_writer import OutputWriter
 from telha_queue.worker.processes import pipe
 from telha_queue.worker.processes.child_process import SIGNALS, ChildSettings, serve
-from telha_queue.worker.processes.descendants import kill_with_descendants
+from telha_queue.worker.processes.descendants import kill_with_descendants, process_exists
 from telha_queue.worker.processes.environment import protect_standard_modules, require_importable
 from telha_queue.worker.retry_classification import ErrorRules, classify_exception
 from telha_queue.worker.task import AnyTask
 
+if sys.platform == "win32":
+    from telha_queue._internal.windows import JobObject
+
 log = logging.getLogger("telha_queue.worker")
 
 _MIN_EXIT_SECS, _EXIT_TIMEOUT_SECS = 0.02, 2.0
+_MAX_STARTS = 2 if IS_WINDOWS else 1
+"""Windows cannot block signals, so Ctrl-C kills a child that is still starting. Its job then gets another child."""
 _MAIN_GUARD_HINT = 'a script that starts workers needs `if __name__ == "__main__":`'
 
 
@@ -98,17 +105,19 @@ class ProcessPool:
             except Exception as error:  # noqa: BLE001  # unreadable payload: classify it as if the handler had raised
                 outcomes[job] = classify_exception(error, self._settings.rules)
         fallback: Outcome = Requeued()
-        if bodies:
+        for _ in range(_MAX_STARTS if bodies else 0):
             try:
                 child = self._acquire()
             except Exception as error:  # noqa: BLE001  # resource limit or missing permission
                 fallback = Failed(f"no process could be started: {format_error(error)}")
-            else:
-                try:
-                    child.run(holder, bodies, contexts or {}, outcomes, on_start)
-                except Exception as error:  # noqa: BLE001  # the child may have sent malformed data
-                    fallback = child.failure_outcome(error)
-                self._release(child)
+                break
+            try:
+                child.run(holder, bodies, contexts or {}, outcomes, on_start)
+            except Exception as error:  # noqa: BLE001  # the child may have sent malformed data
+                fallback = child.failure_outcome(error)
+            self._release(child)
+            if child.has_started or holder.has_outcome:
+                break
         return [outcomes.get(job, fallback) for job in holder.jobs]
 
     def stack(self, holder: RunningJob) -> list[FrameSummary]:
@@ -208,7 +217,7 @@ class _Child:
         reserve_standard_descriptors()
         context = multiprocessing.get_context("spawn")
         self._connection, child_end = context.Pipe()
-        self._dumps, dump_end = context.Pipe(duplex=False)
+        self._dumps, dump_end = context.Pipe(duplex=IS_WINDOWS)
         self._process = context.Process(
             target=serve,
             args=(child_end, dump_end, settings, logging.getLogger().getEffectiveLevel()),
@@ -219,7 +228,7 @@ class _Child:
         self._lock = threading.RLock()
         self._job: RunningJob | None = None
         self._job_number = pipe.NO_JOB
-        self._has_started = False
+        self.has_started = False
         self._group = 0
         self._exit_reason = ""
         self.is_killed = False
@@ -240,7 +249,11 @@ class _Child:
             dump_end.close()
         assert self._process.pid is not None
         self.pid = self._process.pid
-        self._exit_fd = _open_exit_fd(self._process)
+        if sys.platform == "win32":
+            self._exit_fd = self._process.sentinel
+            self._job_object = JobObject(self._process.sentinel)
+        else:
+            self._exit_fd = _open_exit_fd(self._process)
 
     def run(
         self,
@@ -293,7 +306,13 @@ class _Child:
         """Kill the child and its descendants, and shut down the pipe. Waits for none of them."""
         with self._lock:  # `close` must not free the descriptor for reuse in the meantime
             was_killed, self.is_killed = self.is_killed, True
-            is_pid_reused = self._process.exitcode is not None and os.path.exists(f"/proc/{self.pid}")
+            if sys.platform == "win32":
+                if not was_killed:
+                    with suppress(OSError):  # it is exiting
+                        self._process.kill()
+                    self._job_object.close()
+                return
+            is_pid_reused = self._process.exitcode is not None and process_exists(self.pid)
             if not (was_killed or is_pid_reused):
                 kill_with_descendants(self.pid, self._group)
             self._process.kill()  # the handler may have moved it to another group
@@ -330,7 +349,7 @@ class _Child:
             self.kill()
             self.close()
             reason = f"what it sent cannot be read: {format_error(error)}"
-        if self._has_started:
+        if self.has_started:
             return Failed(f"the process of the handler died: {reason}", cause="crash")
         return Failed(f"the process could not start: {reason}; {_MAIN_GUARD_HINT}")
 
@@ -363,8 +382,8 @@ class _Child:
             tag, number, content = pipe.decode_message(self._connection.recv_bytes(pipe.MAX_MESSAGE_BYTES))
             job = jobs.get(number)
             if tag == pipe.HELLO:
-                if not self._has_started:
-                    self._has_started, self._group = True, int(content)
+                if not self.has_started:
+                    self.has_started, self._group = True, int(content)
                 elif job is not None:
                     on_start()
             elif tag == pipe.LOG:
@@ -425,6 +444,9 @@ class _Child:
 
 def _start(process: BaseProcess) -> None:
     """Start the process with SIGNALS blocked, so that a signal to the process group cannot kill it during startup."""
+    if sys.platform == "win32":
+        process.start()
+        return
     old_mask = signal.pthread_sigmask(signal.SIG_BLOCK, ())
     resource_tracker.ensure_running()  # otherwise start() launches the tracker, which unblocks the signals
     signal.pthread_sigmask(signal.SIG_BLOCK, SIGNALS)
@@ -435,16 +457,29 @@ def _start(process: BaseProcess) -> None:
 
 
 def _open_exit_fd(process: BaseProcess) -> int:
-    """Return a descriptor that becomes readable on exit. Prefers a pidfd: forks of the child keep the sentinel open."""
+    """Return a descriptor that becomes readable on exit. The sentinel is a last resort: descendants keep it open."""
     assert process.pid is not None
-    try:
-        return pidfd_open(process.pid)
-    except (ImportError, OSError):  # no pidfd support, or the process has already exited
-        return process.sentinel
+    if IS_LINUX:
+        with suppress(ImportError, OSError):  # no pidfd support, or the process has already exited
+            return pidfd_open(process.pid)
+    with suppress(OSError, RuntimeError), ExitStack() as on_error:  # out of descriptors or threads
+        reader, writer = map(on_error.enter_context, socket.socketpair())
+        threading.Thread(target=_report_exit, args=(process, writer), daemon=True, name="telha-exit").start()
+        on_error.pop_all()
+        return reader.detach()
+    return process.sentinel
+
+
+def _report_exit(process: BaseProcess, writer: socket.socket) -> None:
+    with writer, suppress(OSError):
+        process.join()
+        writer.shutdown(socket.SHUT_WR)
 
 
 def _shutdown(connection: Connection) -> None:
     """Wake blocked readers and writers, even if other processes hold the far end."""
+    if IS_WINDOWS:  # a named pipe, which only the child holds
+        return
     with socket.socket(fileno=os.dup(connection.fileno())) as sock:
         sock.shutdown(socket.SHUT_RDWR)
 

@@ -10,6 +10,7 @@ from contextlib import ExitStack, suppress
 from types import FrameType
 from typing import Self
 
+from telha_queue._internal.platform import HANGUP_SIGNAL
 from telha_queue._internal.process import reserve_standard_descriptors
 
 
@@ -28,8 +29,8 @@ class ShutdownSignals:
 
     def __enter__(self) -> Self:
         numbers = [signal.SIGTERM, signal.SIGINT]
-        if signal.getsignal(signal.SIGHUP) is signal.SIG_DFL:
-            numbers.append(signal.SIGHUP)
+        if signal.getsignal(HANGUP_SIGNAL) is signal.SIG_DFL:
+            numbers.append(HANGUP_SIGNAL)
         reserve_standard_descriptors()
         with ExitStack() as restore:
             self._reader, writer = socket.socketpair()
@@ -55,6 +56,6 @@ class ShutdownSignals:
 
     def _on_signal(self, number: int, frame: FrameType | None) -> None:
         was_received, self.is_received = self.is_received, True
-        if was_received and number != signal.SIGHUP:  # a closing terminal can send SIGHUP twice
+        if was_received and number != HANGUP_SIGNAL:  # a closing terminal can send SIGHUP twice
             self.is_repeated = True
             self._on_repeat()

@@ -21,6 +21,7 @@ import threading
 from contextlib import suppress
 from contextvars import ContextVar
 
+from telha_queue._internal.platform import IS_LINUX
 from telha_queue.worker.execution.stop_deadline import StopDeadline
 from telha_queue.worker.logs import PROCESS_VARIABLE
 from telha_queue.worker.monitoring.status import WorkerView
@@ -95,14 +96,15 @@ class SupervisorLink:
 
     def _send(self, **message: object) -> None:
         with self._send_lock, suppress(OSError):  # the worker notices a lost supervisor by reading
-            self._sock.sendall(json.dumps(message).encode() + b"\n", socket.MSG_NOSIGNAL)
+            self._sock.sendall(json.dumps(message).encode() + b"\n", getattr(socket, "MSG_NOSIGNAL", 0))
 
 
 def _die_with(supervisor_pid: int) -> None:
     """Have the kernel kill this process when its parent dies, which also works while a handler holds the GIL."""
-    with suppress(ImportError):  # without ctypes, the closed socket still stops the worker
-        import ctypes
+    if IS_LINUX:  # elsewhere, or without ctypes, the closed socket still stops the worker
+        with suppress(ImportError):
+            import ctypes
 
-        ctypes.CDLL(None).prctl(_PR_SET_PDEATHSIG, *map(ctypes.c_ulong, (signal.SIGKILL, 0, 0, 0)))
+            ctypes.CDLL(None).prctl(_PR_SET_PDEATHSIG, *map(ctypes.c_ulong, (signal.SIGKILL, 0, 0, 0)))
     if os.getppid() != supervisor_pid:  # it died before the request
         signal.raise_signal(signal.SIGKILL)
