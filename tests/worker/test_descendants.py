@@ -16,6 +16,8 @@ from tests.polling import TIMEOUT_SECS, wait_until
 PROGRAM = """
 import ctypes, fcntl, json, os, signal, subprocess, sys, termios
 from pathlib import Path
+from telha_queue._internal import platform
+platform.IS_LINUX &= sys.argv[3] == "native"
 from telha_queue import Scope
 from telha_queue.testing import ManualClock, memory_queue
 from telha_queue.worker import Worker, task
@@ -59,15 +61,15 @@ def state(pid):
     return "Z"
 
 
-@pytest.fixture
-def start(tmp_path):
+@pytest.fixture(params=["native", "portable"])
+def start(tmp_path, request):
     """start(mode, has_terminal) returns the program, the terminal's master, and the pids of the worker and the rest."""
     (tmp_path / "program.py").write_text(PROGRAM)
     master, terminal = pty.openpty()
     programs, pids = [], {}
 
     def start(mode, has_terminal):
-        command = [sys.executable, "program.py", mode, os.ttyname(terminal) if has_terminal else ""]
+        command = [sys.executable, "program.py", mode, os.ttyname(terminal) if has_terminal else "", request.param]
         pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "bufsize": 0}
         programs.append(program := subprocess.Popen(command, cwd=tmp_path, start_new_session=True, **pipes))
         os.write(master, b"typed\n")
@@ -88,7 +90,7 @@ def start(tmp_path):
 
 @pytest.mark.parametrize("place", ["service", "terminal"])
 @pytest.mark.parametrize("ending", ["timeout", "stop", "crash", "worker killed", "gil"])
-@pytest.mark.matrix(keep=["timeout-service"])
+@pytest.mark.matrix(keep=["native-timeout-service"])
 def test_descendants_die_with_the_task_process(start, ending, place):
     program, _, worker, pids = start(ending, place == "terminal")
     if ending in ("timeout", "stop"):
