@@ -2,9 +2,12 @@
 
 TELHA_ROCKSDB=auto|system|bundled which RocksDB to link. The default, auto, uses the bundled one if it is cached,
                                   otherwise a usable system one, and otherwise builds the bundled one
+TELHA_ROCKSDB=none                omit RocksDB, and with it queue directories. The only choice on Windows
 TELHA_ROCKSDB_PREFIX=DIR          use the system RocksDB in DIR/include and DIR/lib, such as a conda environment;
                                   if DIR has a newer libstdc++ than the system, run with LD_LIBRARY_PATH=DIR/lib
 TELHA_BUNDLED_PREFIX=DIR          take the bundled RocksDB from DIR, as printed by build-rocksdb.sh --profiled
+TELHA_PORTABLE=1                  on Linux, compile the code that macOS uses, to test it
+TELHA_CXXFLAGS=-O0                compiler options that follow, and so override, the default ones
 TELHA_SANITIZE=address,undefined  instrument the extensions
 TELHA_PROFILE=generate|use        record or apply a GCC profile of the engine, kept in the build directory
 TELHA_WERROR=1                    C++ and Cython warnings are errors
@@ -26,7 +29,9 @@ from pathlib import Path
 from setuptools import Extension, setup
 from setuptools.command.build_ext import build_ext
 
-MODE = os.environ.get("TELHA_ROCKSDB") or "auto"
+TARGET = sysconfig.get_platform()  # a cross-build sets _PYTHON_HOST_PLATFORM
+IS_MACOS, IS_WINDOWS = TARGET.startswith("macosx"), TARGET.startswith(("win", "mingw"))
+MODE = os.environ.get("TELHA_ROCKSDB") or ("none" if IS_WINDOWS else "auto")
 PREFIX = os.environ.get("TELHA_ROCKSDB_PREFIX")
 BUNDLED_PREFIX = os.environ.get("TELHA_BUNDLED_PREFIX")
 SANITIZE = os.environ.get("TELHA_SANITIZE", "")
@@ -37,6 +42,8 @@ BUILD = os.environ.get("TELHA_BUILD") or "build"
 GENERATED = "build/annotate" if ANNOTATE else "build/werror" if WERROR else f"{BUILD}/cython"
 # Slowest to compile first, to shorten parallel builds.
 MODULES = ("_rocks", "_codec", "_facade", "_postgres", "_loop", "_channel", "_keeper", "_worker", "_pool", "_wire")
+DIRECTORY_MODULES = ("_rocks", "_loop", "_channel", "_pool")
+OMITTED = DIRECTORY_MODULES if MODE == "none" else ()
 EXT = Path("ext")
 PACKAGE = "telha_queue._internal"
 CYTHON_PACKAGES = ("cpython", "cython", "libc", "libcpp", "posix")
@@ -55,17 +62,24 @@ DIRECTIVES = {
 # Python's headers are included with -isystem, so that warnings apply only to our code.
 FLAGS = ["-std=c++20", "-O2", "-g0", "-Wall", "-Wextra", "-Wconversion", "-fvisibility=hidden"]
 FLAGS += ["-isystem", sysconfig.get_path("include"), *["-Werror"] * WERROR]
+FLAGS += ["-DTELHA_PORTABLE"] * (os.environ.get("TELHA_PORTABLE") == "1")
 LINK_FLAGS = ["-pthread"]
+if IS_WINDOWS:
+    FLAGS.append("-DMS_WIN64")
+    LINK_FLAGS.append("-static")  # users have no MinGW runtime libraries
+if IS_MACOS:
+    os.environ.setdefault("MACOSX_DEPLOYMENT_TARGET", "14.0")  # Python's may predate C++20's library and OFD locks
 if SANITIZE:
     LINK_FLAGS.append(f"-fsanitize={SANITIZE}")
     FLAGS += [LINK_FLAGS[-1], "-fno-omit-frame-pointer", "-g1", "-O1"]  # higher levels take ten minutes to compile
+FLAGS += shlex.split(os.environ.get("TELHA_CXXFLAGS", ""))
 PROFILE_FLAGS = {
     "": [],
     "generate": ["-fprofile-generate"],
     # Correction: threads race on the counters. Partial training: functions that never ran are not optimized for size.
     "use": ["-fprofile-use", "-fprofile-correction", "-fprofile-partial-training", "-Werror=missing-profile"],
 }
-CXX = shlex.split(os.environ.get("CXX") or sysconfig.get_config_var("CXX") or "c++")
+CXX = shlex.split(os.environ.get("CXX") or sysconfig.get_config_var("CXX") or "g++")
 
 
 def compiles(program: str, *flags: str) -> bool:
@@ -80,6 +94,13 @@ def find_library(name: str) -> Path | None:
     return path if path.is_absolute() else None
 
 
+def homebrew_prefix() -> str | None:
+    """Return Homebrew's directory on macOS. The compiler does not search it on Apple silicon."""
+    if not IS_MACOS or not shutil.which("brew"):
+        return None
+    return subprocess.run(["brew", "--prefix"], text=True, capture_output=True, check=False).stdout.strip() or None
+
+
 def announce(message: str) -> None:
     """Print a message, on the terminal too if output is captured: pip and uv show build output only after a failure."""
     sys.stderr.write(f"telha-queue: {message}\n")
@@ -90,15 +111,18 @@ def announce(message: str) -> None:
 
 def missing_packages(mode: str) -> str:
     """Return a message with the command that installs this system's missing build dependencies, or "" if none."""
+    if IS_WINDOWS:
+        return "install MinGW-w64 and add its g++ to PATH; Visual C++ is not supported"
     environment = {**os.environ, "PYTHON": sys.executable, "CXX": " ".join(CXX)}
     command = [PACKAGES_SCRIPT, "--check", mode]
     result = subprocess.run(command, env=environment, text=True, capture_output=True, check=False)
     return result.stderr.strip() if result.returncode else ""
 
 
-def system_rocksdb(includes: list[str]) -> Path | None:
+def system_rocksdb(prefix: str | None, includes: list[str]) -> Path | None:
     """Return the system's RocksDB library, or None if it is missing, lacks headers or is older than 7.8."""
-    library = Path(PREFIX, "lib/librocksdb.so") if PREFIX else find_library("librocksdb.so")
+    name = "librocksdb.dylib" if IS_MACOS else "librocksdb.so"
+    library = Path(prefix, "lib", name) if prefix else find_library(name)
     probe = "#include <rocksdb/version.h>\nstatic_assert(ROCKSDB_MAJOR * 100 + ROCKSDB_MINOR >= 708);\n"
     return library if library and library.exists() and compiles(probe, *includes) else None
 
@@ -121,30 +145,33 @@ def build_rocksdb() -> str:
 
 def rocksdb_options() -> dict[str, list]:
     """Return the Extension options for linking RocksDB, building it if necessary, or exit with a remedy."""
-    includes = ["-isystem", f"{PREFIX}/include"] if PREFIX else []
-    if MODE == "bundled" or (MODE == "auto" and not PREFIX and (cached_rocksdb() or not system_rocksdb(includes))):
+    system = PREFIX or homebrew_prefix()
+    includes = ["-isystem", f"{system}/include"] if system else []
+    library = system_rocksdb(system, includes)
+    if MODE == "bundled" or (MODE == "auto" and not PREFIX and (cached_rocksdb() or not library)):
         prefix = BUNDLED_PREFIX or cached_rocksdb() or build_rocksdb()
+        # Hiding its symbols avoids clashes with another RocksDB in the process.
+        hide = "-exported_symbol,_PyInit__rocks,-dead_strip" if IS_MACOS else "--exclude-libs,ALL,--gc-sections"
         return {
             "extra_compile_args": ["-isystem", f"{prefix}/include"],
             "extra_objects": [f"{prefix}/lib/librocksdb.a"],
-            # --exclude-libs avoids symbol clashes with another RocksDB in the process.
-            "extra_link_args": ["-Wl,--exclude-libs,ALL", "-Wl,--gc-sections"],
+            "extra_link_args": [f"-Wl,{hide}"],
+            "library_dirs": [f"{system}/lib"] if system and IS_MACOS else [],
             "libraries": ["lz4", "zstd"],  # shared: Debian's libzstd.a cannot be linked into a shared object
             "define_macros": [("TELHA_ROCKSDB_MODE", '"bundled"'), ("TELHA_ROCKSDB_ASSERTS", "0")],
         }
-    library = system_rocksdb(includes)
     if library is None:
         sys.exit(
-            f"telha-queue: RocksDB 7.8 or newer was not found in {PREFIX or 'the system directories'}; "
+            f"telha-queue: RocksDB 7.8 or newer was not found in {system or 'the system directories'}; "
             "install it with its headers, or set TELHA_ROCKSDB=bundled"
         )
     # A RocksDB built with assertions aborts on some errors instead of returning them, so record which kind is linked.
-    asserts = str(int(b"__assert_fail" in library.read_bytes()))
+    asserts = str(int((b"__assert_rtn" if IS_MACOS else b"__assert_fail") in library.read_bytes()))
     macros = [("TELHA_ROCKSDB_MODE", '"system"'), ("TELHA_ROCKSDB_ASSERTS", asserts)]
     return {
         "extra_compile_args": includes,
         "extra_objects": [str(library)],
-        "runtime_library_dirs": [str(library.parent)] if PREFIX else [],
+        "runtime_library_dirs": [str(library.parent)] if system else [],
         "define_macros": macros,
     }
 
@@ -168,8 +195,10 @@ class BuildExt(build_ext):
     """Defers toolchain checks and Cython to compile time, so that metadata and sdist builds need neither."""
 
     def run(self) -> None:
-        if MODE not in ("auto", "system", "bundled"):
-            sys.exit(f"telha-queue: TELHA_ROCKSDB is {MODE!r}; it must be auto, system or bundled")
+        if MODE not in ("auto", "system", "bundled", "none"):
+            sys.exit(f"telha-queue: TELHA_ROCKSDB is {MODE!r}; it must be auto, system, bundled or none")
+        if IS_WINDOWS and MODE != "none":
+            sys.exit("telha-queue: Windows has no queue directories; unset TELHA_ROCKSDB, or use WSL 2")
         if PROFILE not in PROFILE_FLAGS:
             sys.exit(f"telha-queue: TELHA_PROFILE is {PROFILE!r}; it must be generate, use or unset")
         if not CXX or not shutil.which(CXX[0]):
@@ -180,7 +209,7 @@ class BuildExt(build_ext):
             sys.exit(f"telha-queue: {CXX[0]} does not compile C++20; install g++ 11 or newer")
         if not compiles("#include <Python.h>\n"):
             sys.exit(f"telha-queue: Python.h not found\n{missing_packages(MODE)}")
-        rocks = rocksdb_options()
+        rocks = {} if MODE == "none" else rocksdb_options()
         for arguments in ("extra_compile_args", "extra_link_args"):
             rocks.setdefault(arguments, []).extend(PROFILE_FLAGS[PROFILE])
         from Cython.Build import cythonize
@@ -208,6 +237,8 @@ class BuildExt(build_ext):
             ext.extra_compile_args, ext.extra_link_args = list(FLAGS), list(LINK_FLAGS)
             for attribute, values in options.items():
                 setattr(ext, attribute, [*getattr(ext, attribute), *values])
+        for name in OMITTED:  # an earlier build's module would otherwise be packaged
+            Path(self.get_ext_fullpath(f"{PACKAGE}.{name}")).unlink(missing_ok=True)
         super().run()
 
     def build_extension(self, ext: Extension) -> None:
@@ -218,7 +249,7 @@ class BuildExt(build_ext):
         marker.parent.mkdir(parents=True, exist_ok=True)
         marker.touch()
         super().build_extension(ext)
-        if any(path.endswith("librocksdb.a") for path in ext.extra_objects):
+        if not IS_MACOS and any(path.endswith("librocksdb.a") for path in ext.extra_objects):
             check_rocksdb_symbols(self.get_ext_fullpath(ext.name))
         marker.unlink(missing_ok=True)
 
@@ -263,13 +294,12 @@ def discard_stale_cpp(ext: Extension) -> None:
 
 
 if __name__ == "__main__":
-    if sys.platform != "linux":
-        sys.exit(
-            f"telha-queue: {sys.platform} is not supported: the core uses Linux system calls; "
-            "use a Linux container, a VM or WSL 2"
-        )
+    if not (TARGET.startswith("linux") or IS_MACOS or IS_WINDOWS):
+        sys.exit(f"telha-queue: {TARGET} is not supported; use Linux, macOS or Windows, for example in a VM")
+    names = [name for name in MODULES if name not in OMITTED and os.environ.get("TELHA_COMPILE") != "0"]
+    compiler = {"compiler": "mingw32"} if os.name == "nt" else {}
     setup(
-        ext_modules=[extension(name) for name in MODULES if os.environ.get("TELHA_COMPILE") != "0"],
+        ext_modules=[extension(name) for name in names],
         cmdclass={"build_ext": BuildExt},
-        options={"build": {"build_base": BUILD}, "build_ext": {"parallel": os.cpu_count()}},
+        options={"build": {"build_base": BUILD}, "build_ext": {"parallel": os.cpu_count(), **compiler}},
     )

@@ -23,6 +23,11 @@ from record.record cimport (
     kUnsupportedVersion, matches_key, nil, row_of,
 )
 
+cdef extern from "storage/platform.hpp":
+    const bint TELHA_LINUX
+
+IS_LINUX_BUILD = TELHA_LINUX
+
 cdef enum:
     EVENT_FIELDS = 5
 

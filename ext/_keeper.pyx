@@ -8,8 +8,7 @@ from libc.stdint cimport int64_t
 from libcpp.string cimport string
 from libcpp.vector cimport vector
 
-from keeper.keeper cimport KEEPER_CLOSED, HoldPtr, Keeper as CoreKeeper, Renewal, make_hold
-from keeper.socket_renewer cimport SocketRenewer, answer_renewals
+from keeper.keeper cimport KEEPER_CLOSED, HoldPtr, Keeper as CoreKeeper, Renewal, Renewer as CoreRenewer, make_hold
 from record.record cimport Bytes
 from telha_queue._internal._codec cimport JobRecord
 from telha_queue._internal._facade cimport LeaseToken
@@ -19,6 +18,9 @@ from os import strerror
 
 from telha_queue._internal._facade import tokens
 from telha_queue.errors import InvalidArgument, StorageError, StoreClosed, StoreForked
+
+cdef extern from "keeper/packed_renewals.hpp" namespace "telha" nogil:
+    bint answer_renewals(const CoreRenewer& renewer, Bytes request, int64_t now_us, string* reply) noexcept
 
 cdef extern from *:
     const bint IS_FREE_THREADED "CYTHON_COMPILING_IN_CPYTHON_FREETHREADING"
@@ -34,7 +36,7 @@ cdef object _wrapper_lock = object()  # guards the `wrapper` field of every hold
 @cython.final
 @cython.no_gc_clear  # a keeper in the same garbage cycle uses `owner` until it is deallocated
 cdef class Renewer:
-    """The callbacks through which a Keeper renews leases. Created by `Store.renewer` or `socket_renewer`."""
+    """The callbacks through which a Keeper renews leases. Created by `Store.renewer` or `_pool.socket_renewer`."""
 
     def renew_packed(self, bytes request not None, int64_t now_us):
         """Answer the request of a `socket_renewer` in another process. Raises InvalidArgument if it is malformed."""
@@ -50,33 +52,6 @@ cdef class Renewer:
         if not is_valid:
             raise InvalidArgument("a renewal request must consist of 1 to 1,000 complete leases")
         return <bytes>reply
-
-
-@cython.final
-@cython.internal
-cdef class _Connection:
-    cdef SocketRenewer* _c
-    cdef object _anchor
-
-    def __dealloc__(self):
-        if self._c != NULL and not self._c.is_forked():  # the parent's thread may have been changing it
-            del self._c
-
-
-def socket_renewer(string name, vector[string] paths, vector[string] command, vector[string] environment, anchor):
-    """Return a renewer for one Keeper that calls the owner at the socket `name` in the directory that has `paths`.
-
-    While no owner listens, it runs `command` with the directory as a further argument. It keeps `anchor` alive, on
-    which the paths may depend.
-    """
-    cdef _Connection connection = _Connection.__new__(_Connection)
-    cdef Renewer renewer = Renewer.__new__(Renewer)
-    if paths.empty():
-        raise ValueError("paths must not be empty")
-    connection._c = new SocketRenewer(name, paths, command, environment)
-    connection._anchor = anchor
-    renewer.owner, renewer.core = connection, connection._c.callbacks()
-    return renewer
 
 
 @cython.final

@@ -9,14 +9,15 @@ from cpython.bytes cimport PyBytes_GET_SIZE
 from cpython.ref cimport Py_INCREF
 from cpython.tuple cimport PyTuple_New, PyTuple_SET_ITEM
 from libc.errno cimport EAGAIN, EINTR, errno
-from libc.stdint cimport SIZE_MAX, int64_t, uint64_t
+from libc.stdint cimport SIZE_MAX, int64_t
 from libcpp.string cimport string
-from posix.time cimport timespec
+from libcpp.vector cimport vector
+from posix.unistd cimport read
 
 from python.direct cimport DirectCall, ServeDirect, unwrap_direct
 from python.packed cimport is_plain
 from python.sockets cimport (
-    POLLIN, POLLOUT, Spin, begin_spin, keeps_spinning, monotonic_ns, poll, pollfd, ppoll, receive_some, send_some,
+    POLLIN, POLLOUT, Spin, begin_spin, keeps_spinning, monotonic_ns, poll, pollfd, receive_some, send_some,
 )
 from telha_queue._internal._channel cimport (
     MAX_REQUEST_BYTES, READ_BYTES, frame_bytes, read_method, read_request, recycle, write_frame,
@@ -32,19 +33,12 @@ from telha_queue._internal._facade import new_job
 from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS, MAX_US
 from telha_queue.errors import InvalidArgument, InvalidType, JobError, PayloadTooLarge, UnsupportedByEngine, short_repr
 
-cdef extern from "<sys/epoll.h>" nogil:
-    enum:
-        EPOLLIN
-        EPOLLOUT
-    struct epoll_event:
-        int fd "data.fd"
-    int epoll_wait(int poller, epoll_event* events, int count, int timeout_ms)
-
-cdef extern from "<sys/eventfd.h>" nogil:
-    int eventfd_read(int descriptor, uint64_t* value)
+cdef extern from "storage/platform.hpp" namespace "telha::platform" nogil:
+    const bint HAS_EPOLL "TELHA_LINUX"
+    int epoll_ready(int epoll, vector[int]* ready, int timeout_ms) noexcept
+    void epoll_pause(int epoll, long timeout_ns) noexcept
 
 cdef enum:
-    MAX_EVENTS = 64
     KEPT_BYTES = 32 << 10  # the most memory that an idle connection keeps
     SMALL_BYTES = 256 << 10  # a frame up to this size, about that of a socket's kernel buffer, never waits for room
     MIN_ROOM_BYTES = 16 << 20  # reserved for a reply whose size is not yet known
@@ -139,7 +133,8 @@ cdef class Loop:
     """
 
     cdef readonly object poller
-    cdef int _poller
+    cdef int _epoll
+    cdef vector[int] _ready
     cdef Spin _spin
     cdef object _queue, _now_us, _offload, _on_close, _on_error
     cdef dict _routes
@@ -150,7 +145,7 @@ cdef class Loop:
     cdef int _waiting  # events of the last poll that remain, including the one being handled
     cdef list _awaiting_fsync  # earlier connections, whose replies wait for the fsync in the background
     cdef tuple _fsync_writes
-    cdef int _sync_event  # an eventfd that reports the end of that fsync
+    cdef int _sync_event, _sync_signal  # the ends of a pipe that reports the end of that fsync
     cdef _Budget _requests, _inline_replies, _other_replies
     cdef tuple _budgets
     cdef int64_t _pressed_stall_ns
@@ -175,21 +170,23 @@ cdef class Loop:
         self._defers_fsync = queue.config.durability == "sync" and hasattr(queue._engine, "defer_sync")
         self._call.max_payload_bytes, self._call.max_ttl_us = queue.config.max_payload_bytes, MAX_US
         self._call.reply = &self._direct_reply
-        self.poller = select.epoll()
-        self._poller = self.poller.fileno()
-        self._sync_event = os.eventfd(0)
-        self.poller.register(self._sync_event, EPOLLIN)
+        self.poller = select.epoll() if HAS_EPOLL else select.poll()  # they have the same event numbers
+        self._epoll = self.poller.fileno() if HAS_EPOLL else -1
+        self._sync_event, self._sync_signal = os.pipe()
+        self.poller.register(self._sync_event, POLLIN)
 
     def close(self):
         """Close the loop's own descriptors. Call once, after the last `run`."""
-        self.poller.close()
+        if HAS_EPOLL:
+            self.poller.close()
+        os.close(self._sync_signal)
         os.close(self._sync_event)
 
     def add(self, sock):
         """Take ownership of a socket and return its connection, which awaits a `reply`: the greeting."""
         cdef Connection connection = Connection.__new__(Connection)
         connection.sock, connection.descriptor, connection.state = sock, sock.fileno(), RUNNING
-        self.poller.register(sock, EPOLLIN)
+        self.poller.register(sock, POLLIN)
         self._connections[connection.descriptor] = connection
         return connection
 
@@ -287,22 +284,29 @@ cdef class Loop:
         if not self._awaiting_fsync:
             self._send_held()
 
-    cdef int _serve_ready(self, int timeout_ms) except -2:
-        """Wait for events, handle them and return their number, or -1 after a signal."""
-        cdef epoll_event[MAX_EVENTS] events
-        cdef int poller = self._poller
+    cdef int _poll(self, int timeout_ms) except -2:
+        """Wait for events, put their descriptors in `_ready` and return their number, or -1 after a signal."""
         cdef int count = 0
-        cdef int i, descriptor
-        cdef Connection connection
+        self._ready.clear()
+        if not HAS_EPOLL:
+            self._ready = [descriptor for descriptor, _ in self.poller.poll(timeout_ms)]
+            return <int>self._ready.size()
         with nogil:
             if timeout_ms != 0 and begin_spin(&self._spin):
-                count = epoll_wait(poller, events, MAX_EVENTS, 0)
+                count = epoll_ready(self._epoll, &self._ready, 0)
                 while keeps_spinning(&self._spin, count != 0):
-                    count = epoll_wait(poller, events, MAX_EVENTS, 0)
+                    count = epoll_ready(self._epoll, &self._ready, 0)
             if count == 0:
-                count = epoll_wait(poller, events, MAX_EVENTS, timeout_ms)
+                count = epoll_ready(self._epoll, &self._ready, timeout_ms)
+        return count
+
+    cdef int _serve_ready(self, int timeout_ms) except -2:
+        """Handle the events of one `_poll`, and return its result."""
+        cdef int count = self._poll(timeout_ms)
+        cdef int i, descriptor
+        cdef Connection connection
         for i in range(count):
-            descriptor, self._waiting = events[i].fd, count - i
+            descriptor, self._waiting = self._ready[<size_t>i], count - i
             connection = self._connections.get(descriptor)
             if descriptor == self._sync_event:
                 self._poll_sync()
@@ -431,7 +435,7 @@ cdef class Loop:
             if budget.queued or not budget.has_room_for(connection):
                 connection.state = QUEUED
                 budget.queued.append(connection)
-                self.poller.modify(connection.descriptor, 0)  # a disconnection is still reported
+                self.poller.modify(connection.descriptor, 0)  # Linux still reports a disconnection
                 return False
             budget.set_room(connection, _needed_bytes(connection))
         return True
@@ -449,7 +453,7 @@ cdef class Loop:
             connection = budget.queued.popleft()
             connection.state = READING
             budget.set_room(connection, _needed_bytes(connection))
-            self.poller.modify(connection.descriptor, EPOLLIN)
+            self.poller.modify(connection.descriptor, POLLIN)
             self._advance(connection)
 
     cdef _send_held(self):
@@ -476,7 +480,7 @@ cdef class Loop:
         """Before a call runs, start the fsync of the held ones in the background if that is worthwhile."""
         self._poll_sync()
         if self._held and not self._awaiting_fsync and self._should_overlap():
-            self._fsync_writes = self._queue._engine.start_sync(self._sync_event)
+            self._fsync_writes = self._queue._engine.start_sync(self._sync_signal)
             self._awaiting_fsync, self._held = self._held, []
         if not self._held:
             self._queue._engine.defer_sync()
@@ -496,9 +500,9 @@ cdef class Loop:
 
     cdef _end_sync(self):
         """Wait for the background fsync, and send its replies."""
-        cdef uint64_t count
+        cdef char byte
         with nogil:
-            while eventfd_read(self._sync_event, &count) != 0 and errno == EINTR:
+            while read(self._sync_event, &byte, 1) < 0 and errno == EINTR:
                 pass
         syncing, self._awaiting_fsync = self._awaiting_fsync, []
         self._confirm(self._fsync_writes, syncing + self._held)  # the later calls may have read these writes
@@ -509,16 +513,17 @@ cdef class Loop:
         """Run further requests before the fsync. Waits up to one fsync's duration for as many as the last pass had."""
         cdef int64_t deadline_ns = monotonic_ns() + self._fsync_ns
         cdef int64_t limit_ns = deadline_ns + 4 * MAX_GATHER_NS
-        cdef pollfd request
-        cdef timespec timeout
-        request.fd, request.events, timeout.tv_sec = self._poller, <short>POLLIN, 0
+        cdef long timeout_ns
         while not self._other_ready and not self._awaiting_fsync and monotonic_ns() < limit_ns:
             if self._serve_ready(0) <= 0:
-                timeout.tv_nsec = deadline_ns - monotonic_ns()
-                if len(self._held) >= self._group_size or timeout.tv_nsec <= 0:
+                timeout_ns = deadline_ns - monotonic_ns()
+                if len(self._held) >= self._group_size or timeout_ns <= 0:
                     return
-                with nogil:
-                    ppoll(&request, 1, &timeout, NULL)  # epoll_wait counts whole milliseconds
+                if HAS_EPOLL:
+                    with nogil:
+                        epoll_pause(self._epoll, timeout_ns)
+                else:
+                    self.poller.poll(timeout_ns // 1_000_000)
 
     cdef _encode(self, Connection connection, tuple outcome):
         """Prepare a reply for sending. With None, the buffer already holds its frame."""
@@ -545,13 +550,13 @@ cdef class Loop:
             recycle(&connection.buffer, KEPT_BYTES)
             _free_room(connection)
             if connection.state == WRITING:
-                self.poller.modify(connection.descriptor, EPOLLIN)
+                self.poller.modify(connection.descriptor, POLLIN)
             connection.state = READING
         elif count >= 0 or count == -EAGAIN:
             connection.sent += <size_t>max(count, 0)
             connection.progress_ns = monotonic_ns()
             if connection.state != WRITING:
-                self.poller.modify(connection.descriptor, EPOLLOUT)
+                self.poller.modify(connection.descriptor, POLLOUT)
             connection.state = WRITING
         else:
             self.drop(connection)

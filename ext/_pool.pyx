@@ -8,9 +8,13 @@ telha_queue/client/channel_pool.py uses only the server that it has greeted.
 cimport cython
 from libc.errno cimport EPIPE
 from libc.stdint cimport int64_t
+from libcpp.string cimport string
+from libcpp.vector cimport vector
 from posix.unistd cimport getpid
 
+from keeper.keeper cimport Renewer as CoreRenewer
 from telha_queue._internal._channel cimport Channel
+from telha_queue._internal._keeper cimport Renewer
 
 import os
 import socket
@@ -23,6 +27,12 @@ from telha_queue.errors import InvalidPath, PayloadTooLarge, StorageError, Store
 
 cdef extern from "cache/clock.hpp" namespace "telha" nogil:
     int64_t wall_clock_us() noexcept
+
+cdef extern from "keeper/socket_renewer.hpp" namespace "telha" nogil:
+    cdef cppclass SocketRenewer:
+        SocketRenewer(string name, int directory, string path, vector[string] command, vector[string] environ) noexcept
+        bint is_forked() noexcept
+        CoreRenewer callbacks() noexcept
 
 cdef enum:
     MAX_IDLE = 32  # a burst of threads must not keep its descriptors
@@ -214,3 +224,28 @@ cdef _release(PoolBase pool, Connection connection):
             pool._discard_idle()
     else:  # an interrupted call may still be running, so its slot cannot be reused either
         connection.disconnect()
+
+
+@cython.final
+@cython.internal
+cdef class _RenewerConnection:
+    cdef SocketRenewer* _c
+    cdef object _directory  # keeps its descriptor open
+
+    def __dealloc__(self):
+        if self._c != NULL and not self._c.is_forked():  # the parent's thread may have been changing it
+            del self._c
+
+
+def socket_renewer(string name, directory, vector[string] command, vector[string] environment):
+    """Return a renewer for one Keeper that calls the owner at the socket `name` in a DirectoryHandle.
+
+    While no owner listens, it runs `command` with the directory as a further argument.
+    """
+    cdef _RenewerConnection connection = _RenewerConnection.__new__(_RenewerConnection)
+    cdef Renewer renewer = Renewer.__new__(Renewer)
+    cdef string path = os.fsencode(directory.current_path())
+    connection._c = new SocketRenewer(name, directory.fileno(), path, command, environment)
+    connection._directory = directory
+    renewer.owner, renewer.core = connection, connection._c.callbacks()
+    return renewer

@@ -256,7 +256,7 @@ cdef class Store:
     def start_sync(self, int event):
         """Stop deferring, and fsync in the background. Returns the `writes` for `sync_deferred`, which must follow.
 
-        The eventfd `event` is signalled once that call need not wait, and must stay open until then.
+        The pipe `event` receives a byte once that call need not wait, and must stay open until then.
         """
         if is_forked_child():
             raise forked_error()

@@ -8,9 +8,11 @@ cimport cython
 from libc.stdint cimport int64_t
 from libcpp.vector cimport vector
 
-from python.sockets cimport monotonic_ns
 from record.record cimport RecordView, is_nil
 from telha_queue._internal._codec cimport JobRecord
+
+cdef extern from "cache/clock.hpp" nogil:
+    int64_t monotonic_ns "telha::monotonic_clock_ns"() noexcept
 
 
 cdef class JobBase:
@@ -84,6 +86,10 @@ cdef class RunningJobBase(JobBase):
             return False
         self.started_ns = monotonic_ns()
         return True
+
+    def running_secs(self):
+        """Return the time since the start. On Windows, `time.monotonic` may read another clock."""
+        return <double>(monotonic_ns() - self.started_ns) / 1e9
 
     cpdef bint claim_outcome(self):
         with cython.critical_section(self):

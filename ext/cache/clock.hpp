@@ -7,6 +7,8 @@
 #include <atomic>
 #include <cstdint>
 
+#include "storage/platform.hpp"
+
 namespace telha {
 
 // Returns the time since the Unix epoch.
@@ -16,12 +18,16 @@ inline int64_t wall_clock_us() noexcept {
   return int64_t{now.tv_sec} * 1'000'000 + now.tv_nsec / 1000;
 }
 
-// Reads the wall clock and the monotonic clock (since an arbitrary origin).
-inline void read_system_clocks(int64_t* wall_us, int64_t* monotonic_ns) noexcept {
+// Returns the time since an arbitrary origin.
+inline int64_t monotonic_clock_ns() noexcept {
   timespec now{};
+  clock_gettime(platform::kMonotonicClock, &now);
+  return int64_t{now.tv_sec} * 1'000'000'000 + now.tv_nsec;
+}
+
+inline void read_system_clocks(int64_t* wall_us, int64_t* monotonic_ns) noexcept {
   *wall_us = wall_clock_us();
-  clock_gettime(CLOCK_MONOTONIC, &now);
-  *monotonic_ns = int64_t{now.tv_sec} * 1'000'000'000 + now.tv_nsec;
+  *monotonic_ns = monotonic_clock_ns();
 }
 
 // Wall time that never decreases. While the wall clock is behind the latest time seen, it advances at the rate of the

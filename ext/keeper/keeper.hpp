@@ -1,14 +1,10 @@
-// The lease keeper: a native thread that renews leases without the GIL, with its timer and per-lease state.
+// The lease keeper: a native thread that renews leases without the GIL, with its per-lease state.
 #pragma once
 
-#include <poll.h>
-#include <pthread.h>
-#include <sys/timerfd.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <atomic>
-#include <cerrno>
 #include <chrono>
 #include <condition_variable>
 #include <cstdint>
@@ -21,87 +17,11 @@
 #include <vector>
 
 #include "cache/clock.hpp"
+#include "keeper/alarm.hpp"
 #include "record/bytes.hpp"
+#include "storage/platform.hpp"
 
 namespace telha {
-
-// An interruptible sleep for one thread, based on a wall-clock timerfd. It also fires when the clock is stepped in
-// either direction or the machine resumes from suspend, so that the thread can recompute its deadlines.
-//
-// Call set() under the mutex that guards those deadlines, and then wait() without it.
-//
-// The program may close the descriptor and reuse its number. All timerfds have one inode, so each is recognized by a
-// unique repeat interval, which is too long to have any other effect.
-class Alarm {
- public:
-  Alarm() noexcept = default;
-  Alarm(const Alarm&) = delete;
-  Alarm& operator=(const Alarm&) = delete;
-  ~Alarm() {
-    if (is_open()) ::close(fd_);
-  }
-
-  // Creates the timer unless it is open. Returns 0 or an errno.
-  int open() noexcept {
-    if (is_open()) return 0;
-    fd_ = ::timerfd_create(CLOCK_REALTIME, TFD_CLOEXEC);
-    if (fd_ < 0) return errno;
-    const itimerspec disarmed{.it_interval = tag_, .it_value = {}};
-    ::timerfd_settime(fd_, 0, &disarmed, nullptr);
-    return 0;
-  }
-
-  // Arms the timer, replacing the previous setting. A delay <= 0 fires immediately, and kNever disarms it.
-  void set(int64_t delay_us) noexcept {
-    constexpr int kCancelOnSet = TFD_TIMER_ABSTIME | TFD_TIMER_CANCEL_ON_SET;
-    if (open() != 0) return;
-    for (int flags = kCancelOnSet;;) {
-      int64_t wall_us = 0, monotonic_ns = 0;
-      read_system_clocks(&wall_us, &monotonic_ns);
-      itimerspec at{.it_interval = tag_, .it_value = {}};
-      if (delay_us <= 0) {
-        at.it_value.tv_nsec = 1;  // a time in the past; zero would disarm the timer
-      } else if (delay_us != kNever) {
-        const int64_t fire_at_us = wall_us + (delay_us < kMaxSleepUs ? delay_us : kMaxSleepUs);
-        at.it_value.tv_sec = fire_at_us / 1'000'000;
-        at.it_value.tv_nsec = fire_at_us % 1'000'000 * 1000;
-      }
-      if (::timerfd_settime(fd_, flags, &at, nullptr) == 0) return;
-      // ECANCELED: the clock was stepped, so retry. EINVAL: the kernel lacks TFD_TIMER_CANCEL_ON_SET.
-      if (errno == EINVAL && flags == kCancelOnSet) {
-        flags = TFD_TIMER_ABSTIME;
-      } else if (errno != ECANCELED) {
-        return;
-      }
-    }
-  }
-
-  // Blocks until the timer fires. May return spuriously.
-  void wait() noexcept {
-    pollfd request{.fd = fd_, .events = POLLIN, .revents = 0};
-    ::poll(&request, 1, kMaxWaitMs);
-  }
-
-  static constexpr int64_t kNever = INT64_MAX;
-
- private:
-  static constexpr int64_t kMaxSleepUs = int64_t{24 * 3600} * 1'000'000;  // longer delays wake early
-  static constexpr int kMaxWaitMs = 1000;  // a timer that the program has closed never fires
-
-  static timespec new_tag() noexcept {
-    static std::atomic<uint32_t> count{0};
-    return {.tv_sec = 1'000'000'007, .tv_nsec = static_cast<long>(++count % 1'000'000'000)};
-  }
-
-  bool is_open() const noexcept {
-    itimerspec timer{};
-    return ::timerfd_gettime(fd_, &timer) == 0 && timer.it_interval.tv_sec == tag_.tv_sec &&
-           timer.it_interval.tv_nsec == tag_.tv_nsec;
-  }
-
-  const timespec tag_ = new_tag();
-  std::atomic<int> fd_{-1};
-};
 
 // The values are part of the protocol in packed_renewals.hpp. kUnreachable: no owner process answered.
 enum class RenewResult : int { kRenewed, kLost, kCompleted, kFailed, kUnreachable };
@@ -149,11 +69,7 @@ class Hold {
 
   void* wrapper = nullptr;  // opaque pointer for use by the creator
 
-  static int64_t monotonic_us() noexcept {
-    int64_t wall_us = 0, monotonic_ns = 0;
-    read_system_clocks(&wall_us, &monotonic_ns);
-    return monotonic_ns / 1000;
-  }
+  static int64_t monotonic_us() noexcept { return monotonic_clock_ns() / 1000; }
 
  private:
   friend class Keeper;
@@ -306,7 +222,7 @@ class Keeper {
   }
 
   void run() noexcept {
-    ::pthread_setname_np(::pthread_self(), "telha-keeper");
+    platform::name_thread("telha-keeper");
     std::vector<HoldPtr> due;
     std::vector<Renewal> renewals;
     std::unique_lock lock(mutex_);

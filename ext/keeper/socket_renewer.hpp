@@ -15,11 +15,12 @@
 #include <string_view>
 #include <utility>
 
-#include "keeper/file_id.hpp"
 #include "keeper/keeper.hpp"
 #include "keeper/owner_starter.hpp"
 #include "keeper/packed_renewals.hpp"
 #include "record/bytes.hpp"
+#include "storage/file_id.hpp"
+#include "storage/platform.hpp"
 
 namespace telha {
 
@@ -27,12 +28,13 @@ namespace telha {
 // lost connection. ext/_channel.pyx defines the frames.
 class SocketRenewer {
  public:
-  // `paths` lead to the queue directory now; there must be at least one. A connection uses the first that still does.
-  SocketRenewer(std::string socket_name, OwnerStarter::Strings paths, OwnerStarter::Strings command,
+  // `directory` is a descriptor of the queue directory, and `path` is used if the program closes it.
+  SocketRenewer(std::string socket_name, int directory, std::string path, OwnerStarter::Strings command,
                 OwnerStarter::Strings environment) noexcept
       : socket_name_(std::move(socket_name)),
-        paths_(std::move(paths)),
-        directory_id_(path_id(paths_.front().c_str())),
+        directory_(directory),
+        path_(std::move(path)),
+        directory_id_(file_id(directory)),
         starter_(std::move(command), std::move(environment)) {}
   SocketRenewer(const SocketRenewer&) = delete;
   SocketRenewer& operator=(const SocketRenewer&) = delete;
@@ -84,10 +86,11 @@ class SocketRenewer {
   }
 
   bool connect() noexcept {
+    const std::string paths[] = {platform::descriptor_path(directory_), platform::path_of(directory_), path_};
     const auto is_current = [this](const std::string& path) { return path_id(path.c_str()) == directory_id_; };
-    const auto directory = std::find_if(paths_.begin(), paths_.end(), is_current);
-    if (directory == paths_.end()) return false;
-    fd_ = ::socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+    const std::string* const directory = std::find_if(std::begin(paths), std::end(paths), is_current);
+    if (directory == std::end(paths)) return false;
+    fd_ = platform::nonblocking_socket();
     if (fd_ < 0) return false;
     socket_id_ = file_id(fd_);
     const int error = connect_in(*directory);
@@ -97,15 +100,33 @@ class SocketRenewer {
     return false;
   }
 
-  // Returns 0 or an errno.
+  // These return 0 or an errno.
   int connect_in(const std::string& directory) noexcept {
-    sockaddr_un address{.sun_family = AF_UNIX, .sun_path = {}};
-    std::string path = directory + '/' + socket_name_;
-    const int alias = path.size() < sizeof address.sun_path ? -1 : ::open(directory.c_str(), O_PATH | O_CLOEXEC);
-    if (alias >= 0) path = "/proc/self/fd/" + std::to_string(alias) + '/' + socket_name_;
-    path.copy(address.sun_path, sizeof address.sun_path - 1);
-    const int error = ::connect(fd_, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0 ? 0 : errno;
-    if (alias >= 0) ::close(alias);
+    sockaddr_un address{};
+    const std::string path = directory + '/' + socket_name_;
+    if (path.size() >= sizeof address.sun_path) return connect_by_alias(directory);
+    address.sun_family = AF_UNIX;
+    path.copy(address.sun_path, path.size());
+    return ::connect(fd_, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0 ? 0 : errno;
+  }
+
+  // Shortens the path as telha_queue/_internal/unix_socket.py does.
+  int connect_by_alias(const std::string& directory) noexcept {
+    const int descriptor = ::open(directory.c_str(), platform::kPathOnly | O_CLOEXEC);
+    if (descriptor < 0) return errno;
+    const std::string alias = platform::descriptor_path(descriptor);
+    const int error = alias.empty() ? connect_by_link(directory) : connect_in(alias);
+    ::close(descriptor);
+    return error;
+  }
+
+  int connect_by_link(const std::string& directory) noexcept {
+    char parent[] = "/tmp/telha-XXXXXX";
+    if (::mkdtemp(parent) == nullptr) return errno;
+    const std::string link = std::string(parent) + "/queue";
+    const int error = ::symlink(directory.c_str(), link.c_str()) == 0 ? connect_in(link) : errno;
+    ::unlink(link.c_str());
+    ::rmdir(parent);
     return error;
   }
 
@@ -155,7 +176,8 @@ class SocketRenewer {
 
   const pid_t pid_ = ::getpid();
   const std::string socket_name_;
-  const OwnerStarter::Strings paths_;
+  const int directory_;
+  const std::string path_;
   const FileId directory_id_;
   OwnerStarter starter_;
   int fd_ = -1;

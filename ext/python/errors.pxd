@@ -7,7 +7,7 @@ from record.command cimport RETRY
 from storage.storage cimport (
     CODE_AWAITED, CODE_BACKLOG_FULL, CODE_CLOSED, CODE_CORRUPT, CODE_FORKED, CODE_IDEMPOTENCY_CONFLICT,
     CODE_INVALID_TRANSITION, CODE_LEASE_CONFLICT, CODE_NO_RECEIPT, CODE_NOT_FOUND, CODE_UNIQUE_CONFLICT,
-    CODE_UNSUPPORTED_VERSION, CODE_WRITE_FAILED, Status,
+    CODE_UNSUPPORTED_VERSION, CODE_WRITE_FAILED, Status, resolve_pinned,
 )
 from store.store cimport check_reads
 
@@ -72,13 +72,13 @@ cdef inline object error_of(
 
 
 cdef inline bytes resolve_fd_paths(bytes text):
-    """Replace each /proc/self/fd/N in `text` with its target. storage/owner_lock.hpp explains these paths."""
+    """Replace each pinned path in `text` with its target. storage/pinned_path.hpp explains these paths."""
     import re
     from os import readlink
 
-    for fd_path in sorted(set(re.findall(rb"/proc/self/fd/[0-9]+", text)), key=len, reverse=True):
+    for fd_path in sorted(set(re.findall(rb"/(?:proc/self|dev/telha)/fd/[0-9]+", text)), key=len, reverse=True):
         try:
-            text = text.replace(fd_path, readlink(fd_path))
+            text = text.replace(fd_path, readlink(fd_path) if b"proc" in fd_path else resolve_pinned(fd_path))
         except OSError:  # the descriptor is closed
             pass
     return text
@@ -101,7 +101,7 @@ cdef inline object open_error(Status* status, bytes path, bytes fd_path):
     text = status.rocks_status().ToString().decode(errors="replace")
     display_path = fsdecode(path)
     # RocksDB's own lock is held, so the database was opened without going through this library.
-    if "lock hold by current process" in text or f"{fsdecode(fd_path)}/LOCK: Resource temporarily unavailable" in text:
+    if f"{fsdecode(fd_path)}/LOCK: Resource temporarily unavailable" in text:
         return errors.StoreLocked(display_path, None)
     error = error_of(status, None, 0, fd_path, path)
     return error if isinstance(error, errors.StoreClosed) else type(error)(f"{display_path}: {error}")

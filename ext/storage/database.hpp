@@ -18,8 +18,10 @@
 #include <vector>
 
 #include "storage/column_families.hpp"
+#include "storage/environment.hpp"
 #include "storage/file_system.hpp"
 #include "storage/open_check.hpp"
+#include "storage/pinned_path.hpp"
 #include "storage/settings.hpp"
 #include "storage/synced_files.hpp"
 #include "storage/thread_check.hpp"
@@ -96,11 +98,11 @@ class Database {
   // Call before the first open(). Returns NotSupported if this build cannot read the directory, or an I/O error. Writes
   // nothing. Missing and damaged files are left for open() to report.
   rocksdb::Status check_version(const Settings& settings) noexcept {
-    const auto env = rocksdb::NewCompositeEnv(std::make_shared<NoDeleteFileSystem>(env_->GetFileSystem()));
+    const auto env = new_env(std::make_shared<NoDeleteFileSystem>(env_->GetFileSystem()));
     rocksdb::DBOptions options = database_options(settings, false);
     options.env = env.get();
     std::string format;
-    rocksdb::Status status = version_check::sst_files(settings.path);
+    rocksdb::Status status = version_check::sst_files(pinned::resolve(settings.path));
     if (status.ok()) status = version_check::column_families(options, settings.path);
     if (status.ok()) status = read_format_row(options, settings, &format);
     if (status.ok()) status = version_check::format_version(format);
@@ -119,12 +121,9 @@ class Database {
     if (!status.ok()) check.damage.push_back(status.ToString());
     if (!check.damage.empty() && !accept_loss) return rocksdb::Status::Corruption(check.text());
     if (check.is_stale) synced_files_.clear();
-    if (!check.torn_manifest.empty() &&
-        ::truncate(check.torn_manifest.c_str(), static_cast<off_t>(check.torn_offset)) != 0) {
-      return SyncedFiles::status_of(errno);
-    }
+    if (const int error = check.truncate_torn_manifest(); error != 0) return SyncedFiles::status_of(error);
     bool is_new = false;
-    status = inspect_directory(settings.path, &is_new);
+    status = inspect_directory(pinned::resolve(settings.path), &is_new);
     if (status.ok()) status = open_rocksdb(settings, is_new, false);
     if (!status.ok()) return status;
     const uint64_t sequence = db_->GetLatestSequenceNumber();
@@ -261,7 +260,7 @@ class Database {
     std::vector<rocksdb::ColumnFamilyHandle*> handles;
     rocksdb::DBOptions options = database_options(settings, is_new);
     options.env = env_.get();
-    options.max_file_opening_threads = file_opening_threads(settings.path);
+    options.max_file_opening_threads = file_opening_threads(pinned::resolve(settings.path));
     background_errors_ = std::make_shared<BackgroundErrors>();
     options.listeners = {background_errors_};
     gap_filter_.begin();
@@ -360,7 +359,7 @@ class Database {
   mutable WritePacer<> pacer_;
   SyncedFiles synced_files_;
   bool is_read_only_ = false;
-  std::unique_ptr<rocksdb::Env> env_ = rocksdb::NewCompositeEnv(std::make_shared<TrackingFileSystem>(&synced_files_));
+  std::unique_ptr<rocksdb::Env> env_ = new_env(std::make_shared<TrackingFileSystem>(&synced_files_));
   std::unique_ptr<rocksdb::DB> db_;
   std::array<rocksdb::ColumnFamilyHandle*, kColumnFamilies> handles_{};
 };

@@ -13,13 +13,17 @@
 #include <utility>
 #include <vector>
 
-#include "storage/mapped_wal.hpp"
 #include "storage/owner_lock.hpp"
-#include "storage/prefilled_wal.hpp"
+#include "storage/pinned_file_system.hpp"
+#include "storage/pinned_path.hpp"
 #include "storage/process.hpp"
 #include "storage/record_type_guard.hpp"
 #include "storage/sst_check.hpp"
 #include "storage/synced_files.hpp"
+#if TELHA_LINUX
+#include "storage/mapped_wal.hpp"
+#include "storage/prefilled_wal.hpp"
+#endif
 
 namespace telha {
 
@@ -66,7 +70,7 @@ inline void keep_queue_user(int file, const std::string& path) noexcept {
   if (::geteuid() != 0) return;
   const std::string lock = path.substr(0, path.rfind('/') + 1) + OwnerLock::kName;
   struct stat queue{};
-  if (::lstat(lock.c_str(), &queue) != 0 || queue.st_uid == 0) return;
+  if (::lstat(pinned::resolve(lock).c_str(), &queue) != 0 || queue.st_uid == 0) return;
   [[maybe_unused]] const int result = ::fchown(file, queue.st_uid, queue.st_gid);
 }
 
@@ -75,13 +79,13 @@ inline void keep_queue_user(int file, const std::string& path) noexcept {
 // this process's fcntl lock on it.
 inline void create_private_file(const std::string& path) noexcept {
   reserve_standard_descriptors();
-  const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, 0600);
+  const int file = pinned::open(path, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW);
   if (file >= 0) {
     (void)::fchmod(file, 0600);  // regardless of the umask
     keep_queue_user(file, path);
     ::close(file);
   } else {
-    (void)::chmod(path.c_str(), 0600);
+    (void)::chmod(pinned::resolve(path).c_str(), 0600);
   }
 }
 
@@ -217,7 +221,7 @@ class TrackingFileSystem final : public rocksdb::FileSystemWrapper {
   using WritableFile = std::unique_ptr<rocksdb::FSWritableFile>;
 
   explicit TrackingFileSystem(SyncedFiles* synced_files)
-      : FileSystemWrapper(rocksdb::FileSystem::Default()), synced_files_(synced_files) {}
+      : FileSystemWrapper(std::make_shared<PinnedFileSystem>()), synced_files_(synced_files) {}
 
   const char* Name() const override { return "TelhaWatchedFiles"; }
 
@@ -226,11 +230,12 @@ class TrackingFileSystem final : public rocksdb::FileSystemWrapper {
     rocksdb::Status sync_status = synced_files_->before_create(path);
     if (!sync_status.ok()) return rocksdb::status_to_io_status(std::move(sync_status));
     create_private_file(path);
+#if TELHA_LINUX
     if (synced_files_->uses_wal_file(path)) {
-      const auto create =
-          synced_files_->syncs_every_write() ? WalFile::create<PrefilledWal> : WalFile::create<MappedWal>;
-      return track(path, 0, create(path, out), out);
+      const auto open = synced_files_->syncs_every_write() ? PlainFile::open<PrefilledWal> : PlainFile::open<MappedWal>;
+      return track(path, 0, open(path, O_TRUNC, out), out);
     }
+#endif
     return track(path, 0, map_quota_error([&] { return target()->NewWritableFile(path, options, out, debug); }), out);
   }
   IOStatus ReopenWritableFile(const std::string& path, const Options& options, WritableFile* out,

@@ -12,6 +12,7 @@
 #include <string_view>
 #include <vector>
 
+#include "storage/pinned_path.hpp"
 #include "storage/synced_files.hpp"
 #include "storage/wal_check.hpp"
 
@@ -52,6 +53,16 @@ struct OpenCheck {
     return result;
   }
 
+  // Returns 0 or an errno.
+  int truncate_torn_manifest() const noexcept {
+    if (torn_manifest.empty()) return 0;
+    const int fd = pinned::open(torn_manifest, O_WRONLY);
+    if (fd < 0) return errno;
+    const int error = ::ftruncate(fd, static_cast<off_t>(torn_offset)) == 0 ? 0 : errno;
+    ::close(fd);
+    return error;
+  }
+
   // Reports damage if the sequence number that RocksDB recovered is behind the sync mark.
   void compare(uint64_t sequence, const SyncMark& mark) noexcept {
     if (sequence >= mark.sequence) return;
@@ -68,7 +79,7 @@ struct OpenCheck {
  private:
   void check_current(const std::string& directory, const SyncMark& mark) noexcept {
     char text[64] = {};
-    std::FILE* file = std::fopen((directory + "/CURRENT").c_str(), "re");
+    std::FILE* file = std::fopen(pinned::resolve(directory + "/CURRENT").c_str(), "re");
     if (file == nullptr) {
       if (errno == ENOENT && mark.sequence > 0) damage.emplace_back("the file CURRENT is missing");
       return;
@@ -81,7 +92,8 @@ struct OpenCheck {
       damage.emplace_back("the file CURRENT is damaged");
       return;
     }
-    if (::access((directory + '/' + FileName::of(FileKind::kManifest, name->number)).c_str(), F_OK) != 0) {
+    const std::string manifest_path = directory + '/' + FileName::of(FileKind::kManifest, name->number);
+    if (::access(pinned::resolve(manifest_path).c_str(), F_OK) != 0) {
       damage.push_back("the file CURRENT names MANIFEST number " + std::to_string(name->number) + ", which is missing");
       return;
     }
@@ -92,7 +104,7 @@ struct OpenCheck {
       if (name->number != manifest.number) continue;
       const WalCheck check = check_file(directory, manifest, 0);
       if (!check.is_valid || check.error != 0 || check.valid_bytes == check.size) continue;
-      torn_manifest = directory + '/' + FileName::of(manifest.kind, manifest.number);
+      torn_manifest = manifest_path;
       torn_offset = check.valid_bytes;
     }
     is_stale = is_newer;

@@ -3,63 +3,17 @@
 
 #include <fcntl.h>
 #include <sys/file.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include <cerrno>
 #include <charconv>
-#include <cstdlib>
 #include <mutex>
 #include <string>
 
+#include "storage/pinned_path.hpp"
 #include "storage/process.hpp"
 
 namespace telha {
-
-// Pins a directory by descriptor. An ordinary path can resolve to a different directory after a rename, a symlink
-// change or chdir(). /proc/self/fd/N resolves to the same directory for as long as the descriptor is open.
-class DirectoryHandle {
- public:
-  DirectoryHandle() noexcept = default;
-  DirectoryHandle(const DirectoryHandle&) = delete;
-  DirectoryHandle& operator=(const DirectoryHandle&) = delete;
-  ~DirectoryHandle() { close(); }
-
-  // Opens a directory. The last path component must not be a symlink. Returns 0 or an errno.
-  int open(const char* path) noexcept {
-    close();
-    fd_ = ::open(path, O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
-    if (fd_ < 0) return errno;
-    path_ = "/proc/self/fd/" + std::to_string(fd_);
-    if (is_path_current()) return 0;
-    // /proc is unavailable. Fall back to the canonical path, which survives chdir() but not a rename.
-    path_.clear();
-    char* const resolved = ::realpath(path, nullptr);
-    if (resolved != nullptr) path_ = resolved;
-    std::free(resolved);
-    if (is_path_current()) return 0;
-    close();
-    return ENOENT;  // the directory was renamed concurrently
-  }
-
-  void close() noexcept {
-    if (fd_ >= 0) ::close(fd_);
-    fd_ = -1;
-  }
-
-  // Resolves to the directory while the handle is open. After close(), use it only in messages.
-  const std::string& path() const noexcept { return path_; }
-
- private:
-  bool is_path_current() const noexcept {
-    struct stat by_fd{}, by_path{};
-    return ::fstat(fd_, &by_fd) == 0 && ::stat(path_.c_str(), &by_path) == 0 && by_fd.st_dev == by_path.st_dev &&
-           by_fd.st_ino == by_path.st_ino;
-  }
-
-  int fd_ = -1;
-  std::string path_;
-};
 
 // An exclusive flock on `telha.lock`, which makes one process the owner of a queue directory.
 //
@@ -100,14 +54,14 @@ class OwnerLock {
     directory_.close();
   }
 
-  // Pinned path of the locked directory (see DirectoryHandle). All files of the store must be accessed through it.
+  // Pinned path of the locked directory. All files of the store must be accessed through it.
   const std::string& directory() const noexcept { return directory_.path(); }
   int owner_pid() const noexcept { return owner_pid_; }
 
  private:
   int try_lock() noexcept {
     const std::string path = directory() + '/' + kName;
-    fd_ = ::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
+    fd_ = pinned::open(path, O_RDWR | O_CREAT | O_NOFOLLOW);
     if (fd_ < 0) return errno;
     if (::flock(fd_, LOCK_EX | LOCK_NB) != 0) {
       const int error = errno;
@@ -149,7 +103,7 @@ class OwnerLock {
     (void)written;
   }
 
-  DirectoryHandle directory_;
+  pinned::Directory directory_;
   int fd_ = -1;
   int owner_pid_ = 0;
 };

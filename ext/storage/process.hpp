@@ -14,6 +14,8 @@
 #include <mutex>
 #include <unordered_set>
 
+#include "storage/platform.hpp"
+
 namespace telha::fork {
 
 // RocksDB is not fork-safe. Its background threads do not exist in the child, an inherited store would write to the
@@ -40,7 +42,8 @@ inline void exit_without_destructors(int status, void*) noexcept {
 
 // Call in a forked child just before it exits; exit handlers run in reverse order of registration. The fork handler
 // cannot do this: another thread may have held libc's exit handler lock at the fork, leaving it locked in the child.
-inline void skip_destructors() noexcept { (void)::on_exit(exit_without_destructors, nullptr); }
+// Without platform::kHasOnExit this does nothing, and LeakedPoolsEnv leaves the destructors no thread to join.
+inline void skip_destructors() noexcept { platform::on_exit(exit_without_destructors); }
 
 inline void before_fork() noexcept { locks_mutex.lock(); }
 inline void after_fork_in_parent() noexcept { locks_mutex.unlock(); }
@@ -101,8 +104,8 @@ inline void reserve_standard_descriptors() noexcept {
   for (int standard = 0; standard <= STDERR_FILENO; ++standard) {
     if (::fcntl(standard, F_GETFD) >= 0) continue;
     int descriptor = ::open("/dev/null", O_RDWR);
-    if (descriptor < 0) descriptor = ::open("/", O_PATH | O_CLOEXEC);  // a chroot without /dev
-    if (descriptor > STDERR_FILENO) ::close(descriptor);               // another thread took the free one first
+    if (descriptor < 0) descriptor = ::open("/", platform::kPathOnly | O_CLOEXEC);  // a chroot without /dev
+    if (descriptor > STDERR_FILENO) ::close(descriptor);  // another thread took the free one first
   }
 }
 

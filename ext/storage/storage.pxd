@@ -109,6 +109,9 @@ cdef extern from "storage/owner_lock.hpp" namespace "telha" nogil:
         const string& directory() noexcept
         int owner_pid() noexcept
 
+cdef extern from "storage/pinned_path.hpp" nogil:
+    string resolve_pinned "telha::pinned::resolve"(const string& path) noexcept
+
 cdef extern from "storage/process.hpp" namespace "telha::fork" nogil:
     bint is_forked_child() noexcept
     void skip_destructors() noexcept

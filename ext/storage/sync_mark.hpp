@@ -18,6 +18,7 @@
 #include <vector>
 
 #include "storage/crc32c.hpp"
+#include "storage/pinned_path.hpp"
 #include "storage/process.hpp"
 
 namespace telha {
@@ -43,9 +44,9 @@ enum class MarkTarget { kPageCache, kDisk };
 
 // Fsyncs a file, or with O_DIRECTORY the entries of a directory. Returns 0 or an errno.
 inline int sync_file(const std::string& path, int flags) noexcept {
-  const int fd = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | flags);
+  const int fd = pinned::open(path, O_RDONLY | flags);
   if (fd < 0) return errno;
-  const int error = ::fsync(fd) == 0 ? 0 : errno;
+  const int error = platform::fsync(fd) == 0 ? 0 : errno;
   ::close(fd);
   return error;
 }
@@ -65,10 +66,10 @@ class SyncMarkFile {
     close();
     const std::string path = directory + '/' + kName;
     reserve_standard_descriptors();
-    fd_ = ::open(path.c_str(), O_RDWR | O_CLOEXEC | O_NOFOLLOW);
+    fd_ = pinned::open(path, O_RDWR | O_NOFOLLOW);
     if (fd_ < 0 && errno == ENOENT) return create(directory, path);
     // A crashed owner may have left the newer slot unsynced. It must be durable before the older one is overwritten.
-    return fd_ < 0 || ::fdatasync(fd_) != 0 ? errno : read(out);
+    return fd_ < 0 || platform::fdatasync(fd_) != 0 ? errno : read(out);
   }
 
   // Overwrites the spare slot. Returns 0 or an errno. The slot remains the spare until it has been fsynced.
@@ -76,7 +77,7 @@ class SyncMarkFile {
     is_synced_ = false;
     const int error = write_slot(mark, generation_ + 1);
     if (error != 0 || target == MarkTarget::kPageCache) return error;
-    if (::fdatasync(fd_) != 0) return errno;
+    if (platform::fdatasync(fd_) != 0) return errno;
     ++generation_;
     is_synced_ = true;
     return 0;
@@ -103,13 +104,13 @@ class SyncMarkFile {
     if (const int error = sync_file(directory, O_DIRECTORY); error != 0) return error;
     const std::string temp_path = path + ".new";
     reserve_standard_descriptors();
-    fd_ = ::open(temp_path.c_str(), O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
+    fd_ = pinned::open(temp_path, O_RDWR | O_CREAT | O_TRUNC | O_NOFOLLOW);
     if (fd_ < 0) return errno;
     generation_ = 0;
     for (uint64_t generation : {0, 1}) {
       if (const int error = write_slot(SyncMark(), generation); error != 0) return error;
     }
-    if (::fsync(fd_) != 0 || ::rename(temp_path.c_str(), path.c_str()) != 0) return errno;
+    if (platform::fsync(fd_) != 0 || pinned::rename(temp_path, path) != 0) return errno;
     generation_ = 1;
     return sync_file(directory, O_DIRECTORY);
   }

@@ -3,7 +3,7 @@
 #pragma once
 
 #include <rocksdb/db.h>
-#include <sys/eventfd.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <atomic>
@@ -47,8 +47,9 @@ class SyncThread {
     if (thread_.joinable()) thread_.join();
   }
 
-  // Starts an fsync of the deferred writes, and signals the eventfd `event` when it has ended, whatever its result. The
-  // caller must keep `event` open until then. If the thread is stopped or has another request, signals it at once.
+  // Starts an fsync of the deferred writes, and writes a byte to the pipe `event` when it has ended, whatever its
+  // result. The caller must keep `event` open until then. If the thread is stopped or has another request, signals it
+  // at once.
   void request_sync(int event) noexcept {
     std::unique_lock lock(mutex_);
     if (!is_running_ || event_ >= 0) return signal(event);
@@ -99,7 +100,7 @@ class SyncThread {
     }
   }
 
-  static void signal(int event) noexcept { (void)::eventfd_write(event, 1); }
+  static void signal(int event) noexcept { [[maybe_unused]] const ssize_t written = ::write(event, "", 1); }
 
   void sync_if_dirty(uint64_t* synced_sequence) noexcept {
     if (!is_dirty_.exchange(false) || !sync(synced_sequence).ok()) return;

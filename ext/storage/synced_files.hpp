@@ -21,6 +21,7 @@
 #include <vector>
 
 #include "storage/append_buffer.hpp"
+#include "storage/pinned_path.hpp"
 #include "storage/settings.hpp"
 #include "storage/sync_mark.hpp"
 
@@ -49,7 +50,7 @@ class TrackedFile {
 
   // Opens a separate descriptor, so that sync() can bypass RocksDB. Returns 0 or an errno.
   int open(const std::string& path) noexcept {
-    file_ = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
+    file_ = pinned::open(path, O_RDONLY);
     return file_ < 0 ? errno : 0;
   }
 
@@ -57,7 +58,7 @@ class TrackedFile {
   // so a later fsync could succeed although data was lost. Calls are serialized for the same reason.
   int sync() noexcept {
     std::lock_guard io_lock(mutex_);
-    if (error_ == 0 && ::fdatasync(file_) != 0) error_ = errno;
+    if (error_ == 0 && platform::fdatasync(file_) != 0) error_ = errno;
     return error_;
   }
 
@@ -116,7 +117,7 @@ class SyncedFiles {
   int open(const Settings& settings) noexcept {
     directory_ = settings.path;
     syncs_every_write_ = settings.durability == Durability::kSync;
-    uses_wal_files_ = settings.durability != Durability::kGroup && !settings.uses_stock_wal;
+    uses_wal_files_ = TELHA_LINUX && settings.durability != Durability::kGroup && !settings.uses_stock_wal;
     files_.clear();
     last_mark_ = SyncMark();
     const int error = file_.open(directory_, &last_mark_);

@@ -17,6 +17,7 @@
 
 #include "record/bytes.hpp"
 #include "storage/crc32c.hpp"
+#include "storage/pinned_path.hpp"
 #include "storage/sync_mark.hpp"
 
 namespace telha {
@@ -39,7 +40,7 @@ struct WalCheck {
   // where that later batch starts.
   static WalCheck of(const std::string& path, uint64_t synced_bytes, FileKind kind) noexcept {
     WalCheck check;
-    const int fd = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
+    const int fd = pinned::open(path, O_RDONLY);
     struct stat status{};
     if (fd < 0 || ::fstat(fd, &status) != 0) {
       check.error = errno;
@@ -241,7 +242,7 @@ class WalGapFilter final : public rocksdb::WalFilter {
   static bool begins_with_zeros(const std::string& path) noexcept {
     constexpr size_t kHeaderBytes = 7;
     char header[kHeaderBytes] = {};
-    const int fd = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
+    const int fd = pinned::open(path, O_RDONLY);
     if (fd < 0) return false;  // RocksDB is reading the same file and reports its own errors
     const ssize_t bytes_read = ::pread(fd, header, kHeaderBytes, 0);
     ::close(fd);

@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "storage/pinned_path.hpp"
 #include "storage/status.hpp"
 
 namespace telha {
@@ -71,12 +72,12 @@ class WriteFailure {
 inline bool accepts_writes(const std::string& directory) noexcept {
   constexpr size_t kProbeBytes = 1 << 20;  // roughly what opening the database writes
   const std::string path = directory + "/telha.probe";
-  const int fd = ::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
+  const int fd = pinned::open(path, O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW);
   if (fd < 0) return false;
-  (void)::unlink(path.c_str());
+  (void)pinned::unlink(path);
   const std::vector<char> zeros(kProbeBytes);
   const ssize_t written = ::write(fd, zeros.data(), kProbeBytes);
-  const bool is_ok = written == static_cast<ssize_t>(kProbeBytes) && ::fsync(fd) == 0;
+  const bool is_ok = written == static_cast<ssize_t>(kProbeBytes) && platform::fsync(fd) == 0;
   ::close(fd);
   return is_ok;
 }

@@ -9,6 +9,8 @@ from telha_queue.model.record import RecordFields
 from telha_queue.model.transitions import Command, Policy
 from telha_queue.scope import Scope
 
+IS_LINUX_BUILD: bool
+
 @type_check_only
 class RecordSource(Protocol):
     """Loads the data that is not in a job's row: a separately stored payload or result, and the scope's name."""

@@ -10,10 +10,6 @@ from telha_queue.keeper import Held as AnyHeld
 class Renewer:
     def renew_packed(self, request: bytes, now_us: int) -> bytes: ...
 
-def socket_renewer(
-    name: bytes, paths: list[bytes], command: list[bytes], environment: list[bytes], anchor: object
-) -> Renewer: ...
-
 @final
 class Held:
     @property

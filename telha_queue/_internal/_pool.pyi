@@ -8,6 +8,8 @@ from typing import Any
 from typing_extensions import disjoint_base
 
 from telha_queue._internal._channel import Channel
+from telha_queue._internal._keeper import Renewer
+from telha_queue._internal.directory import DirectoryHandle
 
 @disjoint_base
 class Connection:
@@ -38,3 +40,6 @@ class PoolBase:
 
 def is_from_signal_handler(error: BaseException) -> bool: ...
 def forwarder(method: str, writes: bool) -> Callable[..., Any]: ...
+def socket_renewer(
+    name: bytes, directory: DirectoryHandle, command: list[bytes], environment: list[bytes]
+) -> Renewer: ...

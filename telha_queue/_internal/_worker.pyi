@@ -77,6 +77,7 @@ class RunningJobBase(JobBase):
     def start_if_plain(self, plain_tasks: frozenset[Any]) -> bool:
         """Call `start_clock` and return True if the job has one of these tasks, a valid lease and no headers."""
 
+    def running_secs(self) -> float: ...
     def claim_outcome(self) -> bool:
         """Claim the exclusive right to submit the outcome. Returns False if another caller already has. Atomic."""
 

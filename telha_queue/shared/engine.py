@@ -8,8 +8,8 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
-from telha_queue._internal._keeper import Renewer, socket_renewer
-from telha_queue._internal._pool import forwarder
+from telha_queue._internal._keeper import Renewer
+from telha_queue._internal._pool import forwarder, socket_renewer
 from telha_queue._internal.clock import GuardedClock
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import Capabilities, JobRecords, Kinds, LeaseToken, Outcomes, kind_pairs
@@ -152,18 +152,15 @@ class SharedEngine(BridgedCalls):
 
     def renewer(self) -> Renewer:
         """The renewer reconnects, and replaces a dead owner, without the GIL. See ext/keeper/socket_renewer.hpp."""
-        directory = self.launcher.directory
         try:
             command, environment = python_command("telha_queue.shared.launch")
         except ConfigError:  # no interpreter, so only another process can start an owner
             command, environment = [], {}
         return socket_renewer(
             os.fsencode(SOCKET_NAME),
-            # The program may close the descriptor in the first path.
-            [os.fsencode(directory.join("")), os.fsencode(directory.current_path())],
+            self.launcher.directory,
             [os.fsencode(argument) for argument in command],
             [os.fsencode(f"{name}={value}") for name, value in environment.items()],
-            directory,
         )
 
     def close(self) -> None:

@@ -77,18 +77,23 @@ int fdatasync(int fd) {
   return inject_fault(fd, SYNC) ? -1 : real(fd);
 }
 
-#define WRAP_OPEN(name)                                                            \
-  int name(const char *path, int flags, ...) {                                 \
-    REAL(name);                                                                \
-    va_list args;                                                              \
-    va_start(args, flags);                                                     \
-    int mode = flags & (O_CREAT | O_TMPFILE) ? va_arg(args, int) : 0;          \
-    va_end(args);                                                              \
-    if ((flags & O_ACCMODE) != O_RDONLY && faults()[OPEN] && is_affected(path)) { \
-      errno = faults()[OPEN];                                                  \
-      return -1;                                                               \
-    }                                                                          \
-    return real(path, flags, mode);                                            \
+static int open_at(int dir, const char *path, int flags, int mode) {
+  REAL(openat);
+  if ((flags & O_ACCMODE) != O_RDONLY && faults()[OPEN] && (is_affected(path) || inject_fault(dir, OPEN))) {
+    errno = faults()[OPEN];
+    return -1;
   }
-WRAP_OPEN(open)
-WRAP_OPEN(open64)
+  return real(dir, path, flags, mode);
+}
+
+#define OPEN_AT(dir)                                                \
+  va_list args;                                                     \
+  va_start(args, flags);                                            \
+  int mode = flags & (O_CREAT | O_TMPFILE) ? va_arg(args, int) : 0; \
+  va_end(args);                                                     \
+  return open_at(dir, path, flags, mode);
+
+int open(const char *path, int flags, ...) { OPEN_AT(AT_FDCWD) }
+int open64(const char *path, int flags, ...) { OPEN_AT(AT_FDCWD) }
+int openat(int dir, const char *path, int flags, ...) { OPEN_AT(dir) }
+int openat64(int dir, const char *path, int flags, ...) { OPEN_AT(dir) }

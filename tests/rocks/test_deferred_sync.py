@@ -48,9 +48,10 @@ def queue(path):
 
 @pytest.fixture
 def event():
-    descriptor = os.eventfd(0)
-    yield descriptor
-    os.close(descriptor)
+    reader, writer = os.pipe()
+    yield reader, writer
+    os.close(reader)
+    os.close(writer)
 
 
 def test_writes_share_one_write_and_one_fsync(queue, path):
@@ -69,8 +70,8 @@ def test_background_fsync_signals_its_end(queue, path, event, closes):
     queue.enqueue(ACME, "x")
     if closes:
         queue.close()
-    writes = queue._engine.start_sync(event)
-    os.eventfd_read(event)
+    writes = queue._engine.start_sync(event[1])
+    os.read(event[0], 1)
     assert synced_kinds(path) == ["durable", "x"]
     queue._engine.sync_deferred(writes)
 
@@ -211,8 +212,9 @@ queue.snapshot(PATH + ".snapshot")  # empties the memtables, so that no flush sy
 queue._engine.defer_sync()
 queue.enqueue(ACME, "x")
 set_faults(sync=errno.EIO)
-writes = queue._engine.start_sync(event := os.eventfd(0))
-os.eventfd_read(event)
+reader, writer = os.pipe()
+writes = queue._engine.start_sync(writer)
+os.read(reader, 1)
 set_faults()
 try:
     queue._engine.sync_deferred(writes)

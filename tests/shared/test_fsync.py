@@ -46,15 +46,15 @@ def send_together(store, tmpfs_path):
 @contextmanager
 def slow_background_fsync(engine):
     """The loop learns of the end of its first background fsync only after the block."""
-    start_sync, events, private_event = engine.start_sync, [], os.eventfd(0)
-    engine.start_sync = lambda event: events.append(event) or start_sync(private_event)
+    start_sync, events, (reader, writer) = engine.start_sync, [], os.pipe()
+    engine.start_sync = lambda event: events.append(event) or start_sync(writer)
     try:
         yield
     finally:
         if events:
-            os.eventfd_read(private_event)
-            os.eventfd_write(events[0], 1)
-        os.close(private_event)
+            os.write(events[0], os.read(reader, 1))
+        os.close(reader)
+        os.close(writer)
 
 
 def test_calls_run_during_an_fsync_and_wait_for_their_own(store, send_together):

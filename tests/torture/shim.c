@@ -91,6 +91,14 @@ static const char *resolve(const char *path, char buffer[PATH_MAX]) {
   return buffer;
 }
 
+/* Like resolve(), for the arguments of openat() and its relatives. */
+static const char *resolve_at(int dir, const char *path, char buffer[PATH_MAX]) {
+  char pinned[PATH_MAX];
+  if (dir == AT_FDCWD || path[0] == '/') return resolve(path, buffer);
+  snprintf(pinned, sizeof pinned, strcmp(path, ".") ? "/proc/self/fd/%d/%s" : "/proc/self/fd/%d", dir, path);
+  return resolve(pinned, buffer) == buffer ? buffer : path;
+}
+
 static int is_tracked(int fd) { return fd >= 0 && fd < MAX_FILES && fd_paths[fd] != NULL; }
 
 static void write_trace(const void *bytes, size_t size) {
@@ -148,7 +156,7 @@ static int fail_call(char kind, int fd) {
 
 static int do_open(int dir, const char *path, int flags, mode_t mode) {
   char buffer[PATH_MAX];
-  path = resolve(path, buffer);
+  path = resolve_at(dir, path, buffer);
   if (!is_under_root(path)) return (int)syscall(SYS_openat, dir, path, flags, mode);
   if (begin_call("open", path)) return fail_call('o', -1);
   const int fd = (int)syscall(SYS_openat, dir, path, flags, mode);
@@ -339,6 +347,14 @@ int link(const char *from, const char *to) {
 int unlink(const char *path) { ON_PATH("unlink", 'U', path, NULL, 0, syscall(SYS_unlinkat, AT_FDCWD, path, 0)) }
 int rmdir(const char *path) {
   ON_PATH("rmdir", 'D', path, NULL, 0, syscall(SYS_unlinkat, AT_FDCWD, path, AT_REMOVEDIR))
+}
+int renameat(int from_dir, const char *from, int to_dir, const char *to) {
+  char from_buffer[PATH_MAX], to_buffer[PATH_MAX];
+  return rename(resolve_at(from_dir, from, from_buffer), resolve_at(to_dir, to, to_buffer));
+}
+int unlinkat(int dir, const char *path, int flags) {
+  char buffer[PATH_MAX];
+  return (flags & AT_REMOVEDIR ? rmdir : unlink)(resolve_at(dir, path, buffer));
 }
 int mkdir(const char *path, mode_t mode) {
   ON_PATH("mkdir", 'M', path, NULL, 0, syscall(SYS_mkdirat, AT_FDCWD, path, mode))

@@ -132,7 +132,7 @@ def _describe_job(job: RunningJob) -> dict[str, Any]:
         "scope": str(record.scope),
         "attempt": record.attempts + 1,
         "lane": job.share.name,
-        "secs": (time.monotonic_ns() - job.started_ns) / 1e9,
+        "secs": job.running_secs(),
     }
 
 

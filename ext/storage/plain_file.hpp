@@ -1,0 +1,89 @@
+// A file for RocksDB that appends with plain writes.
+#pragma once
+
+#include <fcntl.h>
+#include <rocksdb/file_system.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <utility>
+
+#include "storage/pinned_path.hpp"
+#include "storage/synced_files.hpp"
+
+namespace telha {
+
+// Converts 0 or an errno.
+inline rocksdb::IOStatus io_status(int error, const std::string& path) noexcept {
+  if (error == 0) return rocksdb::IOStatus::OK();
+  rocksdb::IOStatus status = rocksdb::status_to_io_status(SyncedFiles::status_of(error, path));
+  status.SetRetryable(status.IsNoSpace());  // as RocksDB does
+  return status;
+}
+
+// Sync() may run concurrently with Append(). The caller serializes all other calls.
+class PlainFile : public rocksdb::FSWritableFile {
+ public:
+  using IOStatus = rocksdb::IOStatus;
+  using Options = rocksdb::IOOptions;
+  using Debug = rocksdb::IODebugContext;
+
+  template <typename File>
+  static IOStatus open(const std::string& path, int flags, std::unique_ptr<rocksdb::FSWritableFile>* out) noexcept {
+    const int fd = pinned::open(path, O_RDWR | O_CREAT | flags);
+    if (fd < 0) return io_status(errno, path);
+    auto file = std::make_unique<File>(fd, path);
+    file->size_ = static_cast<uint64_t>(::lseek(fd, 0, SEEK_END));
+    *out = std::move(file);
+    return IOStatus::OK();
+  }
+
+  PlainFile(int fd, std::string path) noexcept : fd_(fd), path_(std::move(path)) {}
+  PlainFile(const PlainFile&) = delete;
+  PlainFile& operator=(const PlainFile&) = delete;
+  ~PlainFile() override {
+    if (fd_ >= 0) ::close(fd_);
+  }
+
+  IOStatus Append(const rocksdb::Slice& data, const Options&, Debug*) final {
+    const int error = append(data.data(), data.size());
+    if (error == 0) size_ += data.size();
+    return io_status(error, path_);
+  }
+  IOStatus Append(const rocksdb::Slice& data, const Options& options, const rocksdb::DataVerificationInfo&,
+                  Debug* debug) final {
+    return Append(data, options, debug);
+  }
+  IOStatus Flush(const Options&, Debug*) final { return IOStatus::OK(); }
+  IOStatus Sync(const Options&, Debug*) final { return io_status(platform::fdatasync(fd_) == 0 ? 0 : errno, path_); }
+  bool IsSyncThreadSafe() const final { return true; }
+  uint64_t GetFileSize(const Options&, Debug*) final { return size_; }
+
+  IOStatus Close(const Options&, Debug*) override {
+    return io_status(fd_ < 0 || ::close(std::exchange(fd_, -1)) == 0 ? 0 : errno, path_);
+  }
+
+ protected:
+  // Stores data at `size_`. Returns 0 or an errno.
+  virtual int append(const char* data, size_t bytes) noexcept { return write(data, bytes, size_); }
+
+  // Returns 0 or an errno.
+  virtual int write(const char* data, size_t bytes, uint64_t offset) noexcept {
+    for (size_t done = 0; done < bytes;) {
+      const ssize_t written = ::pwrite(fd_, data + done, bytes - done, static_cast<off_t>(offset + done));
+      if (written == 0) return EIO;
+      if (written < 0 && errno != EINTR) return errno;
+      if (written > 0) done += static_cast<size_t>(written);
+    }
+    return 0;
+  }
+
+  int fd_;
+  std::string path_;
+  uint64_t size_ = 0;  // end of the data
+};
+
+}  // namespace telha
