@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 import os
+from contextlib import suppress
 
 from telha_queue._internal.descriptors import Descriptor
-from telha_queue._internal.platform import IS_WINDOWS, O_PATH
+from telha_queue._internal.platform import IS_WINDOWS, O_PATH, descriptor_path, path_of
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue.errors import InvalidPath, path_error
 
-_DESCRIPTORS = "/proc/self/fd"
+_NOWHERE = "/dev/telha/deleted"
+"""Stands for a deleted directory: no file can be found or created in it."""
 _FLAGS = 0 if IS_WINDOWS else O_PATH | os.O_DIRECTORY | os.O_CLOEXEC
 
 
@@ -28,20 +30,29 @@ class DirectoryHandle:
             raise path_error(self.path, error.errno) from None
         self._status = os.fstat(self._descriptor.fileno())
         self._real_path = os.path.realpath(self.path)
-        self._has_proc = os.path.isdir(_DESCRIPTORS)
         self._reopened: list[Descriptor] = []
 
+    def fileno(self) -> int:
+        """Return the directory's descriptor."""
+        return number if (number := self._descriptor.fileno()) >= 0 else self._reopen()
+
     def join(self, name: str) -> str:
-        """Return a path to a file in the directory. The path is valid only in this process."""
-        if not self._has_proc:
-            return os.path.join(self.path, name)
-        if (number := self._descriptor.fileno()) < 0:
-            number = self._reopen()
-        return os.path.join(_DESCRIPTORS, str(number), name)
+        """Return a path to a file in the directory, for immediate use in this process."""
+        return os.path.join(descriptor_path(self.fileno()) or self._find() or _NOWHERE, name)
 
     def current_path(self) -> str:
         """Return the directory's present path, which is valid in other processes too."""
-        return os.path.realpath(self.join(""))
+        return os.path.realpath(descriptor_path(self.fileno()) or self._find() or f"{self._real_path} (deleted)")
+
+    def _find(self) -> str | None:
+        paths = [self._real_path]
+        with suppress(OSError):  # Linux without /proc
+            paths.insert(0, path_of(self.fileno()))
+        for path in paths:
+            with suppress(FileNotFoundError, NotADirectoryError):
+                if os.path.samestat(os.stat(path), self._status):
+                    return path
+        return None
 
     def _reopen(self) -> int:
         reserve_standard_descriptors()

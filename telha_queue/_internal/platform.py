@@ -9,18 +9,25 @@ import _thread
 import errno
 import os
 import signal
+import struct
 import sys
 import time
 from collections.abc import Callable
 from functools import cache, partial
+from typing import TYPE_CHECKING
 
+from telha_queue._internal._codec import IS_LINUX_BUILD
 from telha_queue._internal.postgres_url import may_contain_password
 from telha_queue.errors import ConfigError
 
-IS_LINUX = sys.platform == "linux"
-"""Whether to use the interfaces that only Linux has."""
+if TYPE_CHECKING:
+    import socket
+
+IS_LINUX = IS_LINUX_BUILD
+"""Whether to use the interfaces that only Linux has. False in a build with TELHA_PORTABLE."""
 IS_WINDOWS = sys.platform == "win32"
 O_PATH: int = getattr(os, "O_PATH", 0) if IS_LINUX else os.O_RDONLY
+MSG_NOSIGNAL = {"linux": 0x4000, "darwin": 0x80000}.get(sys.platform, 0)  # missing from some builds for macOS
 
 # `uptime_ns` is a monotonic clock that includes the time spent suspended.
 if sys.platform == "win32":
@@ -96,3 +103,68 @@ def fsync(fd: int) -> None:
             if error.errno not in (errno.ENOTSUP, errno.ENOTTY, errno.EINVAL):
                 raise
     os.fsync(fd)
+
+
+# The rest serves queue directories, which Windows lacks. The macOS numbers and layouts are from its <sys/fcntl.h>,
+# <sys/un.h> and <sys/ucred.h>, because Python does not define them all.
+
+MAX_SOCKET_PATH_BYTES = 107 if IS_LINUX else 103
+_DESCRIPTORS = "/proc/self/fd"
+
+
+def descriptor_path(fd: int) -> str | None:
+    """Return a path that leads to an open directory for as long as it is open, if the system has one."""
+    return f"{_DESCRIPTORS}/{fd}" if IS_LINUX and os.path.isdir(_DESCRIPTORS) else None
+
+
+def path_of(fd: int) -> str:
+    """Return the present path of an open file. The caller must verify it, since it may be deleted. Raises OSError."""
+    if sys.platform == "darwin":
+        import fcntl
+
+        return os.fsdecode(fcntl.fcntl(fd, fcntl.F_GETPATH, bytes(1024)).partition(b"\0")[0])
+    return os.readlink(f"{_DESCRIPTORS}/{fd}")
+
+
+def lock_range(fd: int, kind: int, start: int, length: int, *, is_test: bool = False) -> int:
+    """Set or test an open file description lock without waiting. A test returns the kind of a conflicting lock."""
+    import fcntl
+
+    if sys.platform == "darwin":
+        request = struct.pack("qqihh", start, length, 0, kind, os.SEEK_SET)
+        return int(struct.unpack("qqihh", fcntl.fcntl(fd, 92 if is_test else 90, request))[3])
+    request = struct.pack("hhqqi0q", kind, os.SEEK_SET, start, length, 0)
+    reply = fcntl.fcntl(fd, fcntl.F_OFD_GETLK if is_test else fcntl.F_OFD_SETLK, request)
+    return int(struct.unpack_from("h", reply)[0])
+
+
+def peer_of(sock: socket.socket) -> tuple[int, int]:
+    """Return the pid and user id at the other end of a Unix socket. Raises OSError."""
+    if sys.platform == "darwin":
+        sol_local, local_peercred, local_peerpid, xucred_bytes = 0, 1, 2, 76
+        _version, uid = struct.unpack_from("II", sock.getsockopt(sol_local, local_peercred, xucred_bytes))
+        return sock.getsockopt(sol_local, local_peerpid), uid
+    from socket import SO_PEERCRED, SOL_SOCKET
+
+    pid, uid, _gid = struct.unpack("iII", sock.getsockopt(SOL_SOCKET, SO_PEERCRED, 12))
+    return pid, uid
+
+
+def watch_cpu() -> Callable[[], bool]:
+    """Return a function by which one other thread asks whether this one has run since the previous call.
+
+    macOS has no clock for another thread, so there it considers all but the asking thread, and ignores idle wakeups.
+    """
+    read_ns: Callable[[], int]
+    if IS_LINUX and sys.platform == "linux":
+        read_ns, idle_ns = partial(time.clock_gettime_ns, time.pthread_getcpuclockid(_thread.get_ident())), 0
+    else:
+        read_ns, idle_ns = lambda: time.process_time_ns() - time.thread_time_ns(), 2_000_000
+    last_ns = 0
+
+    def has_run() -> bool:
+        nonlocal last_ns
+        previous_ns, last_ns = last_ns, read_ns()
+        return last_ns - previous_ns > idle_ns
+
+    return has_run

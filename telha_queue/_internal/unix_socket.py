@@ -1,7 +1,7 @@
 """Unix sockets that only their owner can use, in directories of any depth.
 
-Linux limits a socket address to 107 bytes. A longer path is reached as `/proc/self/fd/N/NAME`, where N is a descriptor
-of its directory.
+A socket address has at most 107 bytes on Linux and 103 on macOS. A longer path is reached through an alias of its
+directory: `/proc/self/fd/N`, or without /proc a temporary symbolic link.
 """
 
 from __future__ import annotations
@@ -10,21 +10,22 @@ import errno
 import os
 import socket
 import stat
+import weakref
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from urllib.parse import quote
 
 from telha_queue._internal.descriptors import Descriptor, unix_socket
 from telha_queue._internal.directory import DirectoryHandle
+from telha_queue._internal.platform import MAX_SOCKET_PATH_BYTES, O_PATH, descriptor_path
 
 BACKLOG = 128
 _MODE = 0o600
-_DESCRIPTORS = "/proc/self/fd"
-_MAX_ADDRESS_BYTES = 107
-_MAX_NAME_BYTES = _MAX_ADDRESS_BYTES - len(f"{_DESCRIPTORS}/1048576/")
+_ALIAS_BYTES = len("/proc/self/fd/1048576/")
+_MAX_NAME_BYTES = MAX_SOCKET_PATH_BYTES - _ALIAS_BYTES
 LENGTH_RULE = (
-    f"a socket path above {_MAX_ADDRESS_BYTES} bytes needs a file name of at most {_MAX_NAME_BYTES} bytes "
-    "and a mounted /proc; use a shorter path"
+    f"a socket path above {MAX_SOCKET_PATH_BYTES} bytes needs a file name of at most {_MAX_NAME_BYTES} bytes; "
+    "use a shorter path"
 )
 
 
@@ -62,7 +63,7 @@ def is_dead_socket(path: str) -> bool:
 
 
 class ShortPath:
-    """A fixed address for connecting to a socket that may not exist yet. Raises OSError.
+    """A fixed address for a socket that may not exist yet. Raises OSError.
 
     The address is valid in this process, after `resolve` and for the lifetime of the object.
     """
@@ -71,21 +72,50 @@ class ShortPath:
         _require_addressable(path)
         self.address = path
         self._directory, name = os.path.split(path)
-        self._descriptor: Descriptor | None = None
+        self._alias: _DescriptorAlias | _LinkAlias | None = None
         # gRPC splits an address at commas, even escaped ones.
         if not _fits(path) or ("," in self._directory and _has_alias(path)):
-            self._descriptor = Descriptor(os.open("/", os.O_PATH))  # only reserves the number
-            self.address = f"{_DESCRIPTORS}/{self._descriptor.fileno()}/{name}"
+            self._alias = _DescriptorAlias() if descriptor_path(0) else _LinkAlias()
+            self.address = f"{self._alias.path}/{name}"
 
     def resolve(self) -> str:
         """Point the address at the directory that now has the path, and return it. Raises OSError."""
-        if self._descriptor is not None:
-            current = os.open(self._directory, os.O_PATH | os.O_DIRECTORY)
-            try:
-                self._descriptor.replace(current)
-            finally:
-                os.close(current)
+        if self._alias is not None:
+            self._alias.point_at(self._directory)
         return self.address
+
+
+class _DescriptorAlias:
+    def __init__(self) -> None:
+        self._descriptor = Descriptor(os.open("/", O_PATH))  # only reserves the number
+        self.path = descriptor_path(self._descriptor.fileno())
+
+    def point_at(self, directory: str) -> None:
+        current = os.open(directory, O_PATH | os.O_DIRECTORY)
+        try:
+            self._descriptor.replace(current)
+        finally:
+            os.close(current)
+
+
+class _LinkAlias:
+    """A link grants no access, and in /tmp only its owner can replace it. TMPDIR is too long on macOS."""
+
+    def __init__(self) -> None:
+        self.path = f"/tmp/telha-{os.urandom(5).hex()}"  # within _ALIAS_BYTES
+        weakref.finalize(self, self._remove, self.path, os.getpid())
+
+    def point_at(self, directory: str) -> None:
+        with suppress(FileExistsError):  # it is created again after a periodic cleaning of /tmp
+            os.symlink(os.path.abspath(directory), self.path)
+        if os.lstat(self.path).st_uid != os.geteuid():
+            raise PermissionError(errno.EACCES, f"{self.path} belongs to another user")
+
+    @staticmethod
+    def _remove(path: str, pid: int) -> None:
+        if os.getpid() == pid:
+            with suppress(OSError):
+                os.unlink(path)
 
 
 class SocketFile:
@@ -95,10 +125,17 @@ class SocketFile:
     """
 
     def __init__(self, path: str) -> None:
-        directory, name = os.path.split(path)
+        directory, self._name = os.path.split(path)
         self._directory = DirectoryHandle(directory)
-        self._path = self._directory.join(name)
-        self._address = self._path if _fits(self._path) else path
+        self._original_path = path
+
+    @property
+    def _path(self) -> str:
+        return self._directory.join(self._name)
+
+    @property
+    def _address(self) -> str:
+        return self._path if is_addressable(self._path) else self._original_path
 
     def remove(self) -> None:
         """Remove the file if it exists."""
@@ -108,12 +145,11 @@ class SocketFile:
     def listen(self) -> socket.socket:
         """Bind a listening socket to the file, replacing only a dead socket. Raises OSError."""
         self._vacate()
+        short = ShortPath(self._address)
         sock = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
         try:
-            # Linux creates the file with the socket's mode, so other users cannot connect before the chmod below.
-            os.fchmod(sock.fileno(), _MODE)
-            sock.bind(self._address)
-            os.chmod(self._path, _MODE)
+            sock.bind(short.resolve())
+            os.chmod(self._path, _MODE)  # nobody can connect before the next call
             sock.listen(BACKLOG)
         except BaseException:
             sock.close()
@@ -131,7 +167,8 @@ class SocketFile:
 
         with tempfile.TemporaryDirectory(prefix=".", dir=self._directory.join("")) as private:
             path = os.path.join(private, "s")
-            yield path
+            short = ShortPath(path)
+            yield short.resolve()
             os.chmod(path, _MODE)
             os.rename(path, self._path)
 
@@ -144,11 +181,11 @@ class SocketFile:
 
 
 def _fits(path: str) -> bool:
-    return len(os.fsencode(path)) <= _MAX_ADDRESS_BYTES
+    return len(os.fsencode(path)) <= MAX_SOCKET_PATH_BYTES
 
 
 def _has_alias(path: str) -> bool:
-    return len(os.fsencode(os.path.basename(path))) <= _MAX_NAME_BYTES and os.path.isdir(_DESCRIPTORS)
+    return len(os.fsencode(os.path.basename(path))) <= _MAX_NAME_BYTES
 
 
 def _require_addressable(path: str) -> None:

@@ -329,7 +329,10 @@ class _TokenFile:
     def __init__(self, directory: str | os.PathLike[str]) -> None:
         require_rocksdb(directory)
         self._directory = DirectoryHandle(directory)
-        self._path = self._directory.join(FILE_NAME)
+
+    @property
+    def _path(self) -> str:
+        return self._directory.join(FILE_NAME)
 
     @property
     def location(self) -> str:

@@ -7,14 +7,15 @@ import os
 import select
 import signal
 import sys
+import time
 
 
 def _detach() -> None:
     if os.getsid(0) != os.getpid():
         os.setsid()
     os.chdir("/")
-    try:
-        highest = max(map(int, os.listdir("/proc/self/fd")))  # the limit may be a billion
+    try:  # the limit may be a billion
+        highest = max(map(int, os.listdir("/dev/fd" if sys.platform == "darwin" else "/proc/self/fd")))
     except OSError:
         highest = os.sysconf("SC_OPEN_MAX")
     os.closerange(3, highest + 1)
@@ -27,8 +28,9 @@ def _watch_startup(child: int) -> int:
     """Return 0 once the socket on stdout is shut down. If the child exits first, return its status as a shell does."""
     os.close(0)
     hangup = select.poll()
-    hangup.register(1, select.POLLHUP)
-    while not hangup.poll(10):
+    hangup.register(1, select.POLLOUT)  # for other events, macOS reports a hangup at the end of the request
+    while not any(events & select.POLLHUP for _, events in hangup.poll(0)):
+        time.sleep(0.01)
         pid, status = os.waitpid(child, os.WNOHANG)
         if pid:
             code = os.waitstatus_to_exitcode(status)

@@ -14,7 +14,6 @@ import os
 import re
 import selectors
 import socket
-import struct
 import threading
 import time
 from collections.abc import Callable, Iterator
@@ -26,6 +25,7 @@ from weakref import WeakSet
 from telha_queue._internal.descriptors import Descriptor
 from telha_queue._internal.directory import DirectoryHandle
 from telha_queue._internal.green import green_library
+from telha_queue._internal.platform import IS_LINUX, lock_range, watch_cpu
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue.engines.rocks.paths import LOCK_NAME, prepare_directory, sync, validate_path
 from telha_queue.errors import InvalidPath, PermissionDenied, ServerUnreachable, path_error
@@ -35,7 +35,6 @@ FILE_NAME = "telha.shared"
 LOG_NAME = "telha.messages"  # not *.log, the suffix of WAL files
 TIMEOUT_SECS = 60.0
 FILE_MODE = 0o600
-_FLOCK = struct.Struct("hhqqi0q")  # struct flock: type, whence, start, length, pid
 _MIN_POLL_SECS = 0.002
 _MAX_POLL_SECS = 0.1
 _WARNING_SECS = 10.0
@@ -122,7 +121,7 @@ class ElectionFile:
 
     def try_lock(self, lock: Lock) -> bool:
         try:
-            self._fcntl(fcntl.F_OFD_SETLK, fcntl.F_RDLCK if lock in _SHARED_LOCKS else fcntl.F_WRLCK, lock)
+            lock_range(self.fileno(), fcntl.F_RDLCK if lock in _SHARED_LOCKS else fcntl.F_WRLCK, lock, 1)
         except (BlockingIOError, PermissionError):
             return False
         return True
@@ -132,7 +131,7 @@ class ElectionFile:
             poller.pause(lock=lock)
 
     def unlock(self, lock: Lock) -> None:
-        self._fcntl(fcntl.F_OFD_SETLK, fcntl.F_UNLCK, lock)
+        lock_range(self.fileno(), fcntl.F_UNLCK, lock, 1)
 
     def begin_busy(self, *, needs_cpu: bool = False) -> None:
         """Take `Lock.BUSY`, so that others wait for as long as this process runs. Ended by `end_busy` or `close`.
@@ -153,7 +152,7 @@ class ElectionFile:
 
     def is_locked(self, lock: Lock) -> bool:
         """Return whether another description holds the lock."""
-        return self._fcntl(fcntl.F_OFD_GETLK, fcntl.F_WRLCK, lock) != fcntl.F_UNLCK
+        return lock_range(self.fileno(), fcntl.F_WRLCK, lock, 1, is_test=True) != fcntl.F_UNLCK
 
     def is_in_use(self) -> bool:
         """Return whether the queue has a client or a server."""
@@ -180,7 +179,7 @@ class ElectionFile:
         self._stop_heartbeat()
         if unlocks and self._pid == os.getpid():  # a child that was just forked may still have a copy
             with suppress(OSError, ValueError):  # already closed
-                fcntl.fcntl(self.fileno(), fcntl.F_OFD_SETLK, _FLOCK.pack(fcntl.F_UNLCK, os.SEEK_SET, 0, 0, 0))
+                lock_range(self.fileno(), fcntl.F_UNLCK, 0, 0)
         with suppress(OSError):
             self._descriptor.close()
 
@@ -195,29 +194,24 @@ class ElectionFile:
         if heartbeat is not None and self._pid == os.getpid():
             heartbeat.stop()
 
-    def _fcntl(self, command: int, kind: int, lock: Lock) -> int:
-        return int(_FLOCK.unpack(fcntl.fcntl(self.fileno(), command, _FLOCK.pack(kind, os.SEEK_SET, lock, 1, 0)))[0])
-
 
 class _Heartbeat:
     """Updates the modification time of the election file. Raises RuntimeError if its thread cannot start."""
 
     def __init__(self, file: ElectionFile, needs_cpu: bool) -> None:
-        clock = time.pthread_getcpuclockid(threading.get_ident()) if needs_cpu else time.CLOCK_MONOTONIC
+        has_run = watch_cpu() if needs_cpu else lambda: True
         self._stopped = threading.Event()
-        self._thread = threading.Thread(target=self._run, args=(file, clock), name="telha-heartbeat", daemon=True)
+        self._thread = threading.Thread(target=self._run, args=(file, has_run), name="telha-heartbeat", daemon=True)
         self._thread.start()
 
     def stop(self) -> None:
         self._stopped.set()
         self._thread.join()
 
-    def _run(self, file: ElectionFile, clock: int) -> None:
-        last_ns = 0
+    def _run(self, file: ElectionFile, has_run: Callable[[], bool]) -> None:
         while not self._stopped.wait(_HEARTBEAT_SECS):
             with suppress(OSError):
-                if (now_ns := time.clock_gettime_ns(clock)) != last_ns:
-                    last_ns = now_ns
+                if has_run():
                     os.utime(file.fileno())
 
 
@@ -276,6 +270,8 @@ class Poller:
         lock = next(filter(file.is_locked, (Lock.BUSY, awaited, Lock.MUTEX)), None)
         if lock is None:  # a server that is embedded in an application holds no lock here
             return f"the process named in {LOCK_NAME}"
+        if not IS_LINUX:
+            return f"a process that has {FILE_NAME} open (see lsof)"
         holders = find_holders(self._directory.join(FILE_NAME), lock)
         suspended = [holder for holder in holders if holder.is_suspended]
         return " and ".join(map(str, suspended or holders)) or "a process in another container or of another user"

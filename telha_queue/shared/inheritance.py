@@ -11,6 +11,8 @@ from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
 
+from telha_queue._internal.platform import IS_LINUX
+
 Allowances = dict[str, int]
 """What a process cannot improve without privileges. A higher value is better."""
 
@@ -20,6 +22,8 @@ _LIMITS = {
     **dict.fromkeys(("RLIMIT_NOFILE", "RLIMIT_NPROC"), 4096),  # ordinary sessions and services differ above this
 }
 """Each limit, and the value above which it makes no difference."""
+_MACOS_OPEN_MAX = 10240
+"""The most descriptors that its `poll` accepts, although the hard limit is infinite."""
 _SYS_IOPRIO = {"x86_64": (252, 251), "aarch64": (31, 30)}
 """The numbers of ioprio_get and ioprio_set."""
 _DEFAULT_IO_PRIORITIES = (0, 4, 2 << 13 | 4)
@@ -34,13 +38,16 @@ def reset_resources() -> None:
     os.umask(0o077)
     for name, ample in _LIMITS.items():
         soft, hard = resource.getrlimit(number := getattr(resource, name))
-        if soft != hard:
-            _attempt(resource.setrlimit, number, (hard, hard))
+        highest = min(hard, _MACOS_OPEN_MAX) if name == "RLIMIT_NOFILE" and not IS_LINUX else hard
+        if soft != highest:
+            _attempt(resource.setrlimit, number, (highest, hard))
         if hard != resource.RLIM_INFINITY and hard < ample:
             _attempt(resource.setrlimit, number, (resource.RLIM_INFINITY, resource.RLIM_INFINITY))
     with suppress(OSError):
         if os.getpriority(os.PRIO_PROCESS, 0):
             _attempt(os.setpriority, os.PRIO_PROCESS, 0, 0)
+    if not IS_LINUX:
+        return
     with suppress(OSError):
         if os.sched_getscheduler(0) != os.SCHED_OTHER:
             _attempt(os.sched_setscheduler, 0, os.SCHED_OTHER, os.sched_param(0))
@@ -77,14 +84,14 @@ def _attempt(function: Callable[..., object], *arguments: object) -> None:
 def _has_seccomp_filter() -> bool:
     with suppress(OSError):
         return b"\nSeccomp:\t2" in Path("/proc/self/status").read_bytes()
-    return True  # possibly
+    return IS_LINUX  # possibly
 
 
 def allowances() -> Allowances:
     """Return the calling thread's priority and hard limits. An owner that it starts has at least these."""
     result = {"priority": -max(os.getpriority(os.PRIO_PROCESS, 0), 0)}
     with suppress(OSError):  # not implemented by musl
-        if os.sched_getscheduler(0) & ~os.SCHED_RESET_ON_FORK == os.SCHED_IDLE:
+        if IS_LINUX and os.sched_getscheduler(0) & ~os.SCHED_RESET_ON_FORK == os.SCHED_IDLE:
             result["priority"] = -20
     for name, ample in _LIMITS.items():
         _, limit = resource.getrlimit(getattr(resource, name))

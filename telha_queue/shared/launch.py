@@ -15,7 +15,9 @@ from typing import NamedTuple, TypeVar
 
 from telha_queue._internal.directory import DirectoryHandle
 from telha_queue._internal.green import green_library
+from telha_queue._internal.platform import MSG_NOSIGNAL
 from telha_queue._internal.process import describe_exit
+from telha_queue._internal.unix_socket import ShortPath
 from telha_queue.config import QueueConfig
 from telha_queue.engines.rocks.paths import LOCK_NAME, validate_path
 from telha_queue.errors import (
@@ -300,7 +302,7 @@ class Launcher:
                 theirs.close()
                 with suppress(ConnectionError):
                     ours.settimeout(election.TIMEOUT_SECS)
-                    ours.sendall(request, socket.MSG_NOSIGNAL)
+                    ours.sendall(request, MSG_NOSIGNAL)
                     ours.shutdown(socket.SHUT_WR)
                 output, _, report = _read_to_end(ours, poller).partition(REPORT_MARK)
             finally:
@@ -392,7 +394,8 @@ def _dial(
         timeout_secs = sock.gettimeout() if new_socket else None
         try:
             sock.settimeout(_GREETING_SECS)
-            sock.connect(directory.join(SOCKET_NAME))
+            short = ShortPath(directory.join(SOCKET_NAME))
+            sock.connect(short.resolve())
             while poller is not None and not poller.pause(sock):
                 pass
             channel = greet(sock, wait)

@@ -189,9 +189,10 @@ class BackgroundOwner:
         while not (reason := self._exit_reason()):
             self._update_reaper()
             _rotate_log(self._directory)
-            if signal.sigtimedwait(_STOP_SIGNALS, _POLL_SECS) is not None:
+            time.sleep(_POLL_SECS)
+            if self._stop_time == math.inf and _STOP_SIGNALS & signal.sigpending():  # macOS lacks sigtimedwait
                 self._linger_secs = 0
-                self._stop_time = min(self._stop_time, time.monotonic() + STOP_SECS)
+                self._stop_time = time.monotonic() + STOP_SECS
         log.info("exiting: %s", reason)
         if self._is_deleted():  # closing would create files in a directory that is being removed
             return

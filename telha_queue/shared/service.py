@@ -11,7 +11,6 @@ import logging
 import os
 import select
 import socket
-import struct
 import threading
 import time
 from collections import deque
@@ -25,6 +24,7 @@ from typing import Any, cast
 from telha_queue import __version__
 from telha_queue._internal._loop import Connection, Loop, Route
 from telha_queue._internal.directory import DirectoryHandle
+from telha_queue._internal.platform import MSG_NOSIGNAL, peer_of
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue._internal.unix_socket import SocketFile
 from telha_queue.config import MAX_BATCH_BYTES
@@ -56,7 +56,6 @@ PRESSED_STALL_SECS = 1.0
 _TICK_MS = 5000
 _RETRY_MS = 10
 _ACCEPTS_PER_PASS = 16
-_CREDENTIALS = struct.Struct("iII")  # struct ucred: pid, uid, gid
 
 log = logging.getLogger("telha_queue.shared")
 
@@ -107,9 +106,11 @@ class Service:
             resources.callback(self._loop.close)
             self._file.remove()  # the caller holds the directory's lock
             self._listener = resources.enter_context(self._listen())
-            self._wakeup = os.eventfd(0, os.EFD_CLOEXEC | os.EFD_NONBLOCK)
+            self._wakeup_reader, self._wakeup = os.pipe()
+            resources.callback(os.close, self._wakeup_reader)
             resources.callback(self._close_wakeup)
-            self._loop.poller.register(self._wakeup, select.EPOLLIN)
+            os.set_blocking(self._wakeup, False)
+            self._loop.poller.register(self._wakeup_reader, select.POLLIN)
             thread = threading.Thread(target=self._run, name="telha-shared", daemon=True)
             thread.start()
             self._thread, self._resources = thread, resources.pop_all()
@@ -134,7 +135,7 @@ class Service:
             listener = on_error.enter_context(self._file.listen())
             listener.listen(socket.SOMAXCONN)
             listener.setblocking(False)
-            self._loop.poller.register(listener, select.EPOLLIN)
+            self._loop.poller.register(listener, select.POLLIN)
             on_error.pop_all()
         return listener
 
@@ -155,7 +156,7 @@ class Service:
             if self._listener.fileno() in self._step(_TICK_MS) and not self._accept():
                 self._loop.poller.modify(self._listener, 0)  # it stays readable, so polling it would spin
                 self._step(_RETRY_MS)
-                self._loop.poller.modify(self._listener, select.EPOLLIN)
+                self._loop.poller.modify(self._listener, select.POLLIN)
             if time.monotonic() >= sweep_at:
                 self._loop.drop_stalled(STALL_SECS)
                 self._restore_socket()
@@ -185,8 +186,8 @@ class Service:
 
     def _step(self, timeout_ms: int) -> list[int]:
         ready = self._loop.run(timeout_ms)
-        if self._wakeup is not None and self._wakeup in ready:
-            os.eventfd_read(self._wakeup)
+        if self._wakeup_reader in ready:
+            os.read(self._wakeup_reader, 4096)
             while self._finished:
                 self._loop.reply(*self._finished.popleft())
         return ready
@@ -204,11 +205,11 @@ class Service:
                 refusal = error if isinstance(error, JobError) else TooBusy(f"the queue's owner is overloaded: {error}")
                 body = encode((False, refusal))
                 with sock, suppress(OSError):
-                    sock.send(len(body).to_bytes(4, "little") + body, socket.MSG_DONTWAIT | socket.MSG_NOSIGNAL)
+                    sock.send(len(body).to_bytes(4, "little") + body, socket.MSG_DONTWAIT | MSG_NOSIGNAL)
         return True
 
     def _greet(self, sock: socket.socket) -> None:
-        pid, uid, _gid = _CREDENTIALS.unpack(sock.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, _CREDENTIALS.size))
+        pid, uid = peer_of(sock)
         if uid != os.geteuid():
             raise PermissionDenied(f"the queue is shared by uid {os.geteuid()}, not uid {uid}; run as that user")
         # The last quarter of the descriptors is left to the store, whose writes fail if it cannot open a file.
@@ -262,9 +263,9 @@ class Service:
             self._wake()
 
     def _wake(self) -> None:
-        with self._wakeup_lock:
+        with self._wakeup_lock, suppress(BlockingIOError):  # a full pipe wakes the loop too
             if self._wakeup is not None:
-                os.eventfd_write(self._wakeup, 1)
+                os.write(self._wakeup, b"\0")
 
     def _close_wakeup(self) -> None:
         with self._wakeup_lock:

@@ -11,12 +11,13 @@ from contextlib import suppress
 from functools import partial
 
 from telha_queue._internal.descriptors import Descriptor
+from telha_queue._internal.platform import IS_LINUX
 from telha_queue._internal.process import pidfd_open
 from telha_queue.errors import ConfigError, StorageError
 
 # Resolved now, because a deployment may later point a symbolic link at another release.
 BOOTSTRAP = os.path.join(os.path.realpath(os.path.dirname(__file__)), "_bootstrap.py")
-_KEPT_VARIABLES = ("LD_LIBRARY_PATH", "PYTHONHOME", "PYTHONPLATLIBDIR", "PYTHONPYCACHEPREFIX")
+_KEPT_VARIABLES = ("LD_LIBRARY_PATH", "DYLD_LIBRARY_PATH", "PYTHONHOME", "PYTHONPLATLIBDIR", "PYTHONPYCACHEPREFIX")
 """What the interpreter and the extension modules may need in order to load."""
 _SANITIZER_VARIABLES = ("ASAN_OPTIONS", "LSAN_OPTIONS", "TSAN_OPTIONS", "UBSAN_OPTIONS", "PYTHONMALLOC", "LD_PRELOAD")
 _SANITIZER_RUNTIME = re.compile(r"lib(clang_rt\.)?(a|t|ub)san\b")
@@ -75,7 +76,7 @@ def wait(pid: int) -> int:
 def reap_later(pid: int) -> None:
     """Have a later `start_detached` reap a detached process, if this process adopted it as a container's PID 1 does."""
     with suppress(OSError, ImportError):  # not a child, or no pidfd support
-        if os.waitid(os.P_PID, pid, os.WEXITED | os.WNOHANG) is None:
+        if IS_LINUX and os.waitid(os.P_PID, pid, os.WEXITED | os.WNOHANG) is None:
             _adopted.append(Descriptor(pidfd_open(pid)))
 
 

@@ -7,6 +7,7 @@ import re
 import stat
 from contextlib import suppress
 
+from telha_queue._internal.platform import fsync
 from telha_queue.config import MAX_PATH_BYTES
 from telha_queue.errors import InvalidPath, InvalidType, path_error
 
@@ -122,6 +123,6 @@ def sync(path: str) -> None:
     """Fsync a file or directory."""
     descriptor = os.open(path, os.O_RDONLY | os.O_CLOEXEC)
     try:
-        os.fsync(descriptor)
+        fsync(descriptor)
     finally:
         os.close(descriptor)

@@ -20,6 +20,7 @@ from grpc_health.v1.health_pb2_grpc import add_HealthServicer_to_server
 from grpc_reflection.v1alpha.reflection import SERVICE_NAME as REFLECTION_SERVICE
 from grpc_reflection.v1alpha.reflection import enable_server_reflection
 
+from telha_queue._internal.platform import IS_LINUX
 from telha_queue._internal.unix_socket import SocketFile, grpc_target, is_addressable
 from telha_queue.errors import ConfigError, JobError
 from telha_queue.server.address import Address
@@ -148,9 +149,9 @@ class GrpcListener:
 
 
 def _local_address(address: Address) -> Address | None:
-    """Return the local socket's address, or None for a TCP address or if the path would be too long."""
+    """Return the local socket's address, or None for a TCP address or a path that is too long, or without epoll."""
     path = f"{address.path}{_LOCAL_SUFFIX}"
-    if address.path is None or not is_addressable(path):
+    if address.path is None or not is_addressable(path) or not IS_LINUX:
         return None
     return Address(path)
 

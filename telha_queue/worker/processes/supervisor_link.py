@@ -21,7 +21,7 @@ import threading
 from contextlib import suppress
 from contextvars import ContextVar
 
-from telha_queue._internal.platform import IS_LINUX
+from telha_queue._internal.platform import IS_LINUX, MSG_NOSIGNAL
 from telha_queue.worker.execution.stop_deadline import StopDeadline
 from telha_queue.worker.logs import PROCESS_VARIABLE
 from telha_queue.worker.monitoring.status import WorkerView
@@ -96,7 +96,7 @@ class SupervisorLink:
 
     def _send(self, **message: object) -> None:
         with self._send_lock, suppress(OSError):  # the worker notices a lost supervisor by reading
-            self._sock.sendall(json.dumps(message).encode() + b"\n", getattr(socket, "MSG_NOSIGNAL", 0))
+            self._sock.sendall(json.dumps(message).encode() + b"\n", MSG_NOSIGNAL)
 
 
 def _die_with(supervisor_pid: int) -> None:
