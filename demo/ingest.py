@@ -17,6 +17,7 @@ import time
 from collections import defaultdict
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
+from glob import glob
 from itertools import cycle
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -28,6 +29,8 @@ from telha_queue import Exact, JobState, Queue, Scope
 from telha_queue.app import WorkflowHandle
 from telha_queue.errors import JobError, JobFailed
 
+# macOS and Alpine keep little or nothing in /usr/share/doc.
+DEFAULT_FOLDER = "/usr/share/doc" if len(glob("/usr/share/doc/*")) >= 20 else str(Path(__file__).parents[1] / "docs")
 TENANTS = ("library", "archive")
 CORRUPT_CONTENT = gzip.compress(b"The second half of this file was missing.\n" * 50, mtime=0)
 TIMEOUT_SECS = 60
@@ -164,7 +167,7 @@ def run_demo(folder: Path) -> None:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=f"Ingest a folder of files through the queue in $DEMO_QUEUE: {QUEUE}")
-    parser.add_argument("folder", type=Path, nargs="?", default="/usr/share/doc", help="default: %(default)s")
+    parser.add_argument("folder", type=Path, nargs="?", default=DEFAULT_FOLDER, help="default: %(default)s")
     sys.stdout.reconfigure(line_buffering=True)
     try:
         run_demo(parser.parse_args().folder.resolve())

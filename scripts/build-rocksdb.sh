@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds the pinned RocksDB as a position-independent static library and caches it outside the checkout.
-# It has only the parts that rocksdb.cmake selects, and must be linked with -Wl,--gc-sections.
+# It has only the parts that rocksdb.cmake selects, and must be linked with --gc-sections (-dead_strip on macOS).
 # The last line of output is the installation directory, which contains include/ and lib/.
 #
 #   scripts/build-rocksdb.sh            build unless cached, then print the directory
@@ -15,7 +15,9 @@
 #   TELHA_CACHE_DIR        cache directory; default: ${XDG_CACHE_HOME:-~/.cache}/telha-queue
 #   TELHA_JOBS             number of parallel compiler jobs; default: one per CPU, if each has 1.5 GiB of memory
 #                          (1.75 GiB with --profiled)
+#   TELHA_ARCH             the Linux architecture for which CC and CXX compile, such as aarch64; default: this machine's
 set -euo pipefail
+. "$(dirname "$0")/common.sh"
 
 version=9.11.2
 upstream_url=https://github.com/facebook/rocksdb/archive/v$version.tar.gz
@@ -25,7 +27,8 @@ debian_sha256=4005068f5099c54c39968f3466da216e0a7b97fc78e1c51c722e643763058a5c
 archive=rocksdb_$version.orig.tar.gz
 
 # x86-64-v2 runs on any server from the last decade and provides the hardware CRC used for every WAL record.
-case "$(uname -m)" in
+arch=${TELHA_ARCH:-$(uname -m)}
+case "$arch" in
     x86_64) baseline=x86-64-v2 ;;
     *) baseline=1 ;; # the compiler's default portable target
 esac
@@ -58,27 +61,33 @@ record_profile=(-fprofile-generate -fprofile-update=atomic)
 # Fraction: by default, GCC optimizes for size what runs 10,000 times less often than the busiest loop, which would
 # include operations that the workload performs thousands of times.
 apply_profile=(-fprofile-use -fprofile-partial-training -fprofile-correction --param=hot-bb-count-fraction=100000)
-selection=$(realpath -- "$(dirname -- "$0")")/rocksdb.cmake
+selection=$(dirname "$0")/rocksdb.cmake
 job_memory_kib=$((1536 * 1024))
 
-fail() { echo "telha-queue: $*" >&2; exit 1; }
 hint="set TELHA_ROCKSDB_SOURCE to the path or URL of a copy of $upstream_url"
 
-user_cache=${XDG_CACHE_HOME:-~/.cache} # the tilde works without HOME
-cache=$(realpath -ms -- "${TELHA_CACHE_DIR:-$user_cache/telha-queue}")
 rules=$(sed 's/ *#.*//; /^$/d' "$selection") # editing a comment does not cause a rebuild
-cache_key=$(printf '%s\n' "$debian_sha256" "$(uname -m)" "${options[@]}" "$rules" | sha256sum | cut -c1-12)
+if [ "$(uname -s)" = Darwin ]; then
+    # RocksDB's own test for F_FULLFSYNC must not fail silently: fsync alone leaves data in the drive's cache.
+    options+=(-DHAVE_FULLFSYNC=1 -DCMAKE_OSX_DEPLOYMENT_TARGET="${MACOSX_DEPLOYMENT_TARGET:-14.0}") # as in setup.py
+    if has brew; then export CMAKE_PREFIX_PATH=${CMAKE_PREFIX_PATH:-$(brew --prefix)}; fi
+    # When it merges objects, Apple's linker makes hidden symbols local by default. The compiler passes it the platform.
+    rules=$(sed 's/CMAKE_LINKER}/CMAKE_CXX_COMPILER} -nostdlib -Wl,-keep_private_externs/' <<<"$rules")
+elif [ "$arch" != "$(uname -m)" ]; then
+    options+=(-DCMAKE_SYSTEM_NAME=Linux -DCMAKE_SYSTEM_PROCESSOR="$arch")
+fi
+cache_key=$(printf '%s\n' "$debian_sha256" "$arch" "${options[@]}" "$rules" | sha256 | cut -c1-12)
 mode=${1:-}
 if [ "$mode" = --profiled ]; then
     [ $# -ge 3 ] && [ -f "$2" ] || fail "--profiled needs a workload file and a command; got '${*:2}'"
-    cache_key+=-profiled-$(echo "${record_profile[*]} ${apply_profile[*]} $(<"$2")" | sha256sum | cut -c1-12)
+    cache_key+=-profiled-$(echo "${record_profile[*]} ${apply_profile[*]} $(<"$2")" | sha256 | cut -c1-12)
     training=("${@:3}")
     job_memory_kib=$((1792 * 1024)) # instrumented code is larger
 fi
 prefix=$cache/rocksdb-$version-$cache_key
 licenses=$cache/rocksdb-$version-licenses
 
-tools=(flock tar python3)
+tools=(tar python3)
 case "$mode" in
     "" | --where | --profiled)
         [ ! -f "$prefix/lib/librocksdb.a" ] || { echo "$prefix"; exit 0; }
@@ -91,8 +100,8 @@ esac
 
 # Prints the number of compiler jobs that fit in the CPUs, the available memory and a container's memory limit.
 default_jobs() {
-    { cat /proc/meminfo /sys/fs/cgroup/{memory.max,memory/memory.limit_in_bytes} 2>/dev/null || true; } |
-        awk -v jobs="$(nproc)" -v job_kib="$job_memory_kib" '
+    { cat /proc/meminfo /sys/fs/cgroup/{memory.max,memory/memory.limit_in_bytes} || sysctl -n hw.memsize || true; } \
+        2>/dev/null | awk -v jobs="$(nproc 2>/dev/null || sysctl -n hw.ncpu)" -v job_kib="$job_memory_kib" '
             function fit(kib) { if (kib < jobs * job_kib) jobs = int(kib / job_kib) }
             $1 == "MemAvailable:" { fit($2) }
             /^[0-9]+$/ { fit($1 / 1024) }
@@ -102,67 +111,21 @@ default_jobs() {
 jobs=${TELHA_JOBS:-$(default_jobs)}
 [[ $jobs =~ ^[1-9][0-9]*$ ]] || fail "TELHA_JOBS is '$jobs'; it must be a positive integer"
 for tool in "${tools[@]}"; do
-    command -v "$tool" >/dev/null || fail "$tool not found; run scripts/system-packages.sh bundled, then try again"
+    has "$tool" || fail "$tool not found; run scripts/system-packages.sh bundled, then try again"
 done
 
+# macOS has neither flock nor mv -T. The lock belongs to the open directory, so it outlives Python.
+lock() { python3 -c "from fcntl import *; flock(9, $1)"; }
+rename() { python3 -c 'import os, sys; os.rename(*sys.argv[1:])' "$@" 2>/dev/null; }
 cannot_write() { fail "cannot write to $cache; set TELHA_CACHE_DIR to a writable directory with free space"; }
 mkdir -p "$cache" && exec 9<"$cache" || cannot_write
-flock -n 9 || { echo "telha-queue: waiting for another RocksDB build in $cache" >&2; flock 9; }
+lock 'LOCK_EX | LOCK_NB' 2>/dev/null || { say "waiting for another RocksDB build in $cache"; lock LOCK_EX; }
 [ "$mode" = --licenses ] || [ ! -f "$prefix/lib/librocksdb.a" ] || { echo "$prefix"; exit 0; }
 work=$cache/.rocksdb-build.$HOSTNAME # on NFS, a directory lock does not exclude other hosts
 rm -rf "$work" # left by a killed build
 mkdir "$work" || cannot_write
 trap 'rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM HUP
-
-# Runs apt with private sources and state, so it needs no root access and leaves the system's lists unchanged.
-private_apt() {
-    local command=$1
-    shift
-    "$command" -qq \
-        -o Dir::Etc::sourcelist="$work/apt/sources.list" -o Dir::Etc::sourceparts=/dev/null \
-        -o Dir::Etc::preferences=/dev/null -o Dir::Etc::preferencesparts=/dev/null \
-        -o Dir::State="$work/apt/state" -o Dir::State::status="$work/apt/status" -o Dir::Cache="$work/apt/cache" \
-        -o APT::Sandbox::User="$(id -un)" -o Acquire::Languages=none -o Acquire::Retries=3 "$@"
-}
-
-# Prints the configured Debian mirror, ignoring security mirrors. Until the package lists are fetched, apt reports no
-# origins; in that case, fall back to the entry for the running release.
-debian_mirror() {
-    local codename
-    # shellcheck source=/dev/null
-    codename=$(. /etc/os-release && echo "${VERSION_CODENAME:-}")
-    # shellcheck disable=SC2016  # these are apt's own placeholders
-    local targets=(apt-get indextargets --format '$(REPO_URI) $(RELEASE) $(ORIGIN)')
-    { "${targets[@]}"; "${targets[@]}" --no-release-info; } |
-        awk -v codename="$codename" '
-            $2 ~ /security/ { next }
-            $3 == "Debian" && !known { known = $1 }
-            $2 == codename && !likely { likely = $1 }
-            END { print known ? known : likely }'
-}
-
-fetch_from_debian() {
-    local keyring=/usr/share/keyrings/debian-archive-keyring.gpg mirror package uri
-    command -v apt-get >/dev/null && [ -f "$keyring" ] || fail "apt-get or the Debian keyring is missing; $hint"
-    mirror=$(debian_mirror)
-    [ -n "$mirror" ] || fail "no Debian mirror is configured; $hint"
-
-    mkdir -p "$work/apt/state/lists/partial" "$work/apt/cache/archives/partial"
-    : >"$work/apt/status"
-    echo "deb-src [signed-by=$keyring] $mirror trixie main" >"$work/apt/sources.list"
-    echo "deb-src [signed-by=$keyring] $mirror sid main" >>"$work/apt/sources.list"
-    private_apt apt-get update || fail "cannot read the Debian source index; $hint"
-
-    package=$(private_apt apt-cache showsrc --only-source rocksdb |
-        awk -v want="$version-" '$1 == "Version:" && index($2, want) == 1 { print $2; exit }')
-    [ -n "$package" ] || fail "Debian no longer carries RocksDB $version; $hint"
-    # Download only the upstream archive, without Debian's patches. apt omits files in the current directory.
-    uri=$(cd "$work" && private_apt apt-get source --print-uris --only-source "rocksdb=$package" |
-        awk -v name="$archive" '$2 == name { gsub("\047", "", $1); print $1 }')
-    [ -n "$uri" ] || fail "Debian's source package does not include $archive; $hint"
-    private_apt /usr/lib/apt/apt-helper download-file "$uri" "$work/$archive" || fail "cannot download $uri; $hint"
-}
 
 download() {
     python3 - "$1" "$work/$archive" <<'PYTHON'
@@ -178,7 +141,7 @@ PYTHON
 
 verify() {
     local actual
-    actual=$(sha256sum <"$work/$archive" | cut -c1-64)
+    actual=$(sha256 <"$work/$archive")
     case "$actual" in "$upstream_sha256" | "$debian_sha256") return 0 ;; esac
     echo "telha-queue: the archive has SHA-256 $actual, expected $upstream_sha256 or $debian_sha256" >&2
     return 1
@@ -190,7 +153,7 @@ fetch() {
             download "$upstream_url" && verify && return
             echo "telha-queue: trying Debian's source package instead"
             rm -f "$work/$archive" # apt would resume the download
-            fetch_from_debian ;;
+            debian_source rocksdb $version "$work/$archive" ;;
         *://*) download "$TELHA_ROCKSDB_SOURCE" ;;
         *) cp -- "$TELHA_ROCKSDB_SOURCE" "$work/$archive" ;;
     esac && verify
@@ -204,7 +167,7 @@ tar -xzf "$work/$archive" -C "$work/source" --strip-components=1 2>&1 | tail -n 
 # RocksDB is used under Apache-2.0. It includes code from LevelDB and xxHash, whose license is in a header comment.
 cp "$work/source"/LICENSE.{Apache,leveldb} "$work/licenses"
 sed -n '/xxHash - Extremely Fast/,$p; /SUCH DAMAGE/q' "$work/source/util/xxhash.h" >"$work/licenses/LICENSE.xxhash"
-mv -T "$work/licenses" "$licenses" 2>/dev/null || [ -d "$licenses" ] || fail "cannot write $licenses"
+rename "$work/licenses" "$licenses" || [ -d "$licenses" ] || fail "cannot write $licenses"
 [ "$mode" != --licenses ] || { echo "$licenses"; exit 0; }
 
 log=$cache/rocksdb-$version-$cache_key.log
@@ -215,7 +178,8 @@ options+=(-DCMAKE_INSTALL_PREFIX="$work/install" -DCMAKE_PROJECT_rocksdb_INCLUDE
 compile() {
     echo "telha-queue: compiling RocksDB $version (about 4 minutes on 2 CPUs; parallel jobs: $jobs; log in $log)" >&2
     rm -rf "$work/install"
-    { echo "$rules"; echo "cmake_language(DEFER CALL target_compile_options hot PRIVATE $*)"; } >"$work/rules.cmake"
+    { echo "$rules"; echo "cmake_language(DEFER CALL target_compile_options hot PRIVATE ${*:-})"; } \
+        >"$work/rules.cmake"
     {
         cmake -S "$work/source" -B "$work/build" "${options[@]}" &&
             cmake --build "$work/build" --parallel "$jobs" --target rocksdb &&
@@ -236,6 +200,6 @@ else
 fi
 
 # Publish with an atomic rename, so an interrupted build never leaves a partial installation.
-[ -f "$prefix/lib/librocksdb.a" ] || { rm -rf "$prefix" && mv -T "$work/install" "$prefix"; } || cannot_write
+[ -f "$prefix/lib/librocksdb.a" ] || { rm -rf "$prefix" && rename "$work/install" "$prefix"; } || cannot_write
 echo "telha-queue: RocksDB $version built in $((SECONDS - started)) s" >&2
 echo "$prefix"

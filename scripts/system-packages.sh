@@ -1,21 +1,26 @@
-#!/usr/bin/env bash
-# Installs missing build dependencies with apt, or names them on other Linux systems. Exits quickly if none is missing.
+#!/bin/sh
+# shellcheck shell=bash
+# Installs missing build dependencies with apt or Homebrew, or names them elsewhere. Exits quickly if none is missing.
 #
-#   scripts/system-packages.sh [--check] [auto|system|bundled] [PROGRAM|LIBRARY...]
+#   scripts/system-packages.sh [--check] [ROCKSDB] [PROGRAM|LIBRARY...]
 #   scripts/system-packages.sh --python
 #
 #   --check               install nothing; if compilation needs a package, print the command for it and exit 1
-#   auto|system|bundled   the RocksDB that the build will link, as in setup.py; default: auto
-#   PROGRAM               an additional program: ldb, postgresql, etcd, iproute2, uwsgi, promtool, or its package's name
+#   ROCKSDB               the RocksDB that the build will link, as in setup.py: auto (default), system, bundled or none
+#   PROGRAM               an additional program: a name listed at the end of this script, or its package's name
 #   LIBRARY               an additional Debian library package; its name must start with "lib"
 #   --python              print the interpreter to use
 #
 #   PYTHON                environment variable: the interpreter; default: python3, or python3.N if that is too old
-set -euo pipefail
+if [ -z "${BASH_VERSION:-}" ]; then
+    command -v bash >/dev/null && exec bash "$0" "$@"
+    echo "telha-queue: the build needs bash; on Alpine, run as root:" \
+        "apk add bash make g++ linux-headers python3-dev cmake lz4-dev zstd-dev" >&2
+    exit 1
+fi
+set -euo pipefail +o posix
+. "$(dirname "$0")/common.sh"
 
-say() { echo "telha-queue: $*" >&2; }
-fail() { say "$@"; exit 1; }
-has() { command -v "$1" >/dev/null; }
 is_supported_python() { "$1" -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null; }
 
 versioned_pythons=(python3.14 python3.13 python3.12 python3.11)
@@ -32,9 +37,18 @@ case "${1:-}" in
     --check) check_only=true; shift ;;
 esac
 mode=${1:-auto}
-[[ $mode =~ ^(auto|system|bundled)$ ]] || fail "TELHA_ROCKSDB is '$mode'; it must be auto, system or bundled"
-[ "$(uname -s)" = Linux ] ||
-    fail "$(uname -s) is not supported: the core uses Linux system calls; use a Linux container, a VM or WSL 2"
+[[ $mode =~ ^(auto|system|bundled|none)$ ]] || fail "TELHA_ROCKSDB is '$mode'; it must be auto, system, bundled or none"
+homebrew=
+case "$(uname -s)" in
+    Linux) ;;
+    Darwin)
+        xcode-select --print-path >/dev/null 2>&1 || fail "the compiler is missing; run: xcode-select --install"
+        if has brew; then
+            homebrew=$(brew --prefix)
+            export CPATH=$homebrew/include${CPATH:+:$CPATH}
+        fi ;;
+    *) fail "$(uname -s) is not supported: the build scripts need Linux or macOS; on Windows, use pip or WSL 2" ;;
+esac
 
 read -ra cxx <<<"${CXX:-c++}"
 missing=() # Debian's package names
@@ -78,22 +92,23 @@ package_names() {
                 if (!seen[name]++) printf " %s", name
             }
         }' <<'TABLE'
-apt                      dnf            zypper         pacman    apk
-g++                      gcc-c++        gcc-c++        gcc       g++
-python3                  python3        python3        python    python3
-python3-venv             python3        python3        python    python3
-python3-dev              python3-devel  python3-devel  python    python3-dev
-librocksdb-dev           rocksdb-devel  rocksdb-devel  rocksdb   rocksdb-dev
-rocksdb-tools            rocksdb-tools  rocksdb-tools  rocksdb   rocksdb
-liblz4-dev               lz4-devel      liblz4-devel   lz4       lz4-dev
-libzstd-dev              libzstd-devel  libzstd-devel  zstd      zstd-dev
-chromium-headless-shell  chromium       chromium       chromium  chromium
-postgresql               postgresql-server  postgresql-server  postgresql  postgresql
+apt                      dnf                zypper             pacman      apk          brew
+g++                      gcc-c++            gcc-c++            gcc         g++          gcc
+python3                  python3            python3            python      python3      python
+python3-venv             python3            python3            python      python3      python
+python3-dev              python3-devel      python3-devel      python      python3-dev  python
+librocksdb-dev           rocksdb-devel      rocksdb-devel      rocksdb     rocksdb-dev  rocksdb
+rocksdb-tools            rocksdb-tools      rocksdb-tools      rocksdb     rocksdb      rocksdb
+liblz4-dev               lz4-devel          liblz4-devel       lz4         lz4-dev      lz4
+libzstd-dev              libzstd-devel      libzstd-devel      zstd        zstd-dev     zstd
+chromium-headless-shell  chromium           chromium           chromium    chromium     chromium
+postgresql               postgresql-server  postgresql-server  postgresql  postgresql   postgresql@17
 TABLE
 }
 
 report_missing() {
     local column=1 command
+    [ "$(uname -s)" != Darwin ] || fail "packages are missing; with Homebrew, run: brew install$(package_names 6)"
     for command in "apt-get install" "dnf install" "zypper install" "pacman -S" "apk add"; do
         ! has "${command% *}" || fail "packages are missing; run as root: $command$(package_names $column)"
         column=$((column + 1))
@@ -124,7 +139,7 @@ need_python() {
     done
     if ! has python3; then
         [ "$package" = python3 ] || missing+=(python3)
-    elif [ "$package" = python3 ]; then
+    elif [[ $package = python3 && -z $homebrew ]]; then
         reject_python
     fi
     python=$package
@@ -139,7 +154,7 @@ need_rocksdb() {
     if ! "$(dirname "$0")/build-rocksdb.sh" --where >/dev/null; then
         if [ "$mode" = auto ]; then
             if has_usable_rocksdb; then return; fi
-            if apt_offers librocksdb-dev 7.8; then missing+=(librocksdb-dev); return; fi
+            if [ -n "$homebrew" ] || apt_offers librocksdb-dev 7.8; then missing+=(librocksdb-dev); return; fi
         fi
         need cmake cmake
         if has apt-get; then need_package ca-certificates; fi # to download the source
@@ -155,16 +170,19 @@ need_package() {
 # Ubuntu ships Chromium only as a snap, which cannot be installed in a container.
 need_browser() {
     if has "$1" || has chromium || has google-chrome; then return; fi
-    if has apt-get && ! apt_offers "$1"; then
+    if [ "$(uname -s)" = Darwin ]; then
+        compgen -G '/Applications/*Chrom*.app' >/dev/null || say "browser tests are skipped without Google Chrome"
+    elif has apt-get && ! apt_offers "$1"; then
         say "apt has no $1; browser tests are skipped until Chromium or Google Chrome is on the PATH"
     else
         missing+=("$1")
     fi
 }
 
-# Debian keeps the server programs off the PATH.
+# Debian and Homebrew keep the server programs off the PATH.
 need_postgresql() {
     if [ -n "${TELHA_POSTGRES_BIN:-}" ] || has initdb; then return; fi
+    if [ -n "$homebrew" ] && [ -x "$homebrew/opt/postgresql@17/bin/initdb" ]; then return; fi
     if has pg_ctlcluster && compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null; then return; fi
     if has apt-get && ! apt_offers postgresql 15; then
         say "apt has no PostgreSQL 15 or newer; its tests are skipped until TELHA_POSTGRES_BIN names its bin directory"
@@ -194,11 +212,16 @@ unpack_promtool() (
 
 need make make
 need "${cxx[0]}" g++
+if has apk; then need_header linux/fs.h linux-headers; fi
 need_python
-need_rocksdb
+[ "$mode" = none ] || need_rocksdb
 for name in "${@:2}"; do
     case "$name" in
-        ldb) need ldb rocksdb-tools ;;
+        ldb) has rocksdb_ldb || need ldb rocksdb-tools ;;
+        wine) has wine || missing+=(wine wine64) ;;
+        mingw) need x86_64-w64-mingw32-g++-posix g++-mingw-w64-x86-64-posix ;;
+        llvm-nm) need llvm-nm llvm ;;
+        qemu-aarch64) need qemu-aarch64 qemu-user ;;
         postgresql) need_postgresql ;;
         pgbouncer) PATH=$PATH:/usr/sbin need pgbouncer pgbouncer ;;
         nginx) PATH=$PATH:/usr/sbin need nginx nginx ;;
@@ -213,6 +236,12 @@ for name in "${@:2}"; do
     esac
 done
 [ ${#missing[@]} -gt 0 ] || exit 0
+if [ -n "$homebrew" ] && ! $check_only; then
+    read -ra formulae <<<"$(package_names 6)"
+    say "installing ${formulae[*]}"
+    brew install --quiet "${formulae[@]}" >&2 || fail "Homebrew could not install: ${formulae[*]}"
+    exit 0
+fi
 can_install || report_missing
 
 say "installing ${missing[*]}"

@@ -45,9 +45,9 @@ def test_named_files_exist(path: Path) -> None:
 @each_page
 def test_targets_settings_and_errors_exist(path: Path) -> None:
     text = path.read_text()
-    targets = {word for command in quoted(text) for word in re.findall(r"\bmake ([a-z]+)\b", command)}
-    targets |= set(re.findall(r"^    (?:\$ )?make ([a-z]+)\b", text, re.MULTILINE))
-    assert targets <= set(re.findall(r"^([a-z]+):", page("Makefile"), re.MULTILINE))
+    targets = {word for command in quoted(text) for word in re.findall(r"\bmake ([a-z][a-z-]*)\b", command)}
+    targets |= set(re.findall(r"^    (?:\$ )?make ([a-z][a-z-]*)\b", text, re.MULTILINE))
+    assert targets <= set(re.findall(r"^([a-z-]+):", page("Makefile"), re.MULTILINE))
     variables = {name.lower() for name in re.findall(r"\bTELHA_JOBS_([A-Z_]+[A-Z])\b", text)}
     assert variables <= set(QueueConfig._fields)
     error_names = re.findall(r"`(Store\w+|Storage\w+|Lease\w+t|Invalid\w+|Corrupt\w+)`", text)

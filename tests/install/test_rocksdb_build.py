@@ -5,6 +5,7 @@ import os
 import re
 import shutil
 import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -42,6 +43,12 @@ c++ main.cc "$TELHA_BUNDLED_PREFIX/lib/librocksdb.a" -Wl,--gc-sections -lgcov &&
 """
 
 
+def add_programs(**bodies):
+    for name, body in bodies.items():
+        Path("bin", name).write_text(f"#!/bin/sh\n{body}\n")
+        Path("bin", name).chmod(0o755)
+
+
 @pytest.fixture
 def script(tmp_path, monkeypatch):
     """Run a copy of the script that accepts the small project. Programs in ./bin replace the system's."""
@@ -55,13 +62,16 @@ def script(tmp_path, monkeypatch):
     checksum = hashlib.sha256(Path(archive).read_bytes()).hexdigest()
     original = (SCRIPTS / "build-rocksdb.sh").read_text()
     Path("script").write_text(re.sub(r"(?m)^upstream_sha256=.*", f"upstream_sha256={checksum}", original))
-    shutil.copy(SCRIPTS / "rocksdb.cmake", ".")
+    for name in ("rocksdb.cmake", "common.sh"):
+        shutil.copy(SCRIPTS / name, ".")
     Path("bin").mkdir()
     env = {"PATH": f"{tmp_path}/bin:{os.environ['PATH']}", "TELHA_CACHE_DIR": "cache", "TELHA_ROCKSDB_SOURCE": archive}
-    return lambda *args: subprocess.run(["bash", "script", *args], env=env, text=True, capture_output=True, check=False)
+    return lambda *args, **variables: subprocess.run(
+        ["bash", "script", *args], env=env | variables, text=True, capture_output=True, check=False
+    )
 
 
-@pytest.mark.skipif(not shutil.which("cmake"), reason="needs cmake")
+@pytest.mark.skipif(sys.platform != "linux" or not shutil.which("cmake"), reason="needs cmake and GCC")
 def test_library_follows_the_selection(script):
     result = script()
     assert result.returncode == 0, result.stderr
@@ -76,8 +86,31 @@ def test_library_follows_the_selection(script):
     assert script("--where").returncode == 1
 
 
+def test_macos_needs_no_gnu_tools(script):
+    for tool in ("awk", "bash", "cp", "cut", "dirname", "gzip", "mkdir", "rm", "sed", "shasum", "tail", "tar"):
+        Path("bin", tool).symlink_to(shutil.which(tool))
+    Path("bin/python3").symlink_to(sys.executable)
+    add_programs(
+        uname='[ "$1" = -s ] && echo Darwin || echo arm64',
+        sysctl=f'[ "$2" = hw.ncpu ] && echo 8 || echo {8 * GIB}',
+        brew="echo /homebrew",
+        cmake='echo "$CMAKE_PREFIX_PATH $*"; sed -n /OUTPUT/p cache/.rocksdb-*/rules.cmake; [ "$1" != --build ]',
+        make="",
+    )
+    log = script(PATH=os.path.abspath("bin"), CXX="make").stderr
+    for expected in ("/homebrew -S ", "-DHAVE_FULLFSYNC=1", "-keep_private_externs -r ", "--parallel 5 "):
+        assert expected in log
+
+
+def test_each_architecture_has_its_own_library(script):
+    add_programs(uname='[ "$1" = -s ] && echo Linux || echo x86_64', cmake='echo "$@"; false')
+    assert "-DPORTABLE=x86-64-v2" in script().stderr
+    assert re.search("-DPORTABLE=1 .*-DCMAKE_SYSTEM_PROCESSOR=aarch64", script(TELHA_ARCH="aarch64").stderr)
+    assert len(list(Path("cache").glob("*.log"))) == 2
+
+
 @pytest.mark.matrix
-@pytest.mark.skipif(not shutil.which("cmake"), reason="needs cmake")
+@pytest.mark.skipif(sys.platform != "linux" or not shutil.which("cmake"), reason="needs cmake and GCC")
 def test_profiled_library_is_cached_apart_until_the_workload_changes(script):
     Path("main.cc").write_text(PROGRAM)
     result = script("--profiled", "main.cc", "sh", "-c", TRAINING)
@@ -110,7 +143,5 @@ def test_profiled_library_is_cached_apart_until_the_workload_changes(script):
 )
 def test_jobs_fit_in_memory(script, available_gib, container_limit, arguments, jobs):
     memory = f"echo 'MemAvailable: {int(available_gib * GIB / 1024)} kB'; echo {container_limit}; exit 1"
-    for name, body in {"nproc": "echo 8", "cat": memory, "cmake": 'echo "$@"; [ "$1" != --build ]'}.items():
-        Path("bin", name).write_text(f"#!/bin/sh\n{body}\n")
-        Path("bin", name).chmod(0o755)
+    add_programs(nproc="echo 8", sysctl="", cat=memory, cmake='echo "$@"; [ "$1" != --build ]')
     assert f"--parallel {jobs} " in script(*arguments.split()).stderr

@@ -18,7 +18,8 @@ class System:
         self.folder = folder
         for tool in ("awk", "bash", "cp", "dirname", "env", "sort"):
             (folder / tool).symlink_to(shutil.which(tool))
-        (folder / SCRIPT.name).symlink_to(SCRIPT)
+        for script in (SCRIPT, SCRIPT.with_name("common.sh")):
+            (folder / script.name).symlink_to(script)
         (folder / "Python.h").touch()
         self.add("uname", "echo Linux")
         self.add("id", "echo 0")
@@ -89,7 +90,7 @@ def test_cached_rocksdb_needs_only_compression_libraries(system: System) -> None
         "dnf install gcc-c++ cmake lz4-devel libzstd-devel",
         "zypper install gcc-c++ cmake liblz4-devel libzstd-devel",
         "pacman -S gcc cmake lz4 zstd",
-        "apk add g++ cmake lz4-dev zstd-dev",
+        "apk add g++ linux-headers cmake lz4-dev zstd-dev",
     ],
 )
 def test_other_linux_systems_get_a_command(system: System, command: str) -> None:
@@ -105,10 +106,46 @@ def test_check_installs_nothing(system: System) -> None:
     )
 
 
-def test_other_platforms_are_rejected(system: System) -> None:
+@pytest.mark.skipif(subprocess.getoutput("echo $BASH_VERSION") != "", reason="/bin/sh is bash")
+def test_missing_bash_is_reported(system: System) -> None:
+    (system.folder / "bash").unlink()
+    code, output = system.run("--check")
+    assert code == 1
+    assert "apk add bash " in output
+
+
+def test_build_without_rocksdb_needs_only_a_compiler(system: System) -> None:
+    system.add_apt({"librocksdb-dev": "7.8.3-2"})
+    assert system.run("none") == (0, "installing g++")
+
+
+def test_macos_uses_homebrew_without_sudo(system: System) -> None:
     system.add("uname", "echo Darwin")
+    system.add("id", "echo 501")
+    assert system.run() == (1, "the compiler is missing; run: xcode-select --install")
+    system.add("xcode-select")
+    system.add("c++", 'while read -r _; do :; done; [ -d "$CPATH/rocksdb" ]')
+    assert system.run("system") == (1, "packages are missing; with Homebrew, run: brew install rocksdb")
+
+    system.add("brew", 'if [ "$1" = --prefix ]; then echo homebrew; else echo brew "$@"; fi')
+    assert system.run("--check")[0] == 1
+    (system.folder / "python3").rename(system.folder / "newer")
+    system.add("python3", "exit 1")  # Apple's is 3.9
+    formulae = "python rocksdb postgresql@17"
+    assert system.run("auto", "ldb", "postgresql") == (0, f"installing {formulae}\nbrew install --quiet {formulae}")
+
+    (system.folder / "newer").rename(system.folder / "python3.14")
+    for folder in ("include/rocksdb", "opt/postgresql@17/bin"):
+        (system.folder / "homebrew" / folder).mkdir(parents=True)
+    system.add("homebrew/opt/postgresql@17/bin/initdb")
+    system.add("rocksdb_ldb")
+    assert system.run("auto", "ldb", "postgresql") == (0, "")
+
+
+def test_other_platforms_are_rejected(system: System) -> None:
+    system.add("uname", "echo FreeBSD")
     code, output = system.run()
-    assert (code, output.partition(":")[0]) == (1, "Darwin is not supported")
+    assert (code, output.partition(":")[0]) == (1, "FreeBSD is not supported")
 
 
 def test_promtool_is_installed_without_the_prometheus_service(system: System) -> None:

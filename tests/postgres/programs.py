@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import shutil
+import subprocess
 from functools import cache
 from pathlib import Path
 
@@ -14,12 +15,16 @@ class NotInstalled(FileNotFoundError):
 
 @cache
 def bin_directory() -> Path:
-    """Find the PostgreSQL server programs, which Debian keeps off the PATH."""
+    """Find the PostgreSQL server programs, which Debian and Homebrew keep off the PATH."""
     if chosen := os.environ.get("TELHA_POSTGRES_BIN"):
         return Path(chosen)
     installed = Path("/usr/lib/postgresql").glob("*/bin/initdb")
     if initdb := max((path for path in installed if float(path.parts[-3]) >= 15), default=shutil.which("initdb")):
         return Path(initdb).resolve().parent
+    if shutil.which("brew"):
+        homebrew = Path(subprocess.check_output(["brew", "--prefix"], text=True).strip())
+        if (directory := homebrew / "opt/postgresql@17/bin").is_dir():
+            return directory
     raise NotInstalled("PostgreSQL 15 or newer is not installed; run scripts/system-packages.sh auto postgresql")
 
 

@@ -7,6 +7,7 @@ import pwd
 import shutil
 import signal
 import subprocess
+import sys
 import tempfile
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
@@ -69,7 +70,7 @@ def kill_postgres(data: Path) -> None:
 class Daemon:
     """A server process with a private directory. Use it as a context manager.
 
-    The kernel stops the process when the thread that started it ends, so a killed test run leaves no server behind.
+    Linux stops the process when the thread that started it ends, so a killed test run leaves no server behind.
     """
 
     stop_signal = signal.SIGQUIT
@@ -78,7 +79,10 @@ class Daemon:
         self.directory = Path(tempfile.mkdtemp(prefix="telha-pg-", dir=parent))
         self.log = self.directory / "log"
         self.process: subprocess.Popen[bytes] | None = None
-        self._launcher = [find_program("setpriv"), f"--pdeathsig={self.stop_signal.name}"]
+        self._launcher: list[str] = []
+        if sys.platform != "linux":
+            return
+        self._launcher += [find_program("setpriv"), f"--pdeathsig={self.stop_signal.name}"]
         if os.geteuid() == 0:
             user = pwd.getpwnam("nobody")
             os.chown(self.directory, user.pw_uid, user.pw_gid)
@@ -127,7 +131,8 @@ class Daemon:
             return subprocess.Popen(
                 [*self._launcher, *map(str, command)],
                 cwd=self.directory,
-                env={"PATH": os.defpath, "HOME": str(self.directory), "TZ": "UTC"},
+                # On macOS, PostgreSQL does not start without a locale.
+                env={"PATH": os.defpath, "HOME": str(self.directory), "TZ": "UTC", "LC_ALL": "C"},
                 stdin=subprocess.DEVNULL,
                 stdout=log,
                 stderr=log,

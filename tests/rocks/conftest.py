@@ -17,6 +17,7 @@ import pytest
 
 from telha_queue import Queue, QueueConfig, restore
 from telha_queue.testing import ManualClock
+from tests.rocks.programs import LDB
 from tests.torture.shim import preload
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -193,7 +194,7 @@ class Ldb:
         assert "OK" in self._run(family, "delete", f"0x{key.hex()}")
 
     def _run(self, family: str, *args: str) -> str:
-        command = ["ldb", "--ignore_unknown_options", f"--db={self.path}", f"--column_family={family}", "--hex", *args]
+        command = [LDB, "--ignore_unknown_options", f"--db={self.path}", f"--column_family={family}", "--hex", *args]
         result = subprocess.run(command, capture_output=True, text=True, check=False, timeout=TIMEOUT_SECS)
         assert result.returncode == 0, result.stdout + result.stderr
         return result.stdout
@@ -202,7 +203,7 @@ class Ldb:
 @pytest.fixture
 def ldb(path: Path) -> Ldb:
     """An Ldb for the test's queue."""
-    if shutil.which("ldb") is None:
+    if shutil.which(LDB) is None:
         pytest.fail("`ldb` was not found: install the Debian package rocksdb-tools")
     return Ldb(path)
 

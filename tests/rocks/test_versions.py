@@ -9,6 +9,7 @@ import pytest
 
 from telha_queue import Queue, QueueConfig, Scope
 from telha_queue.errors import CorruptionError, UnsupportedVersion
+from tests.rocks.programs import LDB
 
 CONFIG = QueueConfig(durability="os")
 SST_VERSION = slice(-12, -8)
@@ -79,7 +80,7 @@ def test_newer_format_row_is_unsupported(path, ldb, is_flushed):
 def test_unknown_column_family_is_unsupported(path):
     for options in path.glob("OPTIONS-*"):  # this ldb command cannot ignore the options of a newer RocksDB
         options.unlink()
-    subprocess.run(["ldb", f"--db={path}", "create_column_family", "future"], check=True, capture_output=True)
+    subprocess.run([LDB, f"--db={path}", "create_column_family", "future"], check=True, capture_output=True)
     assert_unsupported(path, 'column family "future" is unknown; .* upgrade telha-queue')
 
 

@@ -19,6 +19,7 @@ from telha_queue import JobRecord, JobState, Queue
 from telha_queue.errors import JobError, UnsupportedVersion
 from telha_queue.model.record import RecordFields
 from telha_queue.testing import START_US, ManualClock
+from tests.rocks.programs import LDB
 from tests.torture.format.make_golden import CONFIG, GOLDEN
 from tests.torture.harness import Harness, Request, Result
 
@@ -47,7 +48,7 @@ class Store:
         return bytes.fromhex(self._ldb("get", f"0x{key.hex()}").strip().removeprefix("0x"))
 
     def _ldb(self, *args: str) -> str:
-        command = ["ldb", "--ignore_unknown_options", f"--db={self.path}", "--column_family=jobs", "--hex", *args]
+        command = [LDB, "--ignore_unknown_options", f"--db={self.path}", "--column_family=jobs", "--hex", *args]
         return subprocess.run(command, capture_output=True, text=True, check=True, timeout=LDB_TIMEOUT_SECS).stdout
 
 
