@@ -1,14 +1,13 @@
 #!/usr/bin/env bash
-# Turns a wheel with the bundled RocksDB into a manylinux wheel with third-party licenses, and prints its path.
-# Needs auditwheel, patchelf and wheel on PATH.
+# Turns a wheel with the bundled RocksDB into a portable wheel with third-party licenses, and prints its path.
+# Needs wheel on PATH, with auditwheel and patchelf on Linux, or delocate on macOS.
 #
 #   scripts/wheels/repair.sh WHEEL DIRECTORY
 #
 #   AUDITWHEEL_PLAT   required platform tag; default: the oldest that the wheel satisfies
 #   TELHA_LICENSES    directory with the licenses of linked libraries other than RocksDB; default: the system's copies
 set -euo pipefail
-
-fail() { echo "telha-queue: $*" >&2; exit 1; }
+. "$(dirname "$0")/../common.sh"
 
 [ $# = 2 ] || fail "usage: $0 WHEEL DIRECTORY"
 work=$(mktemp -d)
@@ -20,30 +19,38 @@ info=$(echo "$root"/*.dist-info)
 # Tries the Debian layout, then those of Fedora and Arch.
 copy_system_license() {
     local path
+    mkdir "$info/licenses/$1"
     for path in "/usr/share/doc/lib$1-dev/copyright" /usr/share/{licenses,doc}/*"$1"{,-libs}/LICENSE; do
-        [ ! -f "$path" ] || { install -Dm644 "$path" "$info/licenses/$1/LICENSE"; return; }
+        [ ! -f "$path" ] || { cp "$path" "$info/licenses/$1/LICENSE"; return; }
     done
     fail "the license of $1 is not in /usr/share; set TELHA_LICENSES to a directory with the licenses of lz4 and zstd"
 }
 
 rocksdb_licenses=$("$(dirname "$0")/../build-rocksdb.sh" --licenses)
-cp -r "$rocksdb_licenses" "$info/licenses/rocksdb"
+cp -R "$rocksdb_licenses" "$info/licenses/rocksdb"
 if [ -n "${TELHA_LICENSES:-}" ]; then
-    cp -r "$TELHA_LICENSES/." "$info/licenses"
+    cp -R "$TELHA_LICENSES/." "$info/licenses"
 else
     copy_system_license lz4
     copy_system_license zstd
 fi
-find "$info/licenses" -type f ! -path "$info/licenses/LICENSE" -printf 'License-File: %P\n' | sort >"$work/fields"
-sed -i "/^License-File: LICENSE$/r $work/fields" "$info/METADATA"
+(cd "$info/licenses" && find . -type f ! -path ./LICENSE) | sed 's|^./|License-File: |' | sort >"$work/fields"
+sed "/^License-File: LICENSE$/r $work/fields" "$info/METADATA" >"$work/METADATA"
+mv "$work/METADATA" "$info"
 
-# Some compilers and interpreters add their own directory to the library search path.
-for module in "$root"/telha_queue/_internal/*.so; do
-    patchelf --remove-rpath "$module"
-done
+if [ "$(uname -s)" = Darwin ]; then
+    repair=(delocate-wheel)
+else
+    repair=(auditwheel repair --only-plat)
+    # Some compilers and interpreters add their own directory to the library search path.
+    for module in "$root"/telha_queue/_internal/*.so; do
+        patchelf --remove-rpath "$module"
+    done
+fi
 
 wheel pack --dest-dir "$work" "$root" >/dev/null
-auditwheel repair --only-plat --wheel-dir "$work/repaired" "$work"/*.whl >"$work/log" 2>&1 ||
-    { cat "$work/log" >&2; fail "auditwheel rejected $1"; }
-install -Dm644 -t "$2" "$work"/repaired/*.whl
+"${repair[@]}" --wheel-dir "$work/repaired" "$work"/*.whl >"$work/log" 2>&1 ||
+    { cat "$work/log" >&2; fail "${repair[0]} rejected $1"; }
+mkdir -p "$2"
+cp "$work"/repaired/*.whl "$2"
 echo "$2/$(basename "$work"/repaired/*.whl)"

@@ -61,4 +61,4 @@ def test_base_dependency_is_checked_on_first_use(tmp_path: Path, monkeypatch) ->
 
 def test_base_dependencies_have_no_declared_bounds() -> None:
     project = tomllib.loads((Path(__file__).parents[2] / "pyproject.toml").read_text())["project"]
-    assert project["dependencies"] == [*MINIMUMS]
+    assert project["dependencies"] == [*MINIMUMS, "tzdata; sys_platform == 'win32'"]

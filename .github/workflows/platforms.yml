@@ -1,0 +1,78 @@
+# Builds wheels and runs tests on real machines. This workflow passes actionlint, but has never run.
+name: Platforms
+
+on:
+  workflow_dispatch:
+  push:
+    tags: ["v*"]
+
+permissions:
+  contents: read
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  wheels: # cibuildwheel runs the smoke test on each wheel; its settings are in pyproject.toml
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-24.04, ubuntu-24.04-arm, macos-15, windows-2025] # Windows uses the image's MinGW-w64, not MSVC
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 120
+    env:
+      MACOSX_DEPLOYMENT_TARGET: "15.0" # that of the Homebrew libraries in the wheel
+      TELHA_LICENSES: build/licenses
+    steps:
+      - uses: actions/checkout@v5
+      - name: Fetch the licenses that Alpine and Homebrew do not install in full
+        run: >
+          curl --fail --fail-early --create-dirs
+          -o build/licenses/lz4/LICENSE https://raw.githubusercontent.com/lz4/lz4/v1.10.0/lib/LICENSE
+          -o build/licenses/zstd/LICENSE https://raw.githubusercontent.com/facebook/zstd/v1.5.7/LICENSE
+      - uses: pypa/cibuildwheel@v4.4.0
+      - uses: actions/upload-artifact@v6
+        with:
+          name: wheels-${{ matrix.os }}
+          path: wheelhouse/*.whl
+
+  tests:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { os: ubuntu-24.04, target: test }
+          - { os: ubuntu-24.04-arm, target: test }
+          - { os: macos-15, target: check-platform PLATFORM=macos }
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+      - run: make demo ${{ matrix.target }}
+
+  alpine: # Playwright has no musl wheel, so `make test` cannot install its tools
+    runs-on: ubuntu-24.04
+    container: python:3.13-alpine
+    timeout-minutes: 60
+    steps:
+      - run: apk add bash make g++ linux-headers cmake lz4-dev zstd-dev postgresql setpriv
+        shell: sh
+      - uses: actions/checkout@v5
+      - run: pip install --editable '.[postgres,server]' pytest pytest-timeout hypothesis
+      - run: python -m scripts.platforms.with_postgres python tests/platforms/smoke.py --server /tmp/jobs
+      - run: python -m pytest --quick tests/engine tests/rocks/test_{fork,exit}.py
+
+  windows:
+    runs-on: windows-2025
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.14"
+      - run: pip install '.[postgres,server]'
+      - run: |
+          "$PGBIN/initdb" --username=telha --auth=trust --encoding=UTF8 --no-locale "$RUNNER_TEMP/data"
+          "$PGBIN/pg_ctl" start --pgdata="$RUNNER_TEMP/data" --log="$RUNNER_TEMP/log"
+          python tests/platforms/smoke.py --server postgresql://telha@127.0.0.1/postgres
