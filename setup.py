@@ -17,6 +17,7 @@ TELHA_ANNOTATE=1                  write Cython's annotated listings to build/ann
 """
 
 import os
+import platform
 import re
 import shlex
 import shutil
@@ -32,6 +33,7 @@ from setuptools.command.build_ext import build_ext
 TARGET = sysconfig.get_platform()  # a cross-build sets _PYTHON_HOST_PLATFORM
 IS_MACOS, IS_WINDOWS = TARGET.startswith("macosx"), TARGET.startswith(("win", "mingw"))
 MODE = os.environ.get("TELHA_ROCKSDB") or ("none" if IS_WINDOWS else "auto")
+MIN_ROCKSDB = "7.8" if platform.libc_ver()[0] == "glibc" else "8.10"  # see ext/storage/process.hpp
 PREFIX = os.environ.get("TELHA_ROCKSDB_PREFIX")
 BUNDLED_PREFIX = os.environ.get("TELHA_BUNDLED_PREFIX")
 SANITIZE = os.environ.get("TELHA_SANITIZE", "")
@@ -120,10 +122,11 @@ def missing_packages(mode: str) -> str:
 
 
 def system_rocksdb(prefix: str | None, includes: list[str]) -> Path | None:
-    """Return the system's RocksDB library, or None if it is missing, lacks headers or is older than 7.8."""
+    """Return the system's RocksDB library, or None if it is missing, lacks headers or is too old."""
     name = "librocksdb.dylib" if IS_MACOS else "librocksdb.so"
     library = Path(prefix, "lib", name) if prefix else find_library(name)
-    probe = "#include <rocksdb/version.h>\nstatic_assert(ROCKSDB_MAJOR * 100 + ROCKSDB_MINOR >= 708);\n"
+    major, minor = map(int, MIN_ROCKSDB.split("."))
+    probe = f"#include <rocksdb/version.h>\nstatic_assert(ROCKSDB_MAJOR * 100 + ROCKSDB_MINOR >= {major}{minor:02});\n"
     return library if library and library.exists() and compiles(probe, *includes) else None
 
 
@@ -134,12 +137,15 @@ def cached_rocksdb() -> str:
 
 def build_rocksdb() -> str:
     """Build the bundled RocksDB and return its directory."""
-    reason = "TELHA_ROCKSDB is bundled" if MODE == "bundled" else "no system RocksDB 7.8 or newer was found"
+    reason = "TELHA_ROCKSDB is bundled" if MODE == "bundled" else f"no system RocksDB {MIN_ROCKSDB} or newer was found"
     if missing := missing_packages("bundled"):
         sys.exit(f"telha-queue: {reason}, and the bundled RocksDB cannot be built yet\n{missing}")
     announce(f"{reason}; building the bundled RocksDB (about 4 minutes on 2 CPUs, cached for later installations)")
     if subprocess.run([ROCKSDB_SCRIPT], stdout=subprocess.DEVNULL, check=False).returncode:
-        sys.exit("telha-queue: the bundled RocksDB was not built; fix the error above, or install RocksDB 7.8 or newer")
+        sys.exit(
+            "telha-queue: the bundled RocksDB was not built; "
+            f"fix the error above, or install RocksDB {MIN_ROCKSDB} or newer"
+        )
     return cached_rocksdb()
 
 
@@ -162,7 +168,7 @@ def rocksdb_options() -> dict[str, list]:
         }
     if library is None:
         sys.exit(
-            f"telha-queue: RocksDB 7.8 or newer was not found in {system or 'the system directories'}; "
+            f"telha-queue: RocksDB {MIN_ROCKSDB} or newer was not found in {system or 'the system directories'}; "
             "install it with its headers, or set TELHA_ROCKSDB=bundled"
         )
     # A RocksDB built with assertions aborts on some errors instead of returning them, so record which kind is linked.

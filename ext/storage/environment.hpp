@@ -8,12 +8,12 @@
 #include <memory>
 #include <utility>
 
-#include "storage/platform.hpp"
+#include "storage/process.hpp"
 
 namespace telha {
 
 // Runs background work in pools that are never destroyed. A static destructor joins the threads of RocksDB's default
-// pools, which hangs in a forked child unless fork::skip_destructors() is available.
+// pools, which hangs in a forked child unless fork::kSkipsDestructors is set.
 class LeakedPoolsEnv final : public rocksdb::EnvWrapper {
  public:
   explicit LeakedPoolsEnv(std::unique_ptr<rocksdb::Env> env) : EnvWrapper(std::move(env)) {
@@ -39,7 +39,7 @@ class LeakedPoolsEnv final : public rocksdb::EnvWrapper {
 };
 
 inline std::unique_ptr<rocksdb::Env> new_env(const std::shared_ptr<rocksdb::FileSystem>& files) {
-  if constexpr (platform::kHasOnExit) return rocksdb::NewCompositeEnv(files);
+  if constexpr (fork::kSkipsDestructors) return rocksdb::NewCompositeEnv(files);
   return std::make_unique<LeakedPoolsEnv>(rocksdb::NewCompositeEnv(files));
 }
 

@@ -41,7 +41,7 @@ inline void name_thread([[maybe_unused]] const char* name) noexcept {
 #ifndef _WIN32  // the rest serves queue directories, which Windows lacks
 
 // Only glibc passes the exit status to an exit handler.
-#if TELHA_LINUX && defined(__GLIBC__)
+#ifdef __GLIBC__
 inline constexpr bool kHasOnExit = true;
 inline void on_exit(void (*handler)(int status, void*)) noexcept { (void)::on_exit(handler, nullptr); }
 #else

@@ -3,6 +3,7 @@
 
 #include <fcntl.h>
 #include <pthread.h>
+#include <rocksdb/version.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -40,10 +41,16 @@ inline void exit_without_destructors(int status, void*) noexcept {
   ::_exit(status);
 }
 
+// The alternative is LeakedPoolsEnv, which leaves the destructors no thread to wait for. That is true only from RocksDB
+// 8.10, which setup.py therefore requires without glibc.
+inline constexpr bool kSkipsDestructors =
+    platform::kHasOnExit && (TELHA_LINUX || ROCKSDB_MAJOR * 100 + ROCKSDB_MINOR < 810);
+
 // Call in a forked child just before it exits; exit handlers run in reverse order of registration. The fork handler
 // cannot do this: another thread may have held libc's exit handler lock at the fork, leaving it locked in the child.
-// Without platform::kHasOnExit this does nothing, and LeakedPoolsEnv leaves the destructors no thread to join.
-inline void skip_destructors() noexcept { platform::on_exit(exit_without_destructors); }
+inline void skip_destructors() noexcept {
+  if constexpr (kSkipsDestructors) platform::on_exit(exit_without_destructors);
+}
 
 inline void before_fork() noexcept { locks_mutex.lock(); }
 inline void after_fork_in_parent() noexcept { locks_mutex.unlock(); }
