@@ -12,10 +12,11 @@ from select import select
 
 assert sys.platform == "win32"  # type checkers skip the rest on other platforms
 
-_kernel32, _advapi32 = (ctypes.WinDLL(name, use_last_error=True) for name in ("kernel32", "advapi32"))
+_kernel32, _advapi32 = (ctypes.WinDLL(name) for name in ("kernel32", "advapi32"))
 _kernel32.CreateJobObjectW.restype = c_void_p
 _EXTENDED_LIMIT_INFORMATION, _BREAKAWAY_OK, _KILL_ON_JOB_CLOSE = 9, 0x800, 0x2000
-_SE_FILE_OBJECT = _OWNER_SECURITY_INFORMATION = 1
+_SE_FILE_OBJECT = _OWNER_SECURITY_INFORMATION = _TOKEN_USER = 1
+_PROCESS_TOKEN = c_void_p(-4)
 _LOCAL_SYSTEM_SID, _ADMINISTRATORS_SID = 22, 26
 _FD_SETSIZE = 512
 _POLL_SECS = 0.01
@@ -40,15 +41,17 @@ class JobObject:
 
 def has_trusted_owner(path: str) -> bool:
     """Return whether a file belongs to this user, the administrators or the system."""
-    owner, descriptor, is_own = c_void_p(), c_void_p(), ctypes.c_int()
+    owner, descriptor, size = c_void_p(), c_void_p(), ctypes.c_ulong()
+    user = (c_void_p * 16)()  # a TOKEN_USER, which starts with a pointer to the SID that follows it
+    _advapi32.GetTokenInformation(_PROCESS_TOKEN, _TOKEN_USER, user, ctypes.sizeof(user), byref(size))
     wanted = _SE_FILE_OBJECT, _OWNER_SECURITY_INFORMATION
     _advapi32.GetNamedSecurityInfoW(path, *wanted, byref(owner), None, None, None, byref(descriptor))
     try:
-        if not owner.value:
+        if not (owner.value and user[0]):
             return False
-        _advapi32.CheckTokenMembership(None, owner, byref(is_own))
+        is_own = _advapi32.EqualSid(owner, c_void_p(user[0]))
         trusted = _LOCAL_SYSTEM_SID, _ADMINISTRATORS_SID
-        return bool(is_own.value) or any(_advapi32.IsWellKnownSid(owner, each) for each in trusted)
+        return bool(is_own) or any(_advapi32.IsWellKnownSid(owner, each) for each in trusted)
     finally:
         _kernel32.LocalFree(descriptor)
 
