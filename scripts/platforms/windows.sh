@@ -1,26 +1,24 @@
 #!/usr/bin/env bash
 # Cross-compiles for Windows x64 and runs the smoke test under Wine, on PostgreSQL and through a server.
-# Needs Debian or Ubuntu, micromamba and the test environment. Run it through `make check-platform PLATFORM=windows`.
+# Needs Debian or Ubuntu, micromamba and .venv. Run it through `make check-platform PLATFORM=windows`.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
+. scripts/common.sh
 
 # Outside the checkout, because the Wine prefix has a link to / that would trap directory walks.
-cache=${TELHA_CACHE_DIR:-${XDG_CACHE_HOME:-$HOME/.cache}/telha-queue}/windows
+cache=$cache/windows
 version=3.14
 python=$cache/python
 packages=$python/Lib/site-packages
 compiler=x86_64-w64-mingw32-g++-posix
 export WINEPREFIX=$cache/wine WINEDEBUG=-all WINEDLLOVERRIDES='mscoree,mshtml,winemenubuilder.exe='
+unset PYTHONDONTWRITEBYTECODE
 
-if ! command -v wine >/dev/null || ! command -v $compiler >/dev/null; then
-    apt=(apt-get -qq -o DPkg::Lock::Timeout=600)
-    [ "$(id -u)" = 0 ] || apt=(sudo "${apt[@]}")
-    "${apt[@]}" update
-    "${apt[@]}" install --no-install-recommends wine wine64 g++-mingw-w64-x86-64-posix
-fi
+scripts/system-packages.sh none wine mingw postgresql
 trap 'wineserver --kill || true' EXIT  # only the processes of this prefix
 
 if [ ! -e "$python/.ready" ]; then
+    has micromamba || fail "micromamba not found; install it, then try again"
     rm -rf "$python"
     micromamba create --quiet --yes --override-channels --channel conda-forge --platform win-64 --prefix "$python" \
         python=$version
@@ -40,7 +38,9 @@ fi
 cxx="$compiler -isystem $python/include"
 CC=$cxx CXX=$cxx CFLAGS=-O0 CXXFLAGS=-O0 LDCXXSHARED="$compiler -shared $python/python${version/./}.dll" \
     SETUPTOOLS_EXT_SUFFIX=.pyd _PYTHON_HOST_PLATFORM=win-amd64 TELHA_CXXFLAGS=-O0 TELHA_BUILD=build/windows \
-    .venv/bin/python setup.py --quiet build --build-lib "$packages"
+    .venv/bin/python setup.py --quiet build --build-lib build/windows/lib
+rm -rf "$packages/telha_queue"
+cp -pR build/windows/lib/. "$packages"
 
 .venv/bin/python - wine "$python/python.exe" tests/platforms/smoke.py --server <<'END'
 import secrets, socket, subprocess, sys
@@ -59,7 +59,7 @@ HBA.append("host all all 127.0.0.1/32 scram-sha-256")
 with LoopbackServer({**FAST_SETTINGS, "listen_addresses": "127.0.0.1", "port": port}) as server:
     server.execute(f"ALTER ROLE {SUPERUSER} PASSWORD '{password}'")
     url = f"postgresql://{SUPERUSER}:{password}@127.0.0.1:{port}/postgres"
-    # Python under Wine cannot start if a standard stream is a file.
+    # Pipes make Wine behave the same whether this script has a terminal or a log file.
     pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
     with subprocess.Popen([*sys.argv[1:], url], **pipes, errors="replace") as smoke:
         for line in smoke.stdout:

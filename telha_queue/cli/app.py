@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import errno
 import os
 import sys
 from collections.abc import Iterator, Mapping
@@ -11,6 +12,7 @@ from typing import Any
 
 import click
 
+from telha_queue._internal.platform import IS_WINDOWS
 from telha_queue.cli import exits
 from telha_queue.cli.arguments import restore_scope_names
 from telha_queue.cli.connection import server_at
@@ -107,11 +109,11 @@ class RootGroup(LazyGroup):
             raise _report(_explain(error), exits.code_of(error)) from None
         except KeyboardInterrupt:
             raise click.exceptions.Exit(exits.INTERRUPTED) from None
-        except BrokenPipeError:
-            _discard_output()
-            raise click.exceptions.Exit(exits.PIPE_CLOSED) from None
         except OSError as error:
             _discard_output()
+            is_windows_pipe = IS_WINDOWS and error.errno == errno.EINVAL and error.filename is None
+            if isinstance(error, BrokenPipeError) or is_windows_pipe:
+                raise click.exceptions.Exit(exits.PIPE_CLOSED) from None
             raise _report(str(error), exits.REJECTED) from None
         return result
 

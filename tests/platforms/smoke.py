@@ -22,7 +22,7 @@ import sys
 import tempfile
 import threading
 import time
-from contextlib import ExitStack, closing, contextmanager
+from contextlib import ExitStack, closing, contextmanager, suppress
 from datetime import UTC, datetime
 from http.client import HTTPConnection
 from pathlib import Path
@@ -37,6 +37,7 @@ TIMEOUT_SECS = 180  # emulators are slow
 TELHA = [sys.executable, "-m", "telha_queue.cli"]
 TEXT = "é 日本 * %PATH%"
 LOCATION = os.environ.get("SMOKE_LOCATION", "jobs")
+GATE = Path("gate")
 SEND_CTRL_C = """
 import ctypes, sys
 kernel = ctypes.windll.kernel32
@@ -70,10 +71,28 @@ def overrun() -> None:
     threading.Event().wait()
 
 
+@app.task(process=True, max_attempts=1)
+def hog(port: int) -> None:
+    """Hold the GIL until killed. This process and a child each keep a connection open for as long as they live."""
+    with socket.create_connection(("127.0.0.1", port)):
+        subprocess.Popen(
+            [sys.executable, "-c", f"import socket; socket.create_connection(('127.0.0.1', {port})).recv(1)"]
+        )
+        if IS_WINDOWS:
+            ctypes.PyDLL("kernel32").Sleep(2000 * TIMEOUT_SECS)
+        else:
+            ctypes.PyDLL(None).pause()
+
+
 @app.workflow(output=str)
 def total(flow: Flow, count: int) -> int:
     flow.step("greet", lambda: current_job().emit(TEXT))
     return flow.wait("base", int) + sum(flow.gather("parts", [add.spec(number, 1) for number in range(count)]))
+
+
+@contextmanager
+def resource():
+    yield
 
 
 def wait_until(condition):
@@ -122,12 +141,12 @@ class Command:
 
 
 @contextmanager
-def running(*arguments):
-    """Run a command, which must exit successfully after the block."""
+def running(*arguments, codes=(0,)):
+    """Run a command, which must exit with one of `codes` after the block."""
     command = Command(arguments)
     try:
         yield command
-        assert command.process.wait(TIMEOUT_SECS) == 0, command.process.returncode
+        assert command.process.wait(TIMEOUT_SECS) in codes, command.process.returncode
     except BaseException as error:
         command.process.kill()
         error.add_note(command.output())
@@ -192,6 +211,33 @@ def check_worker_command():
     assert job.result(0) == 1
 
 
+def check_interrupted_start():
+    """Ctrl-C costs no attempt while a task process is starting. A lifespan makes it import this module that early."""
+    GATE.write_text("")
+    job = hold.enqueue(__file__)
+    with running("worker", "--lifespan", "resource") as worker:
+        wait_until(GATE.read_text)
+        worker.press_ctrl_c()
+        worker.expect("stopping")
+        GATE.with_suffix(".open").touch()
+    for file in GATE, GATE.with_suffix(".open"):
+        file.unlink()
+    assert job.result(0) == 1
+
+
+def check_killed_worker():
+    with socket.create_server(("127.0.0.1", 0)) as listener, running("worker", codes=[1, -9]) as worker:
+        listener.settimeout(TIMEOUT_SECS)
+        job = hog.enqueue(listener.getsockname()[1])
+        connections = [listener.accept()[0] for _ in range(2)]
+        worker.process.kill()
+    job.cancel()
+    for connection in connections:
+        with connection, suppress(ConnectionResetError):
+            connection.settimeout(TIMEOUT_SECS)
+            assert connection.recv(1) == b""
+
+
 def check_other_commands():
     job_id = json.loads(telha("jobs", "enqueue", "note", "--scope", "notes", "--payload", TEXT, "--json"))["job_id"]
     assert TEXT in json.loads(telha("jobs", "export", "--scope", "notes").splitlines()[0]).values()
@@ -224,6 +270,7 @@ def check_server():
 
 
 QUEUE_CHECKS = [check_embedded_worker, check_schedules, check_worker_command, check_other_commands]
+PROCESS_CHECKS = [check_interrupted_start, check_killed_worker, check_dev]
 
 
 def run(names):
@@ -255,8 +302,11 @@ def main():
         Path(project, "pyproject.toml").write_text('[tool.telha]\napp = "smoke:app"\n')
         run_at("memory", [check_testing, check_refusals], project)
         for location in options.locations or ["jobs"] * HAS_ROCKSDB:
-            run_at(location, [*QUEUE_CHECKS, check_dev, *[check_server] * options.server], project)
+            run_at(location, [*QUEUE_CHECKS, *PROCESS_CHECKS, *[check_server] * options.server], project)
 
 
 if __name__ == "__main__":
     main()
+elif "--multiprocessing-fork" in sys.orig_argv and GATE.exists():
+    GATE.write_text("reached")
+    wait_until(GATE.with_suffix(".open").exists)

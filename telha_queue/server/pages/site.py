@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import mimetypes
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
 from contextlib import asynccontextmanager
 from typing import Any
@@ -17,6 +18,7 @@ from starlette.staticfiles import StaticFiles
 from starlette.types import Scope
 
 from telha_queue import __version__
+from telha_queue._internal.platform import IS_WINDOWS
 from telha_queue.errors import JobError, Unauthenticated
 from telha_queue.job import JobState
 from telha_queue.search import MAX_SCANNED_JOBS
@@ -161,6 +163,8 @@ class Site:
             Route(path, self._endpoint(page, *GET_VIEWS.get(path, (page, ()))[1]), methods=["POST"])
             for path, page in POST_VIEWS.items()
         ]
+        if IS_WINDOWS:  # its registry often says text/plain, which browsers refuse to run
+            mimetypes.add_type("text/javascript", ".js")
         return [
             *views,
             *forms,
