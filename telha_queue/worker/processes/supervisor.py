@@ -16,9 +16,10 @@ import subprocess
 import time
 from collections.abc import Sequence
 from contextlib import ExitStack, suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
+from telha_queue._internal.platform import IS_LINUX
 from telha_queue._internal.process import describe_exit
 from telha_queue.errors import ConfigError
 from telha_queue.worker.logs import PROCESS_VARIABLE
@@ -60,6 +61,7 @@ class _Child:
     is_recycled: bool = False
     has_leased: bool = False
     """Known only if it is recycled."""
+    resources: ExitStack = field(default_factory=ExitStack)
 
 
 class Supervisor:
@@ -143,6 +145,13 @@ class Supervisor:
             on_error.pop_all()
         sock.setblocking(False)
         child = _Child(number, process, sock)
+        child.resources.enter_context(sock)
+        if not IS_LINUX:  # where the kernel does not kill it with its supervisor, a shell does
+            with suppress(OSError):  # the closed socket still stops a worker that is not hung
+                command = ["/bin/sh", "-c", f"read line; kill -s KILL {process.pid}"]
+                watchdog = subprocess.Popen(command, stdin=subprocess.PIPE, start_new_session=True)
+                child.resources.enter_context(watchdog)
+                child.resources.callback(watchdog.kill)
         self._children.append(child)
         self._selector.register(sock, selectors.EVENT_READ, child)
 
@@ -191,7 +200,7 @@ class Supervisor:
         self._read(child)
         with suppress(KeyError):  # still registered only if a fork of the child keeps the socket open
             self._selector.unregister(child.sock)
-        child.sock.close()
+        child.resources.close()
         self._children.remove(child)
         self._status.retire(child.number)
         code = child.process.returncode
@@ -256,7 +265,7 @@ class Supervisor:
         for child in self._children:  # only after an exception
             child.process.kill()
             child.process.wait()
-            child.sock.close()
+            child.resources.close()
         if self._health is not None:
             self._health.stop()
         self._status_line.close()

@@ -101,8 +101,8 @@ class SupervisorLink:
 
 def _die_with(supervisor_pid: int) -> None:
     """Have the kernel kill this process when its parent dies, which also works while a handler holds the GIL."""
-    if IS_LINUX:  # elsewhere, or without ctypes, the closed socket still stops the worker
-        with suppress(ImportError):
+    if IS_LINUX:  # elsewhere, the supervisor starts a watchdog
+        with suppress(ImportError):  # without ctypes, the closed socket still stops the worker
             import ctypes
 
             ctypes.CDLL(None).prctl(_PR_SET_PDEATHSIG, *map(ctypes.c_ulong, (signal.SIGKILL, 0, 0, 0)))
