@@ -77,13 +77,20 @@ def dev(
         for changes in batches:
             if signals.is_received:
                 break
-            if files := sorted({name for change, file in changes if is_code(change, name := os.path.relpath(file))}):
+            if files := sorted({name for change, file in changes if is_code(change, name := _relative(file))}):
                 say(f"{files[0]} changed; reloading")
                 for file in files:
                     with suppress(OSError):  # bytecode looks current after an edit of the same size in the same second
                         os.unlink(cache_from_source(file))
                 reloader.restart()
             reloader.poll()
+
+
+def _relative(file: str) -> str:
+    try:
+        return os.path.relpath(file)
+    except ValueError:  # another drive, on Windows
+        return file
 
 
 def _changes(watchfiles: ModuleType, roots: list[str]) -> Iterator[set[tuple[int, str]]]:
