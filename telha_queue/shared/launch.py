@@ -303,6 +303,7 @@ class Launcher:
                 with suppress(ConnectionError):
                     ours.settimeout(election.TIMEOUT_SECS)
                     ours.sendall(request, MSG_NOSIGNAL)
+                with suppress(OSError):  # macOS reports ENOTCONN if the owner has already died
                     ours.shutdown(socket.SHUT_WR)
                 output, _, report = _read_to_end(ours, poller).partition(REPORT_MARK)
             finally:
