@@ -4,19 +4,22 @@ from __future__ import annotations
 
 import gc
 import os
+import resource
 import shutil
 import signal
+import sys
+import tempfile
 import threading
 from collections.abc import Callable, Generator, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AbstractContextManager, ExitStack, contextmanager
 from pathlib import Path
-from tempfile import TemporaryDirectory
 from typing import Any, TypeVar
 
 import pytest
 from hypothesis import settings
 
+from telha_queue._internal.platform import IS_LINUX
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import Engine
 from telha_queue.job import JobRecord
@@ -35,6 +38,8 @@ FAST_CONFIG = QueueConfig(durability="os", memtable_bytes=1024 * 1024)
 """Settings for fast tests: no fsync and small memtables."""
 TMPFS = Path("/dev/shm")
 TMPFS_BYTES = 2 * 2**30
+LINUX_MARKER = "linux(tool=None): tests a feature of the Linux build or, in any build, uses a `tool` that macOS lacks"
+PRELOADING_FIXTURES = {"disk_fault_library", "kill_at_each_call"}
 
 
 def _open_memory(path: Path, config: QueueConfig) -> Engine:
@@ -94,6 +99,10 @@ if signal.getsignal(signal.SIGHUP) is signal.SIG_IGN:
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 # Parallel workers collect tests independently and must agree on the order, including set iteration order.
 os.environ.setdefault("PYTHONHASHSEED", str(SEED))
+if sys.platform == "darwin":  # its default directory is too deep for sockets, and it allows only 256 descriptors
+    os.environ["TMPDIR"] = tempfile.tempdir = os.path.realpath("/tmp")
+    _, _hard_limit = resource.getrlimit(resource.RLIMIT_NOFILE)
+    resource.setrlimit(resource.RLIMIT_NOFILE, (min(_hard_limit, 10240), _hard_limit))
 
 ENGINES: dict[str, Callable[[Any, QueueConfig], Engine]] = {
     "memory": _open_memory,
@@ -176,10 +185,9 @@ def tmpfs_has_room() -> bool:
 
 
 @pytest.fixture
-def tmpfs_path(request: pytest.FixtureRequest) -> Iterator[Path]:
+def tmpfs_path() -> Iterator[Path]:
     """A temporary directory, on tmpfs if it has room, because opening a store costs about a dozen fsyncs."""
-    parent = TMPFS if tmpfs_has_room() else request.getfixturevalue("tmp_path")  # slows down as directories accumulate
-    with TemporaryDirectory(prefix="telha-", dir=parent) as path:
+    with tempfile.TemporaryDirectory(prefix="telha-", dir=TMPFS if tmpfs_has_room() else None) as path:
         yield Path(path)
 
 
@@ -191,15 +199,16 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_configure(config: pytest.Config) -> None:
-    """Register the `matrix` marker. With `--quick`, shorten random tests and put `tmp_path` on tmpfs too."""
+    """Register the markers. With `--quick`, shorten random tests and put `tmp_path` on tmpfs too."""
     config.addinivalue_line("markers", selection.MARKER)
+    config.addinivalue_line("markers", LINUX_MARKER)
     selection.is_quick = config.getoption("quick")
     if selection.is_quick:
         settings.register_profile("quick", settings(), max_examples=selection.scaled(settings().max_examples))
         settings.load_profile("quick")
     can_use_tmpfs = tmpfs_has_room() and not os.statvfs(TMPFS).f_flag & os.ST_NOEXEC  # tests compile programs
     if selection.is_quick and config.option.basetemp is None and can_use_tmpfs:
-        directory = TemporaryDirectory(prefix="telha-", dir=TMPFS, ignore_cleanup_errors=True)
+        directory = tempfile.TemporaryDirectory(prefix="telha-", dir=TMPFS, ignore_cleanup_errors=True)
         config.add_cleanup(directory.cleanup)
         config.option.basetemp = directory.name
 
@@ -208,6 +217,15 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
     """Skip the directories of other parts than that of `--part`."""
     part = config.getoption("part")
     return True if part and parts.has_no_tests(part, collection_path) else None
+
+
+def pytest_itemcollected(item: pytest.Item) -> None:
+    """Skip the tests that need Linux."""
+    if item.nodeid.startswith("tests/torture/") or PRELOADING_FIXTURES.intersection(item.fixturenames):
+        item.add_marker(pytest.mark.linux(tool="fault injection"))
+    for tool in [marker.kwargs.get("tool") for marker in item.iter_markers("linux")]:
+        if not (sys.platform == "linux" if tool else IS_LINUX):
+            item.add_marker(pytest.mark.skip(reason=f"needs Linux for {tool or 'the feature under test'}"))
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:

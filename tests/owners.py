@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import select
 import signal
 from collections.abc import Iterator
 from contextlib import suppress
@@ -11,34 +10,24 @@ from pathlib import Path
 
 import pytest
 
-from telha_queue._internal.process import pidfd_open
+from tests.polling import wait_until
+from tests.processes import command_lines, has_exited
 
-_MODULE = b"telha_queue.shared.owner"
-_EXIT_TIMEOUT_MS = 20_000
+_MODULE = "telha_queue.shared.owner"
 
 
 def owner_pids(directory: str | os.PathLike[str]) -> list[int]:
     """Return the live background owners that were started for `directory` or for a queue below it."""
-    root, pids = Path(directory).resolve(), []
-    for name in filter(str.isdigit, os.listdir("/proc")):
-        with suppress(OSError, ValueError):
-            *_, module, path, _ = Path("/proc", name, "cmdline").read_bytes().split(b"\0")
-            if module == _MODULE and Path(os.fsdecode(path)).is_relative_to(root):
-                pids.append(int(name))
-    return pids
+    root = Path(directory).resolve()
+    paths = {pid: line.partition(f" {_MODULE} ")[2] for pid, line in command_lines().items()}
+    return [pid for pid, path in paths.items() if path and Path(path).is_relative_to(root)]
 
 
 def wait_exit(pid: int, signal_number: int = 0) -> None:
     """Optionally signal a process, then wait until it has exited. It need not be a child."""
     with suppress(ProcessLookupError):
-        pidfd = pidfd_open(pid)
-        try:
-            os.kill(pid, signal_number)
-            poll = select.poll()
-            poll.register(pidfd, select.POLLIN)
-            assert poll.poll(_EXIT_TIMEOUT_MS), f"process {pid} did not exit"
-        finally:
-            os.close(pidfd)
+        os.kill(pid, signal_number)
+    wait_until(lambda: has_exited(pid), poll_secs=0.001)
 
 
 def kill_owner(directory: str | os.PathLike[str]) -> int:

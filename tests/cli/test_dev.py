@@ -43,7 +43,8 @@ def test_job_survives_edits_until_it_succeeds(telha_process, tmp_path: Path) -> 
     module.write_text(MODULE.format("{}['bug']"))
     process = telha_process("dev", "tasks:app", "--http", "127.0.0.1:0", cwd=tmp_path)
     read_until(process, f"created a new queue at {tmp_path}/jobs")
-    (tmp_path / "caf\udce9.txt").touch()  # not UTF-8
+    if sys.platform != "darwin":
+        (tmp_path / "caf\udce9.txt").touch()  # not UTF-8
     url = read_until(process, "dashboard at").split()[-1]
     with Queue.open(tmp_path / "jobs", shared=True) as queue:
         job = queue.enqueue(ACME, "work", b"{}")

@@ -364,6 +364,7 @@ def test_export_continues_after_an_unreadable_payload(telha, queue, monkeypatch)
     assert result.stderr.startswith(f"telha: job {damaged.job_id} was not exported: the payload is missing\n1 job ")
 
 
+@pytest.mark.linux(tool="/dev/full")
 def test_export_to_a_full_disk_says_it_is_incomplete(telha, queue):
     queue.enqueue(ACME, "x")
     result = telha("jobs", "export", "--output", "/dev/full")

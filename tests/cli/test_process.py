@@ -144,6 +144,7 @@ def test_broken_pipe_exits_141_silently(telha_process: Start, open_queue: Callab
 
 
 @pytest.mark.matrix
+@pytest.mark.linux(tool="/dev/full")
 def test_full_output_device_prints_one_line(telha_process: Start, job_id: UUID) -> None:
     with Path("/dev/full").open("w") as full:
         process = telha_process("jobs", "list", stdout=full)

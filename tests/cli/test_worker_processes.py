@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import os
-import select
 import signal
 from collections.abc import Callable, Iterator
 from pathlib import Path
@@ -13,10 +12,10 @@ from typing import Any
 import pytest
 
 from telha_queue import JobState, Queue, Scope
-from telha_queue._internal.process import pidfd_open
 from telha_queue.server import Server, ServerSettings
 from telha_queue.worker.monitoring.status_client import fetch_status
 from tests.conftest import FAST_CONFIG
+from tests.owners import wait_exit
 from tests.polling import wait_until
 
 ACME = Scope.named("acme")
@@ -140,11 +139,10 @@ def test_killed_supervisor_leaves_no_process(queue, start):
     group = start("app")
     assert queue.wait(ACME, job.job_id, timeout_secs=60).state is JobState.COMPLETED
     queue.enqueue(ACME, "hang")
-    exits = [pidfd_open(pid) for pid in group.pids("child ") + group.pids("held by")]
+    pids = group.pids("child ") + group.pids("held by")
     group.process.kill()
-    for descriptor in exits:
-        assert select.select([descriptor], [], [], 60)[0]
-        os.close(descriptor)
+    for pid in pids:
+        wait_exit(pid)
     group.process.communicate(timeout=60)  # every process holds the pipes
 
 

@@ -60,6 +60,7 @@ def record_grpc_calls(queue: Queue, monkeypatch: pytest.MonkeyPatch) -> list[str
     return names
 
 
+@pytest.mark.linux
 def test_local_calls_bypass_grpc(connect: Callable[..., Queue], monkeypatch: pytest.MonkeyPatch) -> None:
     queue = connect()
     names = record_grpc_calls(queue, monkeypatch)
@@ -67,6 +68,7 @@ def test_local_calls_bypass_grpc(connect: Callable[..., Queue], monkeypatch: pyt
     assert names == []
 
 
+@pytest.mark.linux
 def test_missing_local_socket_falls_back_to_grpc(
     served: RestartableServer, connect: Callable[..., Queue], monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -77,6 +79,7 @@ def test_missing_local_socket_falls_back_to_grpc(
     assert names[-1] == "Complete"
 
 
+@pytest.mark.linux
 def test_connection_limit_falls_back_to_grpc(
     served: RestartableServer, connect: Callable[..., Queue], monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -91,6 +94,7 @@ def test_connection_limit_falls_back_to_grpc(
     assert names == ["EnqueueMany", "LeaseMany", "CompleteMany", "Complete"]
 
 
+@pytest.mark.linux
 def test_local_socket_of_other_server_is_not_used(
     served: RestartableServer, connect: Callable[..., Queue], tmpfs_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -106,10 +110,12 @@ def test_local_socket_of_other_server_is_not_used(
     other.stop()
 
 
+@pytest.mark.linux
 def test_local_socket_is_owner_only(served: RestartableServer) -> None:
     assert os.stat(served.local).st_mode & 0o777 == 0o600
 
 
+@pytest.mark.linux
 def test_malformed_frame_closes_only_its_connection(served: RestartableServer, connect: Callable[..., Queue]) -> None:
     for encoded in (b"\xff\xff\xff\xff", b"\x02\0\0\0\xff\xff", b"\x05\0\0\0half"):
         with socket.socket(socket.AF_UNIX) as sock:
@@ -123,11 +129,13 @@ def test_malformed_frame_closes_only_its_connection(served: RestartableServer, c
     run_life_cycle(connect())
 
 
+@pytest.mark.linux
 def test_unknown_local_call_is_rejected(served: RestartableServer) -> None:
     with raw_connection(served) as call:
         assert call("Later").problem.error == "InvalidArgument"
 
 
+@pytest.mark.linux
 def test_reply_is_cached_until_next_call(served: RestartableServer) -> None:
     """Only a connection's last call can be retried, so only its reply is cached for deduplication."""
 

@@ -6,11 +6,13 @@ import signal
 import socket
 import threading
 from collections.abc import Callable
+from contextlib import nullcontext, suppress
 from typing import Any
 
 import pytest
 
 from telha_queue import Queue
+from telha_queue._internal.platform import IS_LINUX
 from telha_queue.client import LeaseStream
 from telha_queue.errors import ServerUnreachable, StoreClosed, TooBusy
 from telha_queue.server.session import Session
@@ -36,6 +38,7 @@ def fail_thread_starts(monkeypatch: pytest.MonkeyPatch, name: str) -> list[threa
     return failed
 
 
+@pytest.mark.linux
 def test_wait_is_retried_when_thread_cannot_start(
     connect: Callable[..., Queue], monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -47,6 +50,7 @@ def test_wait_is_retried_when_thread_cannot_start(
     run_life_cycle(queue)
 
 
+@pytest.mark.linux
 def test_stream_is_rejected_when_thread_cannot_start(
     connect: Callable[..., Queue], monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -60,6 +64,7 @@ def test_stream_is_rejected_when_thread_cannot_start(
     run_life_cycle(queue)
 
 
+@pytest.mark.linux
 def test_stalled_client_does_not_block_others(served: RestartableServer, connect: Callable[..., Queue]) -> None:
     with socket.socket(socket.AF_UNIX) as stalled:
         stalled.connect(served.local)
@@ -68,6 +73,7 @@ def test_stalled_client_does_not_block_others(served: RestartableServer, connect
     run_life_cycle(connect())
 
 
+@pytest.mark.linux
 def test_pipelined_calls_are_all_answered(served: RestartableServer) -> None:
     greet = messages.LocalCall(name="Greet").SerializeToString()
     with socket.socket(socket.AF_UNIX) as sock:
@@ -97,7 +103,8 @@ def test_signal_handler_can_close_queue_during_call(
     monkeypatch.setattr(Session, "scopes", scopes)
     previous_handler = signal.signal(signal.SIGUSR1, close)
     try:
-        assert queue.scopes() == []
+        with nullcontext() if IS_LINUX else suppress(StoreClosed):  # closing cancels a gRPC call
+            assert queue.scopes() == []
     finally:
         signal.signal(signal.SIGUSR1, previous_handler)
     with pytest.raises(StoreClosed):

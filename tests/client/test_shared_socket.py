@@ -205,6 +205,7 @@ def test_client_starts_no_owner(served: RestartableServer, client: Any, break_ne
     Queue.open(served.directory).close()
 
 
+@pytest.mark.linux
 def test_interrupted_rpc_has_an_unknown_outcome(
     served: RestartableServer, client: Any, monkeypatch: pytest.MonkeyPatch
 ) -> None:

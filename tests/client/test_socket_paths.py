@@ -11,6 +11,7 @@ import pytest
 
 from telha_queue import connect, connect_async
 from telha_queue._internal import unix_socket
+from telha_queue._internal.platform import IS_LINUX
 from telha_queue.client.address import ServerAddress
 from telha_queue.errors import ConfigError
 from tests.client.conftest import ACME, RestartableServer, run_life_cycle
@@ -21,7 +22,13 @@ LONG = "d" * 200
 
 
 @pytest.mark.parametrize(
-    ("directory", "name"), [(LONG, "telha.sock"), ("a%41#b?c;d é", "%41#?;.sock"), ("a,b", "%41#?"), ("\udcff", "s")]
+    ("directory", "name"),
+    [
+        (LONG, "telha.sock"),
+        ("a%41#b?c;d é", "%41#?;.sock"),
+        ("a,b", "%41#?"),
+        pytest.param("\udcff", "s", marks=pytest.mark.linux(tool="file names that are not UTF-8")),
+    ],
 )
 def test_every_transport_serves(tmpfs_path: Path, monkeypatch: pytest.MonkeyPatch, directory: str, name: str) -> None:
     served = RestartableServer(tmpfs_path / directory)
@@ -37,7 +44,7 @@ def test_every_transport_serves(tmpfs_path: Path, monkeypatch: pytest.MonkeyPatc
         queue = stack.enter_context(connect(served.address))
         grpc_calls = record_grpc_calls(queue, monkeypatch)
         run_life_cycle(queue)
-        assert grpc_calls == []
+        assert grpc_calls == ([] if IS_LINUX else ["EnqueueMany"])  # a scope's first call is an RPC
         monkeypatch.undo()
         assert asyncio.run(count_jobs()) == 3
         with unix_socket.connect(f"{served.directory}/http.sock", TIMEOUT_SECS) as sock:
@@ -78,7 +85,7 @@ def test_dead_socket_at_long_path_is_replaced(tmp_path: Path) -> None:
 def test_unusable_file_name_is_rejected(tmp_path: Path) -> None:
     with pytest.raises(ConfigError, match="comma"):
         connect(f"unix:{tmp_path}/a,b")
-    with pytest.raises(ConfigError, match="file name of at most 85 bytes"):
+    with pytest.raises(ConfigError, match=f"file name of at most {85 if IS_LINUX else 81} bytes"):
         connect(f"unix:{tmp_path}/{LONG}")
 
 

@@ -110,6 +110,7 @@ def get(name, port_name, path, **headers):
 
 
 @pytest.mark.matrix
+@pytest.mark.linux
 def test_containers_answer_probes_and_scrapes(postgres_url, private_network, tmp_path):
     (tmp_path / "tasks.py").write_text(TASKS)
     url = f"{postgres_url}&pool_size={POOL_SIZE}"

@@ -7,6 +7,7 @@ import pytest
 
 
 @pytest.mark.parametrize("linked", [0, 1])
+@pytest.mark.linux(tool="glibc")
 def test_deadline(tmp_path, linked):
     source = Path(__file__).with_name("monotonic_wait.cc")
     subprocess.run(["c++", "-std=c++20", "-w", f"-DLINKED={linked}", source, "-o", tmp_path / "wait"], check=True)

@@ -21,6 +21,7 @@ from psycopg import sql
 
 from tests.polling import wait_until
 from tests.postgres.programs import bin_directory, find_program
+from tests.processes import children_of
 
 SUPERUSER = "telha"
 TIMEOUT_SECS = 90
@@ -57,14 +58,11 @@ def kill_postgres(data: Path) -> None:
     for parent in tree:
         with suppress(ProcessLookupError):
             os.kill(parent, signal.SIGSTOP)  # so that it neither forks nor notices the death of the others
-        for pid in filter(str.isdigit, os.listdir("/proc")):
-            with suppress(OSError):
-                if int(Path("/proc", pid, "stat").read_bytes().rpartition(b")")[2].split()[1]) == parent:
-                    tree.append(int(pid))
+        tree.extend(children_of(parent))
     for member in reversed(tree):
         with suppress(ProcessLookupError):
             os.kill(member, signal.SIGKILL)
-    subprocess.run(["ipcrm", "--shmem-id", lock_file[6].split()[1]], check=True)  # it would outlive the server
+    subprocess.run(["ipcrm", "-m", lock_file[6].split()[1]], check=True)  # it would outlive the server
 
 
 class Daemon:

@@ -162,6 +162,7 @@ def test_concurrent_close_with_running_reaper(path, run_concurrently):
 
 
 @pytest.mark.matrix
+@pytest.mark.linux(tool="/proc")
 def test_close_does_not_wait_for_group_sync_interval(run_child):
     program = """
 def thread_ids():

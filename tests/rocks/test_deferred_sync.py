@@ -76,6 +76,7 @@ def test_background_fsync_signals_its_end(queue, path, event, closes):
     queue._engine.sync_deferred(writes)
 
 
+@pytest.mark.linux(tool="LD_PRELOAD")
 def test_finish_many_takes_one_fsync(run_child, tmp_path, path):
     """In all cases but the first two, the call takes several writes."""
     program = """

@@ -176,6 +176,7 @@ def test_dependencies_survive_snapshot_and_restore(path, clock, tmp_path, open_r
 
 
 @pytest.mark.matrix
+@pytest.mark.linux(tool="LD_PRELOAD")
 def test_complete_many_batches_release_of_dependents(tmp_path, start_child):
     root, trace_file = tmp_path / "root", tmp_path / "trace"
     root.mkdir()

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import os
 import shutil
+import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -175,6 +177,21 @@ def test_deleted_queue_fails_without_touching_its_replacement(tmp_path):
     queue.close()
     assert read_files(path) == before
     assert stored_kinds(path) == OTHER_KINDS
+
+
+@pytest.mark.matrix
+@pytest.mark.skipif("ASAN_OPTIONS" in os.environ, reason="the sanitizer needs /proc")
+def test_replacement_is_also_untouched_without_proc(tmp_path):
+    python = ["unshare", "--mount", "sh", "-c", 'mount -t tmpfs none /proc && exec "$0" "$@"', sys.executable, "-c"]
+    if not shutil.which("unshare") or subprocess.run([*python, ""], check=False).returncode:
+        pytest.skip("needs a mount namespace, and a Python that starts without /proc")
+    program = """if True:
+        import os, pathlib, runpy, sys
+        assert not os.listdir("/proc")
+        runpy.run_path(sys.argv[1])[sys.argv[2]](pathlib.Path(sys.argv[3]))
+    """
+    test = test_deleted_queue_fails_without_touching_its_replacement.__name__
+    subprocess.run([*python, program, __file__, test, tmp_path], check=True)
 
 
 def test_renamed_queue_stays_locked_and_rejects_nested_snapshot(tmp_path):

@@ -46,6 +46,7 @@ def test_batch_call_is_not_starved_by_single_job_calls(path, run_concurrently):
 
 
 @pytest.mark.matrix
+@pytest.mark.linux(tool="/proc")
 def test_ready_window_memory_is_bounded_without_leasing(run_child, path):
     program = """
 import resource

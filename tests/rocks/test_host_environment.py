@@ -37,12 +37,12 @@ output = os.dup(1)
 os.closerange(0, 3)
 {action}
 for descriptor in range(3):
-    os.write(output, os.readlink(b"/proc/self/fd/%d" % descriptor) + b"\\n")
+    os.write(output, b"%r\\n" % os.path.samefile(descriptor, os.devnull))
     os.write(descriptor, b"warning" * 5000)
 queue.enqueue(ACME, "kept")
 os.kill(os.getpid(), signal.SIGKILL)
 """
-    assert run_child(program, code=-9) == [os.devnull] * 3
+    assert run_child(program, code=-9) == ["True"] * 3
     with Queue.open(path) as queue:
         assert sum(queue.counts(kinds="kept").values()) == 2
 

@@ -22,6 +22,7 @@ ACME = Scope.named("acme")
 PAGE_BYTES = 4096
 
 pytestmark = [
+    pytest.mark.linux,
     pytest.mark.skipif(tuple(map(int, os.uname().release.split(".")[:2])) < (5, 14), reason="mapping needs Linux 5.14"),
     pytest.mark.skipif("ASAN_OPTIONS" in os.environ, reason="a sanitized build is too slow to start mapping"),
 ]

@@ -110,6 +110,7 @@ assert queue.complete(lease).state == JobState.COMPLETED
     run_child(KEEPER_PREAMBLE + program)
 
 
+@pytest.mark.linux  # only there does the thread have a name
 def test_thread_starts_on_first_hold_and_stops_on_close(queue, lease_jobs):
     others = keeper_threads()
     keeper = queue.keeper()
@@ -163,6 +164,7 @@ def test_renewal_timestamp_does_not_precede_queue_clock(queue, lease_jobs):
     assert ahead_us <= renewal.at <= queue.enqueue(ACME, "x").created_at
 
 
+@pytest.mark.linux  # only there does the thread need a descriptor
 def test_hold_can_be_retried_after_thread_start_failure(run_child):
     program = """
 import resource

@@ -136,6 +136,7 @@ def test_deleted_lock_file_does_not_admit_second_owner(run_child, path):
         ("1\n", 1),  # an owner without /proc
     ],
 )
+@pytest.mark.linux(tool="PID namespaces")
 def test_pid_from_another_namespace_is_not_reported(path, contents, pid):
     Queue.open(path, OS_CONFIG).close()
     (path / "telha.lock").write_text(contents.format(namespace=os.readlink("/proc/self/ns/pid"), own_pid=os.getpid()))
@@ -150,7 +151,8 @@ def test_invalid_lock_file_contents_are_ignored(path):
     Queue.open(path, OS_CONFIG).close()
     (path / "telha.lock").write_bytes(b"\xff nonsense\n" * 1000)
     with Queue.open(path, OS_CONFIG):
-        assert (path / "telha.lock").read_text() == f"{os.getpid()}\n{os.readlink('/proc/self/ns/pid')}"
+        namespace = os.readlink("/proc/self/ns/pid") if os.path.isdir("/proc") else ""
+        assert (path / "telha.lock").read_text() == f"{os.getpid()}\n{namespace}"
         (path / "telha.lock").write_bytes(b"nonsense")
         with pytest.raises(StoreLocked) as error:
             Queue.open(path, OS_CONFIG)
@@ -169,7 +171,7 @@ def test_rejected_open_succeeds_after_owner_closes(path):
 def test_close_releases_all_descriptors(run_child, durability):
     program = """
 def descriptors():
-    return len(os.listdir("/proc/self/fd"))
+    return len(os.listdir("/dev/fd"))
 before = descriptors()
 queue = Queue.open(PATH, QueueConfig(durability=sys.argv[2], memtable_bytes=65536))
 for n in range(20):

@@ -3,14 +3,17 @@
 from __future__ import annotations
 
 import errno
+import fcntl
 import os
 import shutil
 import stat
+import sys
 from pathlib import Path
 
 import pytest
 
 from telha_queue import Queue, QueueConfig, Scope, restore
+from telha_queue._internal.platform import path_of
 from telha_queue.errors import InvalidPath, InvalidType, StorageError, StorageFull, StoreLocked, path_error
 
 OS_CONFIG = QueueConfig(durability="os")
@@ -154,7 +157,8 @@ def test_directory_is_owner_only(path, mask):
 
 
 def test_open_accepts_unusual_names(tmp_path):
-    for name in (" ", "é☃", "-rf", "a\nb", "%s%d", "n" * 255, os.fsdecode(b"\xff\xfe")):
+    not_utf8 = [] if sys.platform == "darwin" else [os.fsdecode(b"\xff\xfe")]
+    for name in (" ", "é☃", "-rf", "a\nb", "%s%d", "n" * 255, *not_utf8):
         Queue.open(tmp_path / name, OS_CONFIG).close()
         assert (tmp_path / name / "telha.lock").exists()
 
@@ -228,15 +232,18 @@ def test_deleted_queue_can_be_recreated(path):
 
 def inject_os_error(monkeypatch, call, error_code, root):
     """Make `os.<call>` fail with `error_code` for paths under `root`."""
-    original = getattr(os, call)
+    module, call = (fcntl, "fcntl") if (call, sys.platform) == ("fsync", "darwin") else (os, call)
+    original = getattr(module, call)
 
     def failing_call(path, *args, **kwargs):
-        target = os.readlink(f"/proc/self/fd/{path}") if isinstance(path, int) else os.path.abspath(path)
+        if module is fcntl and args[0] != fcntl.F_FULLFSYNC:
+            return original(path, *args)
+        target = path_of(path) if isinstance(path, int) else os.path.abspath(path)
         if target.startswith(str(root)):
             raise OSError(error_code, os.strerror(error_code))
         return original(path, *args, **kwargs)
 
-    monkeypatch.setattr(os, call, failing_call)
+    monkeypatch.setattr(module, call, failing_call)
 
 
 @pytest.fixture

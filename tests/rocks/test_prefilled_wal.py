@@ -12,6 +12,7 @@ import pytest
 from sync_mark import read_sync_mark
 
 from telha_queue import Queue, Scope
+from telha_queue._internal.platform import IS_LINUX
 from telha_queue.errors import CorruptionError
 from tests.seed import SEED
 from tests.torture.crash.disk_model import SECTOR_BYTES
@@ -49,7 +50,7 @@ def queue(path):
     with Queue.open(path) as opened:
         for payload in WARM_UP:
             opened.enqueue(ACME, "x", payload)
-        assert wal(path).read_bytes().endswith(bytes(4096))
+        assert wal(path).read_bytes().endswith(bytes(4096)) == IS_LINUX
         yield opened
 
 
@@ -62,7 +63,7 @@ def test_close_removes_the_zeros(queue, path):
 def test_zeroed_records_differ_from_the_zero_tail(path, run_child):
     run_child(WRITER, code=-9)
     data, end = wal(path).read_bytes(), synced_bytes(path)
-    assert set(data[end:]) == {0}
+    assert set(data[end:]) == ({0} if IS_LINUX else set())
     for start in (0, 4096, end - 100):
         wal(path).write_bytes(data[:start].ljust(len(data), b"\0"))
         with pytest.raises(CorruptionError, match=wal(path).name):
@@ -76,6 +77,7 @@ def test_any_sectors_of_an_unacknowledged_write_may_be_lost(queue, path):
     copy_live_directory(path, before)
     queue.enqueue(ACME, "x", last)
     old, new = wal(before).read_bytes(), wal(path).read_bytes()
+    old = old.ljust(len(new), b"\0")  # a file that is not prefilled may grow before its data is written
     sectors = [slice(start, start + SECTOR_BYTES) for start in range(0, len(new), SECTOR_BYTES)]
     changed = [sector for sector in sectors if old[sector] != new[sector]]
     assert len(changed) > 1
@@ -116,6 +118,7 @@ def test_writes_continue_without_room_for_zeros(path, run_child):
 @pytest.mark.skipif(compiler() is None, reason="no C compiler")
 @pytest.mark.parametrize("refused", ["flag", "write"])
 @pytest.mark.matrix
+@pytest.mark.linux
 def test_falls_back_without_direct_io(path, tmp_path, run_child, refused):
     run_child(WRITER, code=-9, extra_env=Shim(tmp_path, path).environment() | {"TELHA_SHIM_DIRECT": refused})
     assert wal(path).stat().st_size > synced_bytes(path)

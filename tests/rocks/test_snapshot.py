@@ -277,7 +277,7 @@ def test_snapshot_is_rejected_after_write_failure(run_child, path):
     run_child("""
 import resource
 queue = Queue.open(PATH, QueueConfig(durability="os", memtable_bytes=65536))
-resource.setrlimit(resource.RLIMIT_NOFILE, (len(os.listdir("/proc/self/fd")) + 3, 4096))
+resource.setrlimit(resource.RLIMIT_NOFILE, (len(os.listdir("/dev/fd")) + 3, 4096))
 try:
     while True:
         queue.enqueue(ACME, "x", b"p" * 400)
@@ -310,7 +310,7 @@ def test_snapshot_can_be_retried_after_descriptors_run_out(run_child, path):
 import resource
 queue = Queue.open(PATH, OS_CONFIG)
 queue.enqueue_many(ACME, [JobSpec("x", b"p" * 400)] * 100)
-open_fds = len(os.listdir("/proc/self/fd"))
+open_fds = len(os.listdir("/dev/fd"))
 for spare_fds in range(1, 12):
     resource.setrlimit(resource.RLIMIT_NOFILE, (open_fds + spare_fds, 4096))
     try:

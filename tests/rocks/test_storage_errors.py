@@ -47,7 +47,7 @@ def test_scan_is_never_partial_when_descriptors_run_out(run_child, path):
     program = """
 import resource
 queue = Queue.open(PATH, QueueConfig(durability="os", memtable_bytes=65536))
-open_fds = len(os.listdir("/proc/self/fd"))
+open_fds = len(os.listdir("/dev/fd"))
 resource.setrlimit(resource.RLIMIT_NOFILE, (open_fds + 3, 4096))
 acknowledged = 600
 try:

@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+import pytest
 
+
+@pytest.mark.linux(tool="pthread_setattr_default_np")
 def test_open_and_reopen_raise_when_no_thread_can_start(run_child):
     lines = run_child(
         """

@@ -60,6 +60,7 @@ def pod_url(server: Server) -> str:
 
 @pytest.mark.matrix(keep=["0.0.0.0:0"])
 @pytest.mark.parametrize("address", ["0.0.0.0:0", "127.0.0.1:0", "unix:http.sock"])
+@pytest.mark.linux(tool="127.0.0.2")
 def test_stays_closed_without_tokens(serve, http_client, tokens, make_token, directory, address):
     token = make_token("ann")
     server = serve(http=address, grpc=None, behind_proxy=True)
@@ -126,6 +127,7 @@ def test_certificate_is_for_grpc_only(serve, make_token, certificate):
 
 
 @pytest.mark.matrix
+@pytest.mark.linux(tool="127.0.0.2")
 def test_cookie_is_secure_except_on_a_forwarded_port(serve, make_token):
     token, server = make_token("ann"), serve(http="0.0.0.0:0", grpc=None, behind_proxy=True, hosts=(NAME,))
     for host, origin, is_secure in ((NAME, f"https://{NAME}", True), ("localhost:1", "http://localhost:1", False)):
@@ -163,6 +165,7 @@ def browser(serve, make_token, ca, certificate, tmpfs_path):
 
 
 @pytest.mark.matrix
+@pytest.mark.linux(tool="127.0.0.2")
 def test_dashboard_through_nginx(jobs, browser, make_token):
     origin = browser.headers["Origin"] = f"https://{NAME}:8443"
     assert browser.get("/telha/dead").headers["location"] == "/telha/login?next=%2Fdead%3F"

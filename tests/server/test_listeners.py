@@ -143,6 +143,7 @@ def test_regular_file_at_socket_path_is_preserved(serve: Serve, directory: Path)
     assert (directory / "http.sock").read_text() == "mine"
 
 
+@pytest.mark.linux
 def test_failed_start_does_not_block_next_start(serve: Serve, directory: Path) -> None:
     obstacle = directory / "telha.sock.local"
     obstacle.write_text("mine")

@@ -10,6 +10,7 @@ import pytest
 
 from telha_queue._internal.descriptors import Descriptor, unix_socket
 from telha_queue._internal.directory import DirectoryHandle
+from telha_queue._internal.platform import O_PATH
 from telha_queue.errors import InvalidPath
 from telha_queue.shared.protocol import Channel
 from tests.conftest import TIMEOUT_SECS
@@ -106,19 +107,19 @@ def test_green_socket_leaves_a_reused_number_alone(patch):
         numbers = kept.fileno(), lost.fileno()
         os.dup2(0, lost.fileno())
         kept.close(), lost.close()
-        assert [os.path.lexists(f"/proc/self/fd/{{number}}") for number in numbers] == [False, True]
+        assert [os.path.lexists(f"/dev/fd/{{number}}") for number in numbers] == [False, True]
     """
     subprocess.run([sys.executable, "-c", program], input=b"", check=True, timeout=TIMEOUT_SECS)
 
 
 def test_descriptor_does_not_close_a_later_one_of_the_same_file(tmp_path):
-    first = Descriptor(number := os.open(tmp_path, os.O_PATH))
+    first = Descriptor(number := os.open(tmp_path, O_PATH))
     second = Descriptor(number)
     assert first.fileno() == -1
     del first
     assert second.fileno() == number
     del second
-    assert not os.path.lexists(f"/proc/self/fd/{number}")
+    assert not os.path.lexists(f"/dev/fd/{number}")
 
 
 def test_directory_is_reopened_unless_another_has_its_path(tmp_path):

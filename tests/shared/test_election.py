@@ -19,12 +19,15 @@ from telha_queue.errors import (
     StoreClosed,
     StoreLocked,
 )
+from telha_queue.server.access import Permission
+from telha_queue.server.tokens import Tokens
 from telha_queue.shared import election, launch
 from telha_queue.shared.election import ElectionFile, Lock, Poller
 from telha_queue.shared.launch import Launcher, describe
 from telha_queue.testing import ManualClock
 from tests.conftest import FAST_CONFIG, TIMEOUT_SECS
 from tests.owners import kill_owner, owner_pids, wait_exit
+from tests.torture.server.shared_frames import serving
 
 SCOPE = Scope.named("acme")
 OTHER_CONFIG = FAST_CONFIG.replace(max_attempts=9, backoff_base_secs_by_kind={"mail": 3})
@@ -163,14 +166,29 @@ def test_client_follows_a_renamed_directory_with_a_long_path(shared_path):
 
 
 @pytest.mark.matrix
-def test_client_of_a_deleted_queue_does_not_use_its_replacement(shared_path):
-    with closing(Launcher(shared_path, FAST_CONFIG)) as launcher:
-        pid = owner_of(launcher)
+def test_users_of_a_deleted_queue_do_not_touch_its_replacement(shared_path):
+    def files():
+        return {path.name: path.is_socket() or path.read_bytes() for path in shared_path.iterdir()}
+
+    with Queue.open(shared_path, FAST_CONFIG, shared=True) as old:
+        old.enqueue(SCOPE, "old")
+        tokens, [pid] = Tokens(shared_path), owner_pids(shared_path)
+        os.kill(pid, signal.SIGSTOP)  # so that it closes its store and socket after the replacement exists
         shutil.rmtree(shared_path)
-        wait_exit(pid)
-        Queue.open(shared_path, FAST_CONFIG).close()
-        with pytest.raises(InvalidPath, match="was deleted"):
-            launcher.connect()
+        with Queue.open(shared_path, FAST_CONFIG) as new, serving(new, shared_path):
+            new.enqueue(SCOPE, "new")
+            new.flush()
+            Tokens(shared_path).create("new", None, [Permission.READ])
+            before = files()
+            wait_exit(pid, signal.SIGCONT)
+            for call in (old.counts, lambda: old.enqueue(SCOPE, "late")):
+                with pytest.raises(InvalidPath, match="was deleted"):
+                    call()
+            with pytest.raises(InvalidPath, match="no queue here"):
+                tokens.create("late", None, [Permission.READ])
+            assert tokens.read_all() == []
+            old.close()
+            assert files() == before
 
 
 @pytest.mark.matrix

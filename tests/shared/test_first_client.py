@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 
 from telha_queue import JobState, Queue, Scope, restore
+from telha_queue._internal.platform import IS_LINUX
 from telha_queue.config import MAX_PATH_BYTES
 from telha_queue.errors import InvalidPath
 from telha_queue.shared import election, inheritance, spawn
@@ -27,9 +28,9 @@ while print(queue.enqueue(Scope.SYSTEM, "mail").kind, flush=True) or sys.stdin.r
 """
 DROP_PRIVILEGES = """
 import ctypes
-for capability in (23, 24):  # CAP_SYS_NICE and CAP_SYS_RESOURCE
+for capability in (23, 24) if sys.platform == "linux" else ():  # CAP_SYS_NICE and CAP_SYS_RESOURCE
     ctypes.CDLL(None).prctl(24, capability, 0, 0, 0)  # PR_CAPBSET_DROP
-resource.setrlimit(resource.RLIMIT_NICE, (0, 0))
+    resource.setrlimit(resource.RLIMIT_NICE, (0, 0))
 """
 
 
@@ -48,6 +49,7 @@ def first_client(shared_path):
         yield start
 
 
+@pytest.mark.linux(tool="/proc")
 def test_owner_sheds_the_limits_and_environment_of_its_starter(shared_path, first_client):
     setup = """
 for limit, value in ((resource.RLIMIT_FSIZE, 10**6), (resource.RLIMIT_CPU, 100), (resource.RLIMIT_NOFILE, 100)):
@@ -59,8 +61,10 @@ os.umask(0)
     first_client(setup, DATABASE_PASSWORD="secret", TZ="Pacific/Chatham")
     [pid] = owner_pids(shared_path)
     for limit in (resource.RLIMIT_FSIZE, resource.RLIMIT_CPU, resource.RLIMIT_NOFILE):
-        assert len(set(resource.prlimit(pid, limit))) == 1
-    assert (os.sched_getaffinity(pid), os.sched_getscheduler(pid)) == (os.sched_getaffinity(1), os.SCHED_OTHER)
+        soft, hard = resource.prlimit(pid, limit)
+        assert soft == (hard if IS_LINUX or limit != resource.RLIMIT_NOFILE else min(hard, 10240))
+    if IS_LINUX:
+        assert (os.sched_getaffinity(pid), os.sched_getscheduler(pid)) == (os.sched_getaffinity(1), os.SCHED_OTHER)
     assert not {b"secret", b"Pacific/Chatham"} & {
         entry.partition(b"=")[2] for entry in Path(f"/proc/{pid}/environ").read_bytes().split(b"\0")
     }
@@ -135,6 +139,7 @@ def test_snapshot_never_lands_in_the_owners_container(shared_path, tmp_path, fir
 
 
 @pytest.mark.matrix
+@pytest.mark.linux(tool="paths above 1023 bytes")
 def test_length_limit_applies_to_the_snapshot_path_as_given(shared_path, tmp_path):
     parent = tmp_path.joinpath(*["x" * 200] * 4)
     parent /= "y" * (MAX_PATH_BYTES - len(str(parent)) - len("//a"))
@@ -148,6 +153,7 @@ def test_length_limit_applies_to_the_snapshot_path_as_given(shared_path, tmp_pat
     assert sorted(os.listdir(parent)) == ["a", "nightly"]
 
 
+@pytest.mark.linux(tool="/proc")
 def test_snapshot_path_is_resolved_by_the_caller(shared_path, tmp_path, monkeypatch):
     (backup := tmp_path / os.fsdecode(b"c\xc3\xb3pia \xff")).mkdir()
     monkeypatch.chdir(backup)

@@ -14,6 +14,8 @@ from tests.conftest import TIMEOUT_SECS
 from tests.owners import end_owners, owner_pids
 from tests.polling import wait_until
 
+pytestmark = pytest.mark.linux(tool="prlimit")
+
 ACME = Scope.named("acme")
 
 

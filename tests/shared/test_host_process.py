@@ -12,14 +12,14 @@ import pytest
 from telha_queue import JobState, Queue
 
 PREAMBLE = """
-import os, signal, sys, threading
+import os, pathlib, signal, sys, threading
 from telha_queue import JobState, Queue, QueueConfig, Scope
 from telha_queue.errors import *
 from telha_queue.shared.launch import describe
 PATH, ACME = sys.argv[1], Scope.named("acme")
 queue = Queue.open(PATH, QueueConfig(durability="os"), shared=True)
 def sockets():
-    return sum("socket:" in os.path.realpath(f"/proc/self/fd/{n}") for n in os.listdir("/proc/self/fd"))
+    return sum(path.is_socket() for path in pathlib.Path("/dev/fd").iterdir())
 def until_blocked():
     while not any(each.is_waiting and each.probe_time for each in queue._engine._pool._connections()):
         threading.Event().wait(0.001)

@@ -4,7 +4,6 @@ import itertools
 import os
 import select
 from contextlib import ExitStack, closing
-from types import SimpleNamespace
 
 import pytest
 
@@ -64,12 +63,10 @@ def assert_returns(channel):
 @pytest.fixture
 def clients(tmpfs_path, clock, monkeypatch):
     path, pids = tmpfs_path / "queue", itertools.count()
-    credentials = SimpleNamespace(size=service_module._CREDENTIALS.size)
-    monkeypatch.setattr(service_module, "_CREDENTIALS", credentials)
     monkeypatch.setattr("telha_queue.shared.validation._MAX_WAIT_US", 10**9)
 
     def connect(pid=None):
-        credentials.unpack = lambda data: (next(pids) if pid is None else pid, os.geteuid(), 0)
+        monkeypatch.setattr(service_module, "peer_of", lambda _: (next(pids) if pid is None else pid, os.geteuid()))
         return channels.enter_context(closing(dial(path)))
 
     with Queue.open(path, FAST_CONFIG, clock) as queue, serving(queue, path) as service, ExitStack() as channels:

@@ -177,3 +177,10 @@ def test_hung_owner_is_reported(queue, shared_path, monkeypatch):
     queue.close()
     with pytest.raises(StoreClosed):
         queue.counts()
+
+
+@pytest.mark.matrix
+def test_settings_larger_than_the_socket_buffer_reach_a_new_owner(shared_path):
+    config = FAST_CONFIG.replace(backoff_base_secs_by_kind={f"{n:0100}": 3 for n in range(5000)})
+    with Queue.open(shared_path, config, shared=True), Queue.open(shared_path, shared=True) as other:
+        assert other.config == config

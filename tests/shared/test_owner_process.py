@@ -1,5 +1,6 @@
 """The background owner's isolation from the application that starts it."""
 
+import errno
 import os
 import resource
 import signal
@@ -7,6 +8,7 @@ import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
@@ -38,6 +40,7 @@ bootstrap["main"](sys.argv[2:])
 """A bootstrap script for an owner that fails once its output goes to the log."""
 
 
+@pytest.mark.linux(tool="/proc")
 def test_owner_inherits_nothing_from_the_application(shared_path, tmp_path, monkeypatch):
     for name in ("json", "logging", "sitecustomize", "telha_queue"):
         (tmp_path / f"{name}.py").write_text("raise SystemExit('imported from the application')")
@@ -166,14 +169,19 @@ def test_owner_makes_no_call_that_would_change_nothing(monkeypatch):
     monkeypatch.setattr(inheritance, "_attempt", lambda function, *arguments: attempts.append(function))
     monkeypatch.setattr(inheritance, "Path", lambda path: Path("/nonexistent"))
     monkeypatch.setattr(inheritance, "_SYS_IOPRIO", {})
-    monkeypatch.setattr(resource, "getrlimit", lambda number: (resource.RLIM_INFINITY,) * 2)
+    monkeypatch.setattr(
+        resource,
+        "getrlimit",
+        lambda number: (4096 if number == resource.RLIMIT_NOFILE else resource.RLIM_INFINITY,) * 2,
+    )
     for name in ("umask", "getpriority", "sched_getscheduler", "sched_getaffinity"):
-        monkeypatch.setattr(os, name, lambda *arguments: 0)
+        monkeypatch.setattr(os, name, lambda *arguments: 0, raising=False)
     inheritance.reset_resources()
     assert attempts == []
 
 
 @pytest.mark.matrix
+@pytest.mark.linux
 def test_client_that_adopts_orphans_accumulates_no_zombies(shared_path):
     program = """if True:
         import ctypes, os, sys
@@ -189,3 +197,12 @@ def test_client_that_adopts_orphans_accumulates_no_zombies(shared_path):
         assert os.waitpid(-1, os.WNOHANG) == (0, 0)
     """
     subprocess.run([sys.executable, "-c", program, shared_path], check=True, timeout=TIMEOUT_SECS)
+
+
+@pytest.mark.matrix
+def test_owner_that_dies_before_reading_its_request_is_explained(shared_path, tmp_path, monkeypatch):
+    (tmp_path / "broken.py").write_text("raise SystemExit('no luck')")
+    monkeypatch.setattr(spawn, "BOOTSTRAP", str(tmp_path / "broken.py"))
+    monkeypatch.setattr("socket.socket.shutdown", Mock(side_effect=OSError(errno.ENOTCONN, "as on macOS")))
+    with pytest.raises(StorageError, match="no luck"):
+        Queue.open(shared_path, shared=True)

@@ -7,7 +7,8 @@ import signal
 import struct
 import subprocess
 import sys
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
+from pathlib import Path
 
 import pytest
 
@@ -51,8 +52,21 @@ def wait_for_renewals(queue, job, ttls):
     wait_until(lambda: queue.find(job.job_id).lease_deadline > target_us)
 
 
+def aliases_of(directory):
+    """Return the temporary links by which Python or the keeper reaches a directory."""
+    aliases = []
+    for entry in Path("/tmp").glob("telha-*"):
+        for link in (entry, entry / "queue"):
+            with suppress(OSError):  # not a link, or just removed by another test
+                if link.readlink() == directory:
+                    aliases.append(link)
+    return aliases
+
+
 @pytest.mark.matrix
-def test_process_that_holds_the_gil_renews_and_replaces_a_dead_owner(shared_path):
+@pytest.mark.parametrize("name", ["queue", "d" * 200], ids=["short", "deep"])
+def test_process_that_holds_the_gil_renews_and_replaces_a_dead_owner(shared_path, name):
+    shared_path = shared_path.with_name(name)
     with Queue.open(shared_path, NEVER_REAPED, shared=True) as queue:
         job = queue.enqueue(ACME, "x")
         with gil_holder(shared_path) as holder:
@@ -63,6 +77,7 @@ def test_process_that_holds_the_gil_renews_and_replaces_a_dead_owner(shared_path
             assert (queue.find(job.job_id).lease_generation, queue.config) == (1, NEVER_REAPED)
             queue.release(queue.find(job.job_id))
             assert holder.communicate()[0] == "lost\n"
+        assert aliases_of(shared_path) == []
 
 
 @pytest.mark.matrix(keep=["stopped"])

@@ -6,7 +6,7 @@ import random
 import select
 import socket
 import threading
-from contextlib import ExitStack, closing
+from contextlib import ExitStack, closing, suppress
 from pathlib import Path
 from uuid import UUID
 
@@ -28,6 +28,7 @@ from telha_queue.model.transitions import Command, Operation
 from telha_queue.shared import service as service_module
 from telha_queue.shared.protocol import SOCKET_NAME, decode, encode
 from tests.conftest import FAST_CONFIG, TIMEOUT_SECS
+from tests.polling import wait_until
 from tests.torture.server.shared_frames import SCOPE, dial, frame, fuzz, serving
 
 LARGE = bytes(range(256)) * 4096
@@ -44,7 +45,9 @@ def request(method, *args):
 def is_hung_up(channel, timeout_secs=TIMEOUT_SECS):
     poller = select.poll()
     poller.register(channel.sock, select.POLLHUP)
-    return bool(poller.poll(1000 * timeout_secs))
+    with suppress(AssertionError):  # on macOS, a blocking call misses a hangup that follows unread data
+        return bool(wait_until(lambda: poller.poll(0), timeout_secs))
+    return False
 
 
 @pytest.fixture

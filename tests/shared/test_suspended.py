@@ -9,6 +9,7 @@ from contextlib import ExitStack, closing
 import pytest
 
 from telha_queue import Queue
+from telha_queue._internal.platform import IS_LINUX
 from telha_queue.cli import sharing
 from telha_queue.errors import ServerUnreachable, StoreLocked
 from telha_queue.shared import election
@@ -38,6 +39,11 @@ OPENERS = {
 }
 
 
+def held_by(holder):
+    """Only Linux reveals which process holds a lock."""
+    return f"held by {holder}, which has" if IS_LINUX else "held by a process that has telha.shared open"
+
+
 @pytest.fixture
 def hold(shared_path, monkeypatch):
     """hold(*locks): start a process that holds the locks and waits for input. Others then give up on it soon."""
@@ -50,7 +56,7 @@ def hold(shared_path, monkeypatch):
             assert process.stdout.readline()
             if suspends:
                 process.send_signal(signal.SIGSTOP)
-                os.waitid(os.P_PID, process.pid, os.WSTOPPED)
+                os.waitpid(process.pid, os.WUNTRACED)
             monkeypatch.setattr(election, "TIMEOUT_SECS", 0.1)
             return process.pid
 
@@ -59,19 +65,19 @@ def hold(shared_path, monkeypatch):
 
 @pytest.mark.matrix(keep=["command"])
 @pytest.mark.parametrize(
-    "locks", ["command", "MUTEX", "OWNER", "MUTEX BUSY"]
+    "locks", ["command", "MUTEX", "OWNER", pytest.param("MUTEX BUSY", marks=pytest.mark.linux)]
 )  # the last is an earlier release's command
 def test_suspended_holder_is_named(shared_path, hold, locks):
     pid = hold(*locks.split())
     for opener in OPENERS.values():
-        with pytest.raises(ServerUnreachable, match=rf"held by suspended process {pid} \('python[^)]*\), which has"):
+        with pytest.raises(ServerUnreachable, match=held_by(rf"suspended process {pid} \('python[^)]*\)")):
             opener(shared_path)
 
 
 @pytest.mark.matrix
 def test_command_that_is_blocked_on_a_pipe_is_named(shared_path, hold):
     pid = hold("command", suspends=False)
-    with pytest.raises(ServerUnreachable, match=f"held by process {pid} "):
+    with pytest.raises(ServerUnreachable, match=held_by(rf"process {pid} \S+")):
         Queue.open(shared_path, shared=True)
 
 
@@ -82,7 +88,7 @@ def test_holder_is_named_instead_of_the_owner_that_waits_for_it(shared_path, hol
         pid = hold("MUTEX")
         monitor.connect().close()  # an established client needs no lock
         for opener, error in ((OPENERS["client"], ServerUnreachable), (Queue.open, StoreLocked)):
-            with pytest.raises(error, match=rf"held by suspended process {pid} \S+, which"):
+            with pytest.raises(error, match=held_by(rf"suspended process {pid} \S+")):
                 opener(shared_path)
 
 
@@ -97,19 +103,19 @@ def test_heartbeat_extends_the_wait_and_its_absence_ends_it(shared_path, monkeyp
         for second in range(1, 4):
             os.utime(file.fileno(), (second, second))
             poller.pause()
-        with pytest.raises(ServerUnreachable, match="a process in another container"):
+        with pytest.raises(ServerUnreachable, match=held_by("a process in another container or of another user")):
             poller.pause()
 
 
 @pytest.mark.parametrize("needs_cpu", [False, True])
 def test_running_holder_has_a_heartbeat(shared_path, monkeypatch, needs_cpu):
-    monkeypatch.setattr(election, "_HEARTBEAT_SECS", 0.001)
+    monkeypatch.setattr(election, "_HEARTBEAT_SECS", 0.01)
     directory = election.open_directory(shared_path, create=True)
     with ElectionFile.open(directory) as file, ElectionFile.open(directory) as other:
         file.begin_busy(needs_cpu=needs_cpu)
         for _ in range(3):
             os.utime(other.fileno(), (0, 0))
-            wait_until(lambda: os.fstat(other.fileno()).st_mtime)
+            wait_until(lambda: os.fstat(other.fileno()).st_mtime, poll_secs=0)  # macOS ignores brief wakeups
         assert other.is_locked(Lock.HEARTBEAT)
         file.end_busy()
         assert not any(map(other.is_locked, Lock))

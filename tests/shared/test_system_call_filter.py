@@ -8,7 +8,10 @@ import pytest
 
 from tests.conftest import TIMEOUT_SECS
 
-pytestmark = pytest.mark.skipif(os.uname().machine != "x86_64", reason="the call numbers are those of x86-64")
+pytestmark = [
+    pytest.mark.linux(tool="seccomp"),
+    pytest.mark.skipif(os.uname().machine != "x86_64", reason="the call numbers are those of x86-64"),
+]
 RESOURCES = 251, 203, 314, 142, 144, 141, 160
 """ioprio_set, sched_setaffinity, sched_setattr, sched_setparam, sched_setscheduler, setpriority and setrlimit."""
 LISTEN = 50

@@ -17,7 +17,7 @@ V1, V2 = "cgroup cgroup rw,cpu,cpuacct", "cgroup2 cgroup2 rw"
 def confine(tmp_path, monkeypatch):
     """confine(...) describes the control groups of a process whose affinity has 8 of 64 CPUs."""
     monkeypatch.setattr(cpus, "_PROC", tmp_path)
-    monkeypatch.setattr(os, "sched_getaffinity", lambda pid: set(range(8)))
+    monkeypatch.setattr(os, "sched_getaffinity", lambda pid: set(range(8)), raising=False)
     monkeypatch.setattr(os, "cpu_count", lambda: 64)
 
     def confine(mount_type, root, group, quotas):

@@ -13,6 +13,7 @@ from telha_queue.testing import memory_queue
 from telha_queue.worker import task
 from telha_queue.workflows import AsyncFlow, Flow
 from tests.polling import wait_until
+from tests.processes import has_exited
 
 pytestmark = pytest.mark.filterwarnings("ignore:.*fork.*:DeprecationWarning")
 ENDINGS = {"return": 0, "exit": 3, "message": 1, "raise": 1}
@@ -32,7 +33,7 @@ def fork():
         if (child := os.fork()) == 0:
             return worker_tasks.end_child(ending)
         try:
-            wait_until(lambda: os.waitid(os.P_PID, child, os.WEXITED | os.WNOHANG | os.WNOWAIT))
+            wait_until(lambda: has_exited(child))
         finally:
             os.kill(child, signal.SIGKILL)
             fork.codes.append(os.waitstatus_to_exitcode(os.waitpid(child, 0)[1]))

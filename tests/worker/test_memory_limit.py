@@ -31,6 +31,7 @@ def sizes(monkeypatch):
 @pytest.mark.parametrize(
     ("prefetch", "options"), [(0, {}), (2, {}), (0, {"until_idle": True})], ids=["plain", "prefetch", "until-idle"]
 )
+@pytest.mark.linux
 def test_worker_finishes_its_jobs_and_leases_no_more(queue, sizes, caplog, prefetch, options):
     finish = threading.Event()
 
@@ -56,6 +57,7 @@ def test_worker_finishes_its_jobs_and_leases_no_more(queue, sizes, caplog, prefe
 
 
 @pytest.mark.matrix(keep=["memory"])
+@pytest.mark.linux
 def test_partial_batch_runs_without_waiting(queue, sizes):
     worker = Worker(
         queue, tasks=[task("rows", batch=10, batch_wait_secs=600)(lambda jobs: None)], max_memory_bytes=100 * MIB
@@ -73,6 +75,7 @@ def test_partial_batch_runs_without_waiting(queue, sizes):
 
 
 @pytest.mark.matrix(keep=["memory"])
+@pytest.mark.linux
 def test_unusable_limits_are_rejected(queue, sizes):
     queue.enqueue(ACME, "noop")
     for value in (0, "2GiB", True):
@@ -87,6 +90,7 @@ def test_unusable_limits_are_rejected(queue, sizes):
     assert worker.run(until_idle=True) == 0
 
 
+@pytest.mark.linux
 def test_warning_if_task_processes_cannot_fit(sizes, caplog):
     limit = memory_limit.MemoryLimit(150 * MIB, list)
     limit.check_startup(2)

@@ -177,7 +177,12 @@ def test_child_survives_signals_but_its_subprocess_does_not(pool, lease_job):
 @pytest.mark.parametrize(
     ("mode", "error", "cause"),
     [
-        ("realtime_signal", f"the process of the handler died: signal {signal.SIGRTMIN + 3}", "crash"),
+        pytest.param(
+            "realtime_signal",
+            "the process of the handler died: signal 40",
+            "crash",
+            marks=pytest.mark.linux(tool="real-time signals"),
+        ),
         ("corrupt_pipe", "the process of the handler died: what it sent cannot be read: ValueError", "crash"),
         ("close_pipe", "the process of the handler died: exit code", "crash"),
         ("exit", "SystemExit: 0", "error"),

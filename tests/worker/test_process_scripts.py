@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 
 from telha_queue import JobState, Queue, QueueConfig, Scope
+from tests.processes import has_exited
 
 ACME = Scope.named("acme")
 ROOT = Path(__file__).resolve().parents[2]
@@ -82,14 +83,6 @@ def start_script(tmp_path):
 def read_job(tmp_path, job):
     with Queue.open(tmp_path / "queue", CONFIG) as queue:
         return queue.get(ACME, job.job_id)
-
-
-def has_exited(pid: int) -> bool:
-    try:
-        state = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[0]
-    except OSError:
-        return True
-    return state == "Z"
 
 
 @pytest.mark.parametrize("number", [signal.SIGTERM, signal.SIGINT], ids=str)

@@ -51,6 +51,7 @@ def is_dropped(connection: socket.socket) -> bool:
     return True
 
 
+@pytest.mark.linux(tool="127.0.0.2")
 def test_public_endpoint_has_no_job_data(queue, worker):
     job = queue.enqueue(Scope.named("secret-tenant"), "fail", b'"secret-payload"')
     assert worker.wait_idle(TIMEOUT_SECS)
@@ -80,6 +81,7 @@ def test_exposure_is_explicit(start_worker, settings, message):
         start_worker(fail, **settings)
 
 
+@pytest.mark.linux(tool="127.0.0.2")
 def test_idle_clients_cannot_block_a_probe(worker, monkeypatch):
     monkeypatch.setattr(health, "MAX_CONNECTIONS", 3)
     monkeypatch.setattr(health, "CONNECTION_SECS", 3600)
@@ -97,6 +99,7 @@ def test_idle_clients_cannot_block_a_probe(worker, monkeypatch):
     [(0.05, b"GET /healthz HTTP/1.0\r\n"), (3600, b"GET / HTTP/1.0\r\nA: " + b"a" * 17_000 + b"\r\n\r\n")],
     ids=["slow", "large"],
 )
+@pytest.mark.linux(tool="127.0.0.2")
 def test_slow_or_large_request_is_dropped(worker, monkeypatch, capsys, secs, data):
     monkeypatch.setattr(health, "CONNECTION_SECS", secs)
     with socket.create_connection(address_of(worker), TIMEOUT_SECS) as connection:

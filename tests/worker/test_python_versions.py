@@ -52,6 +52,7 @@ def test_handlers_do_not_inherit_the_context_that_started_the_worker():
     assert seen == [None]
 
 
+@pytest.mark.linux
 def test_process_exit_is_detected_without_os_pidfd_open(monkeypatch):
     monkeypatch.setattr("telha_queue.worker.processes.process_pool.IS_LINUX", True)
     monkeypatch.delattr("os.pidfd_open", raising=False)

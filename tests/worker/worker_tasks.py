@@ -53,9 +53,9 @@ def fail_with(job: Job, mode: str) -> None:
     if mode == "sigkill":
         os.kill(os.getpid(), signal.SIGKILL)
     if mode == "realtime_signal":
-        os.kill(os.getpid(), signal.SIGRTMIN + 3)
+        os.kill(os.getpid(), 40)  # it has no name
     if mode == "corrupt_pipe":
-        for number in map(int, os.listdir("/proc/self/fd")):
+        for number in map(int, os.listdir("/dev/fd")):
             with suppress(OSError):
                 if stat.S_ISSOCK(os.fstat(number).st_mode):
                     os.write(number, b"\0\0\0\x05?????")

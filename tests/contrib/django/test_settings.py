@@ -151,7 +151,7 @@ def test_project_that_outgrows_the_limit_on_kinds(location, configure, make_modu
         (["default"], ["--exclude-queues=male"], "unknown queue 'male'; QUEUES has default"),
         (["default", "mail"], ["--exclude-queues=mail,default"], "leaves no queue"),
         (["default"], ["--max-tasks=0"], "at least 1, not 0"),
-        (["default"], ["--max-memory=1M"], "limit of 1.0 MiB is too low"),
+        pytest.param(["default"], ["--max-memory=1M"], "limit of 1.0 MiB is too low", marks=pytest.mark.linux),
         (["default"], ["--max-memory=lots"], "--max-memory: 'lots' is not a size"),
         (["default"], ["--health=0.0.0.0:0"], "pass --health-public"),
         (["default"], ["--worker-id="], "worker"),
