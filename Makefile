@@ -18,7 +18,7 @@ EXT_CYTHON := $(sort $(shell find ext -name '*.pyx' -o -name '*.pxd' -o -name '*
 .PHONY: help build demo test lint format rocksdb wheel clean
 
 help: ## List the targets
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 # Checked on every run, because the packages depend on which RocksDB is linked.
 .PHONY: system-packages
@@ -51,10 +51,10 @@ system-packages:
 # Always run setup.py: it detects stale modules itself, in about a second.
 .PHONY: compile
 compile: .venv/.made
-	@ls telha_queue/_internal/_rocks.*.so >/dev/null 2>&1 || echo "telha-queue: compiling the extension modules" >&2
+	@ls telha_queue/_internal/_codec.*.so >/dev/null 2>&1 || echo "telha-queue: compiling the extension modules" >&2
 	@$(COMPILE) --inplace
 
-build: compile .venv/.installed ## Set up .venv and compile the extensions in place (TELHA_ROCKSDB=auto|system|bundled)
+build: compile .venv/.installed ## Set up .venv and compile the extensions in place (TELHA_ROCKSDB=auto|system|bundled|none)
 
 demo: compile .venv/.cli ## Ingest a folder of real files: make demo [DOCS=folder]
 	@$(PY) demo/ingest.py $(if $(DOCS),"$(DOCS)")
@@ -64,6 +64,9 @@ demo: compile .venv/.cli ## Ingest a folder of real files: make demo [DOCS=folde
 	@$(SYSTEM) $(TELHA_ROCKSDB) chromium-headless-shell || true
 	@touch $@
 
+# On macOS, the default temporary directory leaves too little of a socket's path, and only 256 files may be open.
+TEST_SETUP := $(if $(filter Darwin,$(shell uname -s)),export TMPDIR=/private/tmp; ulimit -Sn 4096;)
+
 # An overrun is only a warning, because the time depends on the machine and its load.
 TEST_BUDGET_SECS := 240
 
@@ -72,7 +75,7 @@ TEST_BUDGET_SECS := 240
 test: build .venv/.browser ## Run the quick test suite: make test [ARGS="tests/unit -k keys"]
 	@$(SYSTEM) $(TELHA_ROCKSDB) postgresql || true # without it, the PostgreSQL tests are skipped
 	@$(SYSTEM) $(TELHA_ROCKSDB) promtool || true # likewise for the tests of the alert rules
-	@$(PY) -m pytest $(or $(ARGS),--quick --numprocesses=3 --dist=worksteal); status=$$?; \
+	@$(TEST_SETUP) $(PY) -m pytest $(or $(ARGS),--quick --numprocesses=3 --dist=worksteal); status=$$?; \
 	echo "telha-queue: the tests took $$((SECONDS / 60)) min $$((SECONDS % 60)) s" >&2; \
 	if $(if $(ARGS),false,[ $$SECONDS -gt $(TEST_BUDGET_SECS) ]); then \
 		echo "telha-queue: warning: the quick suite should take at most $(TEST_BUDGET_SECS) s; see CONTRIBUTING.md" >&2; \
@@ -199,10 +202,11 @@ bench-pytest: rocksdb build .venv/.bench ## Run `pytest bench`: make bench-pytes
 	@$(PY) -m pytest bench $(ARGS)
 
 # Two parallel jobs: checks that need no compiled module run during compilation.
+OUTPUT_SYNC := $(if $(filter output-sync,$(.FEATURES)),--output-sync) # macOS has GNU make 3.81
 CHECKS := python cython headers types stubs nogil layers
 lint: export PATH := $(CURDIR)/.venv/bin:$(PATH)
 lint: .venv/.made ## Check style, types, stubs, layers and the generated C++
-	@$(MAKE) --no-print-directory --jobs=2 --output-sync compile $(CHECKS:%=check-%) $(STRICT)
+	@$(MAKE) --no-print-directory --jobs=2 $(OUTPUT_SYNC) compile $(CHECKS:%=check-%) $(STRICT)
 
 .PHONY: $(CHECKS:%=check-%)
 $(CHECKS:%=check-%): .venv/.lint
@@ -270,9 +274,16 @@ wheel: .venv/.wheels ## Build a profile-optimized manylinux wheel for this Pytho
 # Each wheel is checked against the in-place build, which must link the system RocksDB.
 .PHONY: wheels
 wheels: export TELHA_ROCKSDB = system
-wheels: compile .venv/.wheels ## Build and check portable wheels in dist/ (needs micromamba): make wheels [ARGS=3.13]
+wheels: compile .venv/.wheels ## Build and check portable wheels in dist/ (needs micromamba): make wheels [ARCH=arm64] [ARGS=3.13]
 	@$(SYSTEM) bundled cmake
-	@PATH="$(CURDIR)/.venv/bin:$$PATH" scripts/wheels/build.sh $(ARGS)
+	@ARCH=$(ARCH) scripts/wheels/build.sh $(ARGS)
+
+PLATFORMS := arm64 musl macos windows portable
+.PHONY: check-platform
+check-platform: ## Build and check another platform: make check-platform PLATFORM=arm64|musl|macos|windows|portable
+	@$(if $(filter $(PLATFORMS),$(PLATFORM)),,$(error PLATFORM is '$(PLATFORM)'; it must be one of: $(PLATFORMS)))
+	@$(MAKE) --no-print-directory --silent build $(if $(filter portable windows,$(PLATFORM)),,.venv/.wheels)
+	@scripts/platforms/$(PLATFORM).sh $(ARGS)
 
 clean: ## Remove .venv and all build output; keep the RocksDB cache
 	rm -rf .venv build dist *.egg-info telha_queue/{,_internal/}*.so .pytest_cache .mypy_cache .ruff_cache .hypothesis

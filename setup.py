@@ -70,6 +70,7 @@ if IS_WINDOWS:
     FLAGS.append("-DMS_WIN64")
     LINK_FLAGS.append("-static")  # users have no MinGW runtime libraries
 if IS_MACOS:
+    FLAGS.append("-Wno-sign-conversion")  # unlike GCC, Clang includes it in -Wconversion
     os.environ.setdefault("MACOSX_DEPLOYMENT_TARGET", "14.0")  # Python's may predate C++20's library and OFD locks
 if SANITIZE:
     LINK_FLAGS.append(f"-fsanitize={SANITIZE}")

@@ -172,6 +172,8 @@ rename "$work/licenses" "$licenses" || [ -d "$licenses" ] || fail "cannot write 
 
 log=$cache/rocksdb-$version-$cache_key.log
 started=$SECONDS
+# Clang puts virtual tables in one section, which would keep unreachable functions in the link.
+[[ $($compiler --version) != *clang* ]] || rules=${rules/-ffunction-sections/-ffunction-sections -fdata-sections}
 options+=(-DCMAKE_INSTALL_PREFIX="$work/install" -DCMAKE_PROJECT_rocksdb_INCLUDE="$work/rules.cmake")
 
 # Builds and installs the library. Arguments are compiler flags for the hot sources; a later call recompiles only those.

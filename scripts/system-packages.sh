@@ -52,7 +52,7 @@ esac
 
 read -ra cxx <<<"${CXX:-c++}"
 missing=() # Debian's package names
-as_root=()
+as_root=(env) # to bash 3.2, an empty array is unset
 [ "$(id -u)" -eq 0 ] || as_root=(sudo)
 
 need() { has "$1" || missing+=("$2"); }
@@ -60,10 +60,11 @@ preprocesses() { printf '%s\n' "$@" | "${cxx[@]}" -E -x c++ - >/dev/null 2>&1; }
 need_header() { preprocesses "#include <$1>" || missing+=("$2"); }
 has_usable_rocksdb() {
     [ -n "${TELHA_ROCKSDB_PREFIX:-}" ] ||
-        preprocesses '#include <rocksdb/version.h>' '#if ROCKSDB_MAJOR * 100 + ROCKSDB_MINOR < 708' '#error' '#endif'
+        preprocesses '#include <stdlib.h>' '#include <rocksdb/version.h>' \
+            '#if ROCKSDB_MAJOR * 100 + ROCKSDB_MINOR < (defined __GLIBC__ ? 708 : 810)' '#error' '#endif'
 }
 
-can_install() { ! $check_only && has apt-get && { [ ${#as_root[@]} -eq 0 ] || has sudo; }; }
+can_install() { ! $check_only && has apt-get && has "${as_root[0]}"; }
 apt_get() { "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get -qq -o DPkg::Lock::Timeout=300 "$@" >/dev/null; }
 apt_candidate() { LC_ALL=C apt-cache policy "^$1\$" | awk '$1 == "Candidate:" && $2 != "(none)" { print $2 }'; }
 

@@ -36,7 +36,7 @@ class System:
         cases = "".join(f"'^{name}$') echo Candidate: {version};;" for name, version in versions.items())
         self.add("apt-cache", f'[ ! -e lists ] || case "$2" in {cases} esac')
         self.add("apt-get", 'case "$*" in *update) : >lists;; *python3.11*) cp make python3.11;; esac')
-        self.add("dpkg", r'printf "%s\n" "$4" "$2" | sort -CV')
+        self.add("dpkg", r'printf "%s\n" "$4" "$2" | sort -cV 2>/dev/null')
         self.add("dpkg-query", "echo installed")
 
     def run(self, *arguments: str) -> tuple[int, str]:
