@@ -79,7 +79,7 @@ def test_install_commands_use_a_clone() -> None:
     installs = {
         (path, target)
         for path in PAGES
-        for target in re.findall(r"pip install '?(?:\S+ @ )?([^\s'`]+)", path.read_text())
+        for target in re.findall(r"pip install '?(?:\S+ @ )?([^\s'`]+)", path.read_text().replace('"', "'"))
     }
     assert (ROOT / "docs/guides/installation.md", ".") in installs
     extras = "|".join(re.findall(r"^(\w+) = \[", page("pyproject.toml"), re.MULTILINE))
