@@ -47,9 +47,12 @@ if sys.platform == "linux":
 @cache
 def has_rocksdb() -> bool:
     """Return whether this build has the modules for queue directories. Loads none of them."""
+    name = "telha_queue._internal._rocks"
+    if sys.modules.get(name):  # after setuid, the import below may be impossible
+        return True
     from importlib.util import find_spec
 
-    return find_spec("telha_queue._internal._rocks") is not None
+    return find_spec(name) is not None
 
 
 def require_rocksdb(directory: object) -> None:

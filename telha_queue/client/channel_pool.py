@@ -94,5 +94,7 @@ class ChannelPool(PoolBase):
                     channel.max_request_bytes = greeting.max_message_bytes
                     return channel
                 channel.close()
+                if channel.greeting.instance != greeting.shared_instance:  # gRPC reconnects without a new handshake
+                    self._transport.refresh_handshake()
         self._refusal = greeting.shared_instance, time.monotonic() + _REFUSAL_SECS
         return None
