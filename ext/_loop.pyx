@@ -523,7 +523,7 @@ cdef class Loop:
                     with nogil:
                         epoll_pause(self._epoll, timeout_ns)
                 else:
-                    self.poller.poll(timeout_ns // 1_000_000)
+                    self.poller.poll(1)  # its shortest wait
 
     cdef _encode(self, Connection connection, tuple outcome):
         """Prepare a reply for sending. With None, the buffer already holds its frame."""

@@ -176,6 +176,10 @@ cdef class Store:
         """Return the directory's current path, which changes if it is moved while open."""
         return resolve_fd_paths(self._c.owner.directory())
 
+    def directory_fd(self):
+        """Return the directory's descriptor, for `dir_fd`, or -1 once the store is closed."""
+        return self._c.owner.directory_fd()
+
     @property
     def recovered(self):
         """A `Recovered` that describes the data lost in recovery when the store was opened, or None."""

@@ -21,7 +21,7 @@
 #include "storage/environment.hpp"
 #include "storage/file_system.hpp"
 #include "storage/open_check.hpp"
-#include "storage/pinned_path.hpp"
+#include "storage/pinned_file_system.hpp"
 #include "storage/settings.hpp"
 #include "storage/synced_files.hpp"
 #include "storage/thread_check.hpp"
@@ -102,7 +102,7 @@ class Database {
     rocksdb::DBOptions options = database_options(settings, false);
     options.env = env.get();
     std::string format;
-    rocksdb::Status status = version_check::sst_files(pinned::resolve(settings.path));
+    rocksdb::Status status = version_check::sst_files(settings.path);
     if (status.ok()) status = version_check::column_families(options, settings.path);
     if (status.ok()) status = read_format_row(options, settings, &format);
     if (status.ok()) status = version_check::format_version(format);
@@ -123,7 +123,7 @@ class Database {
     if (check.is_stale) synced_files_.clear();
     if (const int error = check.truncate_torn_manifest(); error != 0) return SyncedFiles::status_of(error);
     bool is_new = false;
-    status = inspect_directory(pinned::resolve(settings.path), &is_new);
+    status = inspect_directory(settings.path, &is_new);
     if (status.ok()) status = open_rocksdb(settings, is_new, false);
     if (!status.ok()) return status;
     const uint64_t sequence = db_->GetLatestSequenceNumber();
@@ -260,7 +260,7 @@ class Database {
     std::vector<rocksdb::ColumnFamilyHandle*> handles;
     rocksdb::DBOptions options = database_options(settings, is_new);
     options.env = env_.get();
-    options.max_file_opening_threads = file_opening_threads(pinned::resolve(settings.path));
+    options.max_file_opening_threads = file_opening_threads(settings.path);
     background_errors_ = std::make_shared<BackgroundErrors>();
     options.listeners = {background_errors_};
     gap_filter_.begin();
@@ -288,7 +288,7 @@ class Database {
   // reported as corruption, because RocksDB would treat the directory as new and delete them.
   static rocksdb::Status inspect_directory(const std::string& path, bool* is_new) noexcept {
     std::vector<std::string> names;
-    rocksdb::Status status = rocksdb::Env::Default()->GetChildren(path, &names);
+    rocksdb::Status status = PinnedFileSystem().GetChildren(path, {}, &names, nullptr);
     if (!status.ok()) return status;
     restrict_permissions(path, names);
     *is_new = std::find(names.begin(), names.end(), "CURRENT") == names.end();
@@ -304,7 +304,7 @@ class Database {
   static int file_opening_threads(const std::string& path) noexcept {
     constexpr size_t kFilesPerThread = 16, kMaxThreads = 16;
     std::vector<std::string> names;
-    (void)rocksdb::Env::Default()->GetChildren(path, &names);  // opening reports an unreadable directory
+    (void)PinnedFileSystem().GetChildren(path, {}, &names, nullptr);  // opening reports an unreadable directory
     return static_cast<int>(std::clamp<size_t>(names.size() / kFilesPerThread, 1, kMaxThreads));
   }
 

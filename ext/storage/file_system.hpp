@@ -70,7 +70,7 @@ inline void keep_queue_user(int file, const std::string& path) noexcept {
   if (::geteuid() != 0) return;
   const std::string lock = path.substr(0, path.rfind('/') + 1) + OwnerLock::kName;
   struct stat queue{};
-  if (::lstat(pinned::resolve(lock).c_str(), &queue) != 0 || queue.st_uid == 0) return;
+  if (pinned::stat(lock, &queue, AT_SYMLINK_NOFOLLOW) != 0 || queue.st_uid == 0) return;
   [[maybe_unused]] const int result = ::fchown(file, queue.st_uid, queue.st_gid);
 }
 
@@ -85,7 +85,7 @@ inline void create_private_file(const std::string& path) noexcept {
     keep_queue_user(file, path);
     ::close(file);
   } else {
-    (void)::chmod(pinned::resolve(path).c_str(), 0600);
+    (void)pinned::chmod(path, 0600);
   }
 }
 
@@ -95,8 +95,8 @@ inline void restrict_permissions(const std::string& directory, const std::vector
     const std::string path = directory + '/' + name;
     struct stat status{};
     const bool is_exposed =
-        ::lstat(path.c_str(), &status) == 0 && S_ISREG(status.st_mode) && (status.st_mode & 077) != 0;
-    if (is_exposed) (void)::chmod(path.c_str(), 0600);
+        pinned::stat(path, &status, AT_SYMLINK_NOFOLLOW) == 0 && S_ISREG(status.st_mode) && (status.st_mode & 077) != 0;
+    if (is_exposed) (void)pinned::chmod(path, 0600);
   }
 }
 

@@ -6,7 +6,6 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <cstdio>
 #include <cstring>
 #include <string>
 #include <string_view>
@@ -79,21 +78,23 @@ struct OpenCheck {
  private:
   void check_current(const std::string& directory, const SyncMark& mark) noexcept {
     char text[64] = {};
-    std::FILE* file = std::fopen(pinned::resolve(directory + "/CURRENT").c_str(), "re");
-    if (file == nullptr) {
+    const int fd = pinned::open(directory + "/CURRENT", O_RDONLY);
+    if (fd < 0) {
       if (errno == ENOENT && mark.sequence > 0) damage.emplace_back("the file CURRENT is missing");
       return;
     }
-    const size_t size = std::fread(text, 1, sizeof text, file);
-    std::fclose(file);
-    const std::string_view line(text, size);
+    const ssize_t size = ::read(fd, text, sizeof text);
+    if (size < 0) error = errno;
+    ::close(fd);
+    if (size < 0) return;
+    const std::string_view line(text, static_cast<size_t>(size));
     const auto name = FileName::parse(line.substr(0, line.find('\n')));
     if (!name || name->is_wal || !line.ends_with('\n')) {
       damage.emplace_back("the file CURRENT is damaged");
       return;
     }
     const std::string manifest_path = directory + '/' + FileName::of(FileKind::kManifest, name->number);
-    if (::access(pinned::resolve(manifest_path).c_str(), F_OK) != 0) {
+    if (struct stat status{}; pinned::stat(manifest_path, &status) != 0) {
       damage.push_back("the file CURRENT names MANIFEST number " + std::to_string(name->number) + ", which is missing");
       return;
     }

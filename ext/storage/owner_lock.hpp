@@ -56,6 +56,7 @@ class OwnerLock {
 
   // Pinned path of the locked directory. All files of the store must be accessed through it.
   const std::string& directory() const noexcept { return directory_.path(); }
+  int directory_fd() const noexcept { return directory_.fd(); }
   int owner_pid() const noexcept { return owner_pid_; }
 
  private:

@@ -1,9 +1,10 @@
 // Lets RocksDB use the emulated paths of storage/pinned_path.hpp. Other paths go to its default file system.
 //
-// Every change is made relative to the directory's descriptor, so none can reach a directory that has taken its place.
+// Every call is relative to the directory's descriptor, so none can reach a directory that has taken its place.
 // Syncs use platform::fsync, however RocksDB was compiled.
 #pragma once
 
+#include <dirent.h>
 #include <fcntl.h>
 #include <rocksdb/file_system.h>
 #include <unistd.h>
@@ -73,31 +74,55 @@ class PinnedFileSystem final : public rocksdb::FileSystemWrapper {
     return IOStatus::OK();
   }
 
-  // The calls below change nothing in the directory.
-
   IOStatus NewSequentialFile(Path path, FileOptions options, std::unique_ptr<rocksdb::FSSequentialFile>* out,
                              Debug debug) override {
-    return target()->NewSequentialFile(pinned::resolve(path), options, out, debug);
+    if (!pinned::is_emulated(path)) return target()->NewSequentialFile(path, options, out, debug);
+    return PlainReader::open(path, out);
   }
   IOStatus NewRandomAccessFile(Path path, FileOptions options, std::unique_ptr<rocksdb::FSRandomAccessFile>* out,
                                Debug debug) override {
-    return target()->NewRandomAccessFile(pinned::resolve(path), options, out, debug);
+    if (!pinned::is_emulated(path)) return target()->NewRandomAccessFile(path, options, out, debug);
+    return PlainReader::open(path, out);
   }
   IOStatus LinkFile(Path from, Path to, Options options, Debug debug) override {
-    return target()->LinkFile(pinned::resolve(from), to, options, debug);
+    if (!pinned::is_emulated(from)) return target()->LinkFile(from, to, options, debug);
+    const pinned::Location source(from), link(to);
+    if (::linkat(source.directory, source.name, link.directory, link.name, 0) == 0) return IOStatus::OK();
+    return errno == EXDEV || errno == ENOTSUP ? IOStatus::NotSupported(to)
+                                              : io_status(errno, to);  // RocksDB then copies
+  }
+  IOStatus GetFileSize(Path path, Options options, uint64_t* out, Debug debug) override {
+    if (!pinned::is_emulated(path)) return target()->GetFileSize(path, options, out, debug);
+    struct stat file{};
+    const int error = pinned::stat(path, &file) == 0 ? 0 : errno;
+    *out = static_cast<uint64_t>(file.st_size);
+    return io_status(error, path);
   }
   IOStatus FileExists(Path path, Options options, Debug debug) override {
-    return target()->FileExists(pinned::resolve(path), options, debug);
+    if (!pinned::is_emulated(path)) return target()->FileExists(path, options, debug);
+    uint64_t bytes = 0;
+    const IOStatus status = GetFileSize(path, options, &bytes, debug);
+    return status.IsPathNotFound() ? IOStatus::NotFound() : status;
   }
   IOStatus GetChildren(Path path, Options options, std::vector<std::string>* out, Debug debug) override {
-    return target()->GetChildren(pinned::resolve(path), options, out, debug);
+    if (!pinned::is_emulated(path)) return target()->GetChildren(path, options, out, debug);
+    out->clear();
+    const int fd = pinned::open(path, O_RDONLY | O_DIRECTORY);
+    if (fd < 0) return errno == ENOENT ? IOStatus::NotFound(path) : io_status(errno, path);
+    DIR* const listing = ::fdopendir(fd);
+    while (listing != nullptr) {
+      errno = 0;
+      const dirent* const entry = ::readdir(listing);
+      if (entry == nullptr) break;
+      if (const std::string name = entry->d_name; name != "." && name != "..") out->push_back(name);
+    }
+    const int error = errno;
+    listing != nullptr ? ::closedir(listing) : ::close(fd);
+    return io_status(error, path);
   }
   IOStatus GetChildrenFileAttributes(Path path, Options options, std::vector<rocksdb::FileAttributes>* out,
                                      Debug debug) override {
-    return target()->GetChildrenFileAttributes(pinned::resolve(path), options, out, debug);
-  }
-  IOStatus GetFileSize(Path path, Options options, uint64_t* out, Debug debug) override {
-    return target()->GetFileSize(pinned::resolve(path), options, out, debug);
+    return FileSystem::GetChildrenFileAttributes(path, options, out, debug);  // calls the methods above
   }
   IOStatus GetFreeSpace(Path path, Options options, uint64_t* out, Debug debug) override {
     return target()->GetFreeSpace(pinned::resolve(path), options, out, debug);

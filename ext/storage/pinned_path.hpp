@@ -6,6 +6,7 @@
 #pragma once
 
 #include <fcntl.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <cerrno>
@@ -44,6 +45,14 @@ inline int open(const std::string& path, int flags) noexcept {
   const Location file(path);
   return ::openat(file.directory, file.name, flags | O_CLOEXEC, 0600);
 }
+inline int stat(const std::string& path, struct stat* out, int flags = 0) noexcept {
+  const Location file(path);
+  return ::fstatat(file.directory, file.name, out, flags);
+}
+inline int chmod(const std::string& path, mode_t mode) noexcept {
+  const Location file(path);
+  return ::fchmodat(file.directory, file.name, mode, 0);
+}
 inline int unlink(const std::string& path) noexcept {
   const Location file(path);
   return ::unlinkat(file.directory, file.name, 0);
@@ -57,7 +66,7 @@ inline int rename(const std::string& from, const std::string& to) noexcept {
 inline auto& original_paths = *new std::map<int, std::string>();
 inline auto& original_paths_mutex = *new std::mutex();
 
-// Replaces an emulated path with an ordinary one, which may become stale and so must not be used to change data. If the
+// Replaces an emulated path with an ordinary one, which may become stale and so must not be used to reach data. If the
 // directory cannot be found, its name ends in " (deleted)", as in /proc.
 inline std::string resolve(const std::string& path) noexcept {
   if (!is_emulated(path)) return path;
@@ -101,6 +110,7 @@ class Directory {
 
   // Leads to the directory while it is open. After close(), use it only in messages.
   const std::string& path() const noexcept { return path_; }
+  int fd() const noexcept { return fd_; }
 
  private:
   int fd_ = -1;

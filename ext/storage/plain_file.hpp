@@ -1,4 +1,4 @@
-// A file for RocksDB that appends with plain writes.
+// Files for RocksDB that use plain reads and writes, and accept pinned paths.
 #pragma once
 
 #include <fcntl.h>
@@ -19,6 +19,7 @@ namespace telha {
 // Converts 0 or an errno.
 inline rocksdb::IOStatus io_status(int error, const std::string& path) noexcept {
   if (error == 0) return rocksdb::IOStatus::OK();
+  if (error == ENOENT) return rocksdb::IOStatus::PathNotFound(path);
   rocksdb::IOStatus status = rocksdb::status_to_io_status(SyncedFiles::status_of(error, path));
   status.SetRetryable(status.IsNoSpace());  // as RocksDB does
   return status;
@@ -84,6 +85,54 @@ class PlainFile : public rocksdb::FSWritableFile {
   int fd_;
   std::string path_;
   uint64_t size_ = 0;  // end of the data
+};
+
+class PlainReader final : public rocksdb::FSSequentialFile, public rocksdb::FSRandomAccessFile {
+ public:
+  using IOStatus = rocksdb::IOStatus;
+  using Options = rocksdb::IOOptions;
+  using Debug = rocksdb::IODebugContext;
+
+  template <typename File>
+  static IOStatus open(const std::string& path, std::unique_ptr<File>* out) noexcept {
+    const int fd = pinned::open(path, O_RDONLY);
+    if (fd < 0) return io_status(errno, path);
+    *out = std::make_unique<PlainReader>(fd, path);
+    return IOStatus::OK();
+  }
+
+  PlainReader(int fd, std::string path) noexcept : fd_(fd), path_(std::move(path)) {}
+  PlainReader(const PlainReader&) = delete;
+  PlainReader& operator=(const PlainReader&) = delete;
+  ~PlainReader() override { ::close(fd_); }
+
+  IOStatus Read(uint64_t offset, size_t bytes, const Options&, rocksdb::Slice* out, char* scratch,
+                Debug*) const override {
+    *out = {scratch, 0};
+    size_t done = 0;
+    while (done < bytes) {
+      const ssize_t count = ::pread(fd_, scratch + done, bytes - done, static_cast<off_t>(offset + done));
+      if (count == 0) break;
+      if (count < 0 && errno != EINTR) return io_status(errno, path_);
+      if (count > 0) done += static_cast<size_t>(count);
+    }
+    *out = {scratch, done};
+    return IOStatus::OK();
+  }
+  IOStatus Read(size_t bytes, const Options& options, rocksdb::Slice* out, char* scratch, Debug* debug) override {
+    const IOStatus status = Read(offset_, bytes, options, out, scratch, debug);
+    offset_ += out->size();
+    return status;
+  }
+  IOStatus Skip(uint64_t bytes) override {
+    offset_ += bytes;
+    return IOStatus::OK();
+  }
+
+ private:
+  const int fd_;
+  const std::string path_;
+  uint64_t offset_ = 0;
 };
 
 }  // namespace telha

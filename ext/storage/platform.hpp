@@ -49,10 +49,15 @@ inline constexpr bool kHasOnExit = false;
 inline void on_exit(void (*)(int, void*)) noexcept {}
 #endif
 
-// path_of() returns the present path of an open file. The caller must verify it, because the file may be deleted.
 #ifdef __APPLE__
-inline int fsync(int fd) noexcept { return ::fcntl(fd, F_FULLFSYNC); }  // ::fsync leaves data in the drive's cache
+// ::fsync leaves the data in the drive's cache, so it serves only file systems that lack F_FULLFSYNC.
+inline int fsync(int fd) noexcept {
+  if (::fcntl(fd, F_FULLFSYNC) == 0) return 0;
+  return errno == ENOTSUP || errno == ENOTTY || errno == EINVAL ? ::fsync(fd) : -1;
+}
 inline int fdatasync(int fd) noexcept { return fsync(fd); }
+
+// Returns the present path of an open file. The caller must verify it, because the file may be deleted.
 inline std::string path_of(int fd) noexcept {
   char path[PATH_MAX];
   return ::fcntl(fd, F_GETPATH, path) == 0 ? path : "";

@@ -107,6 +107,7 @@ cdef extern from "storage/owner_lock.hpp" namespace "telha" nogil:
     cdef cppclass OwnerLock:
         int acquire(const char* directory) noexcept
         const string& directory() noexcept
+        int directory_fd() noexcept
         int owner_pid() noexcept
 
 cdef extern from "storage/pinned_path.hpp" nogil:

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "storage/column_families.hpp"
+#include "storage/pinned_file_system.hpp"
 #include "storage/sst_check.hpp"
 
 namespace telha {
@@ -48,7 +49,7 @@ inline bool is_readable_sst_format(uint32_t version) noexcept {
 }
 
 inline rocksdb::Status sst_files(const std::string& directory) noexcept {
-  const auto files = rocksdb::FileSystem::Default();
+  const auto files = std::make_unique<PinnedFileSystem>();
   std::vector<std::string> names;
   rocksdb::Status status = files->GetChildren(directory, {}, &names, nullptr);
   uint32_t readable = kSstFormatVersion;

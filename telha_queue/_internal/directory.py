@@ -36,8 +36,24 @@ class DirectoryHandle:
         """Return the directory's descriptor."""
         return number if (number := self._descriptor.fileno()) >= 0 else self._reopen()
 
+    def open(self, name: str, flags: int) -> int:
+        """Open a file in the directory. A new one is private."""
+        return os.open(name, flags, 0o600, dir_fd=self.fileno())
+
+    def stat(self, name: str, *, follow_symlinks: bool = True) -> os.stat_result:
+        return os.stat(name, dir_fd=self.fileno(), follow_symlinks=follow_symlinks)
+
+    def has(self, name: str) -> bool:
+        """Like `os.path.lexists`."""
+        with suppress(OSError):
+            return bool(self.stat(name, follow_symlinks=False))
+        return False
+
+    def rename(self, name: str, new_name: str) -> None:
+        os.rename(name, new_name, src_dir_fd=self.fileno(), dst_dir_fd=self.fileno())
+
     def join(self, name: str) -> str:
-        """Return a path to a file in the directory, for immediate use in this process."""
+        """Return a path in this process, for a call without `dir_fd`. Without /proc, a rename makes it stale."""
         return os.path.join(descriptor_path(self.fileno()) or self._find() or _NOWHERE, name)
 
     def current_path(self) -> str:
@@ -45,10 +61,11 @@ class DirectoryHandle:
         return os.path.realpath(descriptor_path(self.fileno()) or self._find() or f"{self._real_path} (deleted)")
 
     def _find(self) -> str | None:
-        paths = [self._real_path]
-        with suppress(OSError):  # Linux without /proc
-            paths.insert(0, path_of(self.fileno()))
-        for path in paths:
+        for _ in range(3):  # it may be renamed between the two calls
+            try:
+                path = path_of(self.fileno())
+            except OSError:  # Linux without /proc
+                path = self._real_path
             with suppress(FileNotFoundError, NotADirectoryError):
                 if os.path.samestat(os.stat(path), self._status):
                     return path

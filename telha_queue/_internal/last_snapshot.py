@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import logging
 import math
+import os
 import time
 from pathlib import Path
 
@@ -11,10 +12,11 @@ FILE_NAME = "telha.last-snapshot"
 _log = logging.getLogger("telha_queue")
 
 
-def record_snapshot(directory: str) -> None:
+def record_snapshot(directory_fd: int) -> None:
     """Record that a snapshot of the queue has just been finished. A failure is only logged: the snapshot is valid."""
     try:
-        Path(directory, FILE_NAME).touch(0o600)
+        os.close(os.open(FILE_NAME, os.O_WRONLY | os.O_CREAT, 0o600, dir_fd=directory_fd))
+        os.utime(FILE_NAME, dir_fd=directory_fd)
     except OSError as error:
         _log.warning("the snapshot is complete, but monitors will not show it: %s", error)
 

@@ -17,7 +17,7 @@ from urllib.parse import quote
 
 from telha_queue._internal.descriptors import Descriptor, unix_socket
 from telha_queue._internal.directory import DirectoryHandle
-from telha_queue._internal.platform import MAX_SOCKET_PATH_BYTES, O_PATH, descriptor_path
+from telha_queue._internal.platform import IS_LINUX, MAX_SOCKET_PATH_BYTES, O_PATH, descriptor_path
 
 BACKLOG = 128
 _MODE = 0o600
@@ -53,7 +53,10 @@ def connect(path: str, timeout_secs: float | None) -> socket.socket:
 
 
 def is_dead_socket(path: str) -> bool:
-    """Return True if `path` is a socket with no listener, as left by a killed process, and so is safe to remove."""
+    """Return True if `path` is a socket with no listener, as left by a killed process, and so is safe to remove.
+
+    macOS gives the same answer for a listener whose backlog is full.
+    """
     try:
         if stat.S_ISSOCK(os.lstat(path).st_mode):
             connect(path, 0).close()  # non-blocking, because a stopped listener's backlog may be full
@@ -140,7 +143,7 @@ class SocketFile:
     def remove(self) -> None:
         """Remove the file if it exists."""
         with suppress(FileNotFoundError):
-            os.unlink(self._path)
+            os.unlink(self._name, dir_fd=self._directory.fileno())
 
     def listen(self) -> socket.socket:
         """Bind a listening socket to the file, replacing only a dead socket. Raises OSError."""
@@ -148,8 +151,10 @@ class SocketFile:
         short = ShortPath(self._address)
         sock = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
         try:
+            if IS_LINUX:  # it creates the file with the socket's mode, so other users cannot even begin to connect
+                os.fchmod(sock.fileno(), _MODE)
             sock.bind(short.resolve())
-            os.chmod(self._path, _MODE)  # nobody can connect before the next call
+            os.chmod(self._path, _MODE)
             sock.listen(BACKLOG)
         except BaseException:
             sock.close()
@@ -176,7 +181,7 @@ class SocketFile:
         _require_addressable(self._address)
         if is_dead_socket(self._address):
             self.remove()
-        if os.path.lexists(self._path):
+        if self._directory.has(self._name):
             raise OSError(errno.EADDRINUSE, os.strerror(errno.EADDRINUSE))
 
 

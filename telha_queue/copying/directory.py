@@ -28,6 +28,7 @@ from telha_queue.engines.rocks.paths import (
     validate_path,
 )
 from telha_queue.engines.rocks.pause_rows import PAUSE_PREFIX, TIMED_PREFIX
+from telha_queue.engines.rocks.snapshots import read_token_file
 from telha_queue.errors import CorruptionError, InvalidPath, TooBusy, path_error
 from telha_queue.job import JobState
 from telha_queue.reports import FsckReport
@@ -76,8 +77,8 @@ class _Reader:
     def read(self, section: Section) -> Rows:
         if section is Section.TOKENS:
             with path_errors(str(self._tokens)):
-                if os.path.lexists(self._tokens):
-                    yield b"", self._tokens.read_bytes()
+                if (document := read_token_file(self._engine)) is not None:
+                    yield b"", document
             return
         if section is Section.LIMITS:
             yield from ((spec.name.encode(), limit_rows.pack_limit(spec)) for spec in self._engine.limits())

@@ -331,26 +331,22 @@ class _TokenFile:
         self._directory = DirectoryHandle(directory)
 
     @property
-    def _path(self) -> str:
-        return self._directory.join(FILE_NAME)
-
-    @property
     def location(self) -> str:
         return os.path.join(self._directory.path, FILE_NAME)
 
     def exists(self) -> bool:
-        return os.path.lexists(self._path)
+        return self._directory.has(FILE_NAME)
 
     def version(self) -> object:
         try:
-            status = os.stat(self._path)
+            status = self._directory.stat(FILE_NAME)
         except FileNotFoundError:
             return None
         return status.st_ino, status.st_mtime_ns, status.st_size
 
     def read(self) -> bytes | None:
         try:
-            with open(self._path, "rb") as file:
+            with open(FILE_NAME, "rb", opener=self._directory.open) as file:
                 return file.read()
         except FileNotFoundError:
             return None
@@ -360,9 +356,9 @@ class _TokenFile:
     def update(self, edit: Callable[[bytes | None], bytes | None]) -> None:
         import fcntl  # Windows lacks it
 
-        if not os.path.lexists(self._directory.join("CURRENT")):
+        if not self._directory.has("CURRENT"):
             raise InvalidPath(f"{self._directory.path}: there is no queue here")
-        directory = os.open(self._directory.join(""), os.O_RDONLY | os.O_DIRECTORY | os.O_CLOEXEC)
+        directory = self._directory.open(".", os.O_RDONLY | os.O_DIRECTORY | os.O_CLOEXEC)
         try:
             fcntl.flock(directory, fcntl.LOCK_EX)
             if (document := edit(self.read())) is not None:
@@ -378,11 +374,13 @@ class _TokenFile:
 
     def _replace(self, document: bytes) -> None:
         """Replace the file atomically, by writing a temporary file and renaming it."""
-        temp_path = f"{self._path}.new"
+        temp_name = f"{FILE_NAME}.new"
         reserve_standard_descriptors()
-        descriptor = os.open(temp_path, os.O_WRONLY | os.O_CREAT | os.O_TRUNC | os.O_CLOEXEC | os.O_NOFOLLOW, 0o600)
+        descriptor = self._directory.open(
+            temp_name, os.O_WRONLY | os.O_CREAT | os.O_TRUNC | os.O_CLOEXEC | os.O_NOFOLLOW
+        )
         with open(descriptor, "wb") as file:
             file.write(document)
             file.flush()
             fsync(file.fileno())
-        os.rename(temp_path, self._path)
+        self._directory.rename(temp_name, FILE_NAME)

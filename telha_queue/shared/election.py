@@ -34,7 +34,6 @@ from telha_queue.shared.settings import Settings
 FILE_NAME = "telha.shared"
 LOG_NAME = "telha.messages"  # not *.log, the suffix of WAL files
 TIMEOUT_SECS = 60.0
-FILE_MODE = 0o600
 _MIN_POLL_SECS = 0.002
 _MAX_POLL_SECS = 0.1
 _WARNING_SECS = 10.0
@@ -101,12 +100,12 @@ class ElectionFile:
         flags = os.O_RDWR | os.O_NOFOLLOW
         if create:
             with suppress(FileExistsError):
-                file = cls(os.open(directory.join(FILE_NAME), flags | os.O_CREAT | os.O_EXCL, FILE_MODE))
+                file = cls(directory.open(FILE_NAME, flags | os.O_CREAT | os.O_EXCL))
                 if queue.st_uid != os.geteuid():
                     with suppress(OSError):  # only root can
                         os.fchown(file.fileno(), queue.st_uid, queue.st_gid)
                 return file
-        return cls(os.open(directory.join(FILE_NAME), flags))
+        return cls(directory.open(FILE_NAME, flags))
 
     def fileno(self) -> int:
         """Return the descriptor, or -1 once it is closed."""
@@ -293,8 +292,8 @@ def open_directory(path: str | os.PathLike[str], create: bool) -> DirectoryHandl
     with path_errors(name):
         directory = DirectoryHandle(name)
         with suppress(FileExistsError):  # a directory with other files but not this one would be rejected
-            os.close(os.open(directory.join(LOCK_NAME), os.O_WRONLY | os.O_CREAT | os.O_EXCL, FILE_MODE))
-        if not os.path.lexists(directory.join(FILE_NAME)):
+            os.close(directory.open(LOCK_NAME, os.O_WRONLY | os.O_CREAT | os.O_EXCL))
+        if not directory.has(FILE_NAME):
             sync(directory.join(""))
     return directory
 
@@ -307,7 +306,7 @@ def require_files(directory: DirectoryHandle) -> None:
 
 def _stat_queue_file(directory: DirectoryHandle, name: str) -> os.stat_result:
     try:
-        return os.stat(directory.join(name))
+        return directory.stat(name)
     except FileNotFoundError:
         raise InvalidPath(f"{directory.path}: the queue was deleted while it was open; open it again") from None
 

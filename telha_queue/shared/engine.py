@@ -148,7 +148,7 @@ class SharedEngine(BridgedCalls):
             self._pool.call("wake")
 
     def snapshot(self, directory: str | os.PathLike[str]) -> SnapshotReport:
-        return snapshot_through_owner(self._pool.call, self.launcher.directory.current_path(), directory)
+        return snapshot_through_owner(self._pool.call, self.launcher.directory, directory)
 
     def renewer(self) -> Renewer:
         """The renewer reconnects, and replaces a dead owner, without the GIL. See ext/keeper/socket_renewer.hpp."""

@@ -420,7 +420,7 @@ def _read_to_end(sock: socket.socket, poller: Poller) -> bytes:
 
 def _log_size(directory: DirectoryHandle) -> int:
     with suppress(OSError):
-        return os.lstat(directory.join(election.LOG_NAME)).st_size
+        return directory.stat(election.LOG_NAME, follow_symlinks=False).st_size
     return 0
 
 
@@ -429,7 +429,7 @@ def _read_log(directory: DirectoryHandle, offset: int) -> bytes:
     size = _log_size(directory)
     start = max(offset if offset <= size else 0, size - _MAX_OUTPUT_BYTES)  # it may have been rotated
     flags = os.O_RDONLY | os.O_NOFOLLOW | os.O_NONBLOCK
-    with suppress(OSError), open(os.open(directory.join(election.LOG_NAME), flags), "rb") as log:
+    with suppress(OSError), open(directory.open(election.LOG_NAME, flags), "rb") as log:
         return os.pread(log.fileno(), _MAX_OUTPUT_BYTES, start)
     return b""
 

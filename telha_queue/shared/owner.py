@@ -241,7 +241,7 @@ class BackgroundOwner:
             election.require_files(self._directory)
         except InvalidPath:
             return True
-        return not (self._file.is_current() and os.path.lexists(self._directory.join(SOCKET_NAME)))
+        return not (self._file.is_current() and self._directory.has(SOCKET_NAME))
 
     def _update_reaper(self) -> None:
         """Reap only for active clients. A passive one may have started this owner with other retry limits."""
@@ -303,7 +303,7 @@ def _reset_process() -> None:
 
 def _start_logging(directory: DirectoryHandle) -> None:
     """Send everything that the process prints, including crash reports, to the log."""
-    _redirect(os.devnull, os.O_RDWR, (0, 1, 2))
+    _redirect(directory, os.devnull, os.O_RDWR, (0, 1, 2))
     _open_log(directory)
     _rotate_log(directory)
     logging.basicConfig(level=logging.INFO, format="%(asctime)s [%(process)d] %(levelname)s %(message)s")
@@ -318,19 +318,19 @@ def _exit_after_thread_failure(failure: threading.ExceptHookArgs) -> None:
 
 
 def _open_log(directory: DirectoryHandle) -> None:
-    _redirect(directory.join(LOG_NAME), os.O_WRONLY | os.O_APPEND | os.O_CREAT | os.O_NOFOLLOW, (1, 2))
+    _redirect(directory, LOG_NAME, os.O_WRONLY | os.O_APPEND | os.O_CREAT | os.O_NOFOLLOW, (1, 2))
 
 
 def _rotate_log(directory: DirectoryHandle) -> None:
     if os.fstat(sys.stderr.fileno()).st_size > MAX_LOG_BYTES:
         with suppress(OSError):
-            os.replace(directory.join(LOG_NAME), directory.join(f"{LOG_NAME}.1"))
+            directory.rename(LOG_NAME, f"{LOG_NAME}.1")
         _open_log(directory)
 
 
-def _redirect(path: str, flags: int, streams: tuple[int, ...]) -> None:
+def _redirect(directory: DirectoryHandle, path: str, flags: int, streams: tuple[int, ...]) -> None:
     with suppress(OSError):  # the queue works without a log
-        descriptor = os.open(path, flags, election.FILE_MODE)
+        descriptor = directory.open(path, flags)
         for stream in streams:
             os.dup2(descriptor, stream)
         os.close(descriptor)

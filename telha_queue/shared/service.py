@@ -164,7 +164,7 @@ class Service:
 
     def _restore_socket(self) -> None:
         """Listen again if the socket file was deleted. A background owner exits instead, and is replaced."""
-        if self._role == "server" and not os.path.lexists(self._directory.join(SOCKET_NAME)):
+        if self._role == "server" and not self._directory.has(SOCKET_NAME):
             with suppress(OSError, InvalidPath):  # tried again at the next tick
                 require_files(self._directory)  # a new file would make the removal of the directory fail
                 previous, self._listener = self._listener, self._listen()

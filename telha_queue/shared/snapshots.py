@@ -12,6 +12,7 @@ import shutil
 from collections.abc import Callable
 from contextlib import suppress
 
+from telha_queue._internal.directory import DirectoryHandle
 from telha_queue._internal.last_snapshot import record_snapshot
 from telha_queue.engines.rocks.paths import validate_path
 from telha_queue.engines.rocks.snapshots import check_destination, snapshot_report, staging_path
@@ -20,10 +21,10 @@ from telha_queue.reports import SnapshotReport
 
 
 def snapshot_through_owner(
-    call: Callable[[str, tuple[str]], object], source: str, directory: str | os.PathLike[str]
+    call: Callable[[str, tuple[str]], object], source: DirectoryHandle, directory: str | os.PathLike[str]
 ) -> SnapshotReport:
     """Snapshot the queue in `source`. `call` runs a method in its owner."""
-    destination = check_destination(validate_path(directory), source)
+    destination = check_destination(validate_path(directory), source.current_path())
     with staging_path(destination) as staged:
         owners_path = os.fsencode(os.path.realpath(staged)).decode(errors="surrogateescape")  # the owner uses UTF-8
         try:
@@ -33,7 +34,7 @@ def snapshot_through_owner(
                 raise _explain(error, owners_path, destination) from None
         finally:
             _remove_unfinished(staged)
-    record_snapshot(source)
+    record_snapshot(source.fileno())
     return snapshot_report(destination)
 
 

@@ -6,12 +6,15 @@ import os
 import shutil
 import subprocess
 import sys
+import threading
 from pathlib import Path
 
 import pytest
 
 from telha_queue import Queue, QueueConfig, Scope, restore
 from telha_queue.errors import InvalidPath, StorageError, StoreLocked
+from telha_queue.server.tokens import Permission, Tokens
+from tests.selection import scaled
 
 ACME = Scope.named("acme")
 SMALL_MEMTABLE_CONFIG = QueueConfig(durability="os", memtable_bytes=65536)
@@ -202,6 +205,34 @@ def test_renamed_queue_stays_locked_and_rejects_nested_snapshot(tmp_path):
         with pytest.raises(InvalidPath, match="moved"):
             queue.snapshot(tmp_path / "moved" / "snapshot")
         assert Queue.open(tmp_path / "jobs", SMALL_MEMTABLE_CONFIG).close() is None
+
+
+def test_queue_that_keeps_changing_places_with_another_reads_only_its_own_files(root, run_concurrently):
+    ours, other, aside = root / "one" / "jobs", root / "two" / "jobs", root / "one" / "aside"
+    done, rounds = threading.Event(), scaled(20)
+
+    def swap():
+        while not done.wait(0.0002):
+            for source, target in [(ours, aside), (other, ours), (ours, other), (aside, ours)]:
+                source.rename(target)
+
+    def work():
+        try:
+            for n in range(rounds):
+                queue.enqueue(ACME, "ours")
+                queue.reopen()
+                queue.snapshot(root / f"snapshot{n}")
+                assert not (root / f"snapshot{n}" / "telha.no-tokens").exists()
+                assert all(tokens.is_enabled for _ in range(200))
+        finally:
+            done.set()
+
+    with Queue.open(ours, SMALL_MEMTABLE_CONFIG) as queue:
+        tokens = Tokens(ours)
+        tokens.create("worker", None, list(Permission))
+        run_concurrently(swap, work)
+    assert (stored_kinds(ours), stored_kinds(other)) == (["ours"] * rounds, OTHER_KINDS)
+    assert [(path / "telha.last-snapshot").exists() for path in (ours, other)] == [True, False]
 
 
 def test_errors_report_real_directory_path(tmp_path):

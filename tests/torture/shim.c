@@ -352,6 +352,11 @@ int renameat(int from_dir, const char *from, int to_dir, const char *to) {
   char from_buffer[PATH_MAX], to_buffer[PATH_MAX];
   return rename(resolve_at(from_dir, from, from_buffer), resolve_at(to_dir, to, to_buffer));
 }
+int linkat(int from_dir, const char *from, int to_dir, const char *to, int flags) {
+  char from_buffer[PATH_MAX], to_buffer[PATH_MAX];
+  (void)flags;
+  return link(resolve_at(from_dir, from, from_buffer), resolve_at(to_dir, to, to_buffer));
+}
 int unlinkat(int dir, const char *path, int flags) {
   char buffer[PATH_MAX];
   return (flags & AT_REMOVEDIR ? rmdir : unlink)(resolve_at(dir, path, buffer));

@@ -12,6 +12,7 @@ import re
 import shutil
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
+from functools import partial
 from pathlib import Path
 
 from telha_queue._internal._rocks import Store, crc32c, mark_copy
@@ -40,7 +41,15 @@ _LABEL_BYTES = 100
 """Longer than any valid label."""
 _NOT_RESTORED = (SNAPSHOT_NAME, NO_TOKENS_NAME, LOCK_NAME, "LOCK")
 _FILE_MODE = 0o600
-_LINK_UNSUPPORTED_ERRNOS = (errno.EXDEV, errno.EPERM, errno.EMLINK, errno.EOPNOTSUPP, errno.ENOSYS, errno.EACCES)
+_LINK_UNSUPPORTED_ERRNOS = (
+    errno.EXDEV,
+    errno.EPERM,
+    errno.EMLINK,
+    errno.EOPNOTSUPP,
+    errno.ENOTSUP,
+    errno.ENOSYS,
+    errno.EACCES,
+)
 
 
 def take_snapshot(store: Store, directory: str, *, is_final: bool = True) -> SnapshotReport:
@@ -55,11 +64,11 @@ def take_snapshot(store: Store, directory: str, *, is_final: bool = True) -> Sna
         os.chmod(staged, DIRECTORY_MODE)
         seen_us = store.last_seen_us()  # read after the copy, so that nothing in the copy is later
         _write_file(staged, SNAPSHOT_NAME, label(seen_us))
-        _save_tokens(os.fsdecode(store.directory()), staged)
+        _save_tokens(store, staged)
         _sync_all(staged)
         mark_copy(os.fsencode(staged), sequence)
     if is_final:
-        record_snapshot(source)
+        record_snapshot(store.directory_fd())
     return snapshot_report(destination)
 
 
@@ -69,14 +78,23 @@ def snapshot_report(directory: str) -> SnapshotReport:
     return SnapshotReport(Path(directory), _read_seen_us(directory), size_bytes)
 
 
-def _save_tokens(source: str, staged: str) -> None:
-    """Store the queue's access tokens as suspended, because any of them may be revoked after the snapshot."""
-    path = Path(source, TOKENS_NAME)
-    if not os.path.lexists(path):
-        _write_file(staged, NO_TOKENS_NAME, b"")
-        return
+def read_token_file(store: Store) -> bytes | None:
+    """Return the token file of an open store, wherever it has moved, or None if it has none. Raises OSError."""
     try:
-        tokens, suspended = TokenDocument.decode(path.read_bytes())
+        os.lstat(TOKENS_NAME, dir_fd=store.directory_fd())
+    except FileNotFoundError:
+        return None
+    with open(TOKENS_NAME, "rb", opener=partial(os.open, dir_fd=store.directory_fd())) as file:
+        return file.read()
+
+
+def _save_tokens(store: Store, staged: str) -> None:
+    """Store the queue's access tokens as suspended, because any of them may be revoked after the snapshot."""
+    try:
+        if (document := read_token_file(store)) is None:
+            _write_file(staged, NO_TOKENS_NAME, b"")
+            return
+        tokens, suspended = TokenDocument.decode(document)
     except (PermissionError, FileNotFoundError, *DAMAGE_ERRORS):  # unreadable tokens must not prevent a backup
         tokens, suspended = [], None
     _write_file(staged, TOKENS_NAME, TokenDocument([], [*(suspended or ()), *tokens]).encode())
