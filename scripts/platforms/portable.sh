@@ -7,8 +7,11 @@ export TELHA_BUILD=build/portable TELHA_PORTABLE=1 TELHA_CXXFLAGS="-O0 -Werror"
 TELHA_ROCKSDB=system build_wheel
 install_wheel build/portable/raw/*.whl --no-deps
 installed python tests/platforms/smoke.py "$work/jobs"
-[ $# -gt 0 ] || set -- --quick --numprocesses=2 tests/rocks/test_{directory_identity,exit,fork,paths}.py \
-    tests/shared/test_{open,take_over}.py
+if [ $# = 0 ]; then
+    installed python -m pytest -q tests/shared/test_election.py -k long_path # --quick omits it
+    set -- --quick --numprocesses=2 tests/rocks/test_{directory_identity,exit,fork,paths}.py \
+        tests/shared/test_{open,take_over}.py
+fi
 installed python -m pytest -q "$@"
 
 cp -a build/portable "$work/none" # so that no module is compiled again
