@@ -4,7 +4,7 @@
 
 make --no-print-directory wheels ARCH=arm64 ARGS=3.11 # runs the README's examples, and exchanges queues with x86-64
 python=$(readlink build/wheels-aarch64/3.11/python)
-install_wheel "$(echo build/wheels-aarch64/3.11/repaired/*.whl)[postgres]" pytest pytest-timeout hypothesis \
+install_wheel "$(echo build/wheels-aarch64/3.11/repaired/*.whl)[postgres,worker]" pytest pytest-timeout hypothesis \
     --python-version=3.11 --platform=manylinux{2014,_2_28}_aarch64
 # qemu-user cannot send the two highest signals, and workers ask for a stack with the highest.
 echo 'import signal; signal.SIGRTMAX -= 2' >"$work/site/sitecustomize.py"
