@@ -152,7 +152,10 @@ class Transaction:
         durable: bool = False,
         lease_ttl_secs: float | None = None,
     ) -> None:
-        """Save a continuation and extend the lease. If `durable`, all output emitted before the commit is final."""
+        """Save a continuation and extend the lease.
+
+        If `durable`, all output emitted before the commit is final; recording that takes one of the transaction's rows.
+        """
         value = check.continuation(continuation, self._max_payload_bytes)
         ttl_us, is_durable = check.heartbeat_us(lease_ttl_secs), check.flag("durable", durable)
         self._add_fenced(lease, Command(Operation.CHECKPOINT, continuation=value, durable=is_durable, ttl_us=ttl_us))

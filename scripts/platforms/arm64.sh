@@ -4,10 +4,8 @@
 
 make --no-print-directory wheels ARCH=arm64 ARGS=3.11 # runs the README's examples, and exchanges queues with x86-64
 python=$(readlink build/wheels-aarch64/3.11/python)
-install_wheel "$(echo build/wheels-aarch64/3.11/repaired/*.whl)[postgres,worker]" pytest pytest-timeout hypothesis \
+install_wheel "$(echo build/wheels-aarch64/3.11/repaired/*.whl)[postgres,server,worker]" pytest pytest-timeout hypothesis \
     --python-version=3.11 --platform=manylinux{2014,_2_28}_aarch64
-# qemu-user cannot send the two highest signals, and workers ask for a stack with the highest.
-echo 'import signal; signal.SIGRTMAX -= 2' >"$work/site/sitecustomize.py"
-smoke "$python" "$work/jobs"
+smoke "$python" --server "$work/jobs"
 [ $# -gt 0 ] || set -- tests/engine/test_{fencing,lease_order,transactions}.py tests/unit/test_golden.py
 TELHA_ENGINES=${TELHA_ENGINES:-rocks} installed "$python" -m pytest -q "$@"

@@ -1,6 +1,6 @@
 """What differs between Linux, macOS and Windows.
 
-Other modules test `sys.platform` only around names that a platform lacks, because type checkers follow no other test.
+Other modules branch on the flags here, or on `sys.platform` where a type checker must follow the test.
 """
 
 from __future__ import annotations

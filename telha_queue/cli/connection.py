@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any, Literal
 
 import click
 
-from telha_queue._internal.platform import require_rocksdb
+from telha_queue._internal.platform import has_rocksdb, require_rocksdb
 from telha_queue._internal.postgres_url import is_postgres_url, redact
 from telha_queue._internal.text import environment_value, unquote
 from telha_queue.cli import exits
@@ -241,6 +241,8 @@ def require_path(path: str | None) -> str:
         raise directory_required("an app that uses a server")
     if not path and environment_value(SERVER_VARIABLE):
         raise directory_required(SERVER_VARIABLE)
+    if not path and not has_rocksdb():
+        raise CommandError(f"no queue specified; pass --server URL or set {SERVER_VARIABLE}, or pass --app MODULE:NAME")
     if not path:
         raise CommandError(f"no queue specified; pass --path DIR or set {PATH_VARIABLE}, or pass --app MODULE:NAME")
     require_rocksdb(path)

@@ -94,7 +94,7 @@ class ChannelPool(PoolBase):
                     channel.max_request_bytes = greeting.max_message_bytes
                     return channel
                 channel.close()
-                if channel.greeting.instance != greeting.shared_instance:  # gRPC reconnects without a new handshake
-                    self._transport.refresh_handshake()
+                if channel.greeting.instance != greeting.shared_instance and channel.greeting.role == "server":
+                    self._transport.refresh_handshake()  # gRPC reconnects to a restarted server without one
         self._refusal = greeting.shared_instance, time.monotonic() + _REFUSAL_SECS
         return None

@@ -77,7 +77,7 @@ class _Reader:
     def read(self, section: Section) -> Rows:
         if section is Section.TOKENS:
             with path_errors(str(self._tokens)):
-                if (document := read_token_file(self._engine)) is not None:
+                if (document := read_token_file(self._engine.directory_fd())) is not None:
                     yield b"", document
             return
         if section is Section.LIMITS:

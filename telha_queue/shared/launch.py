@@ -300,10 +300,9 @@ class Launcher:
                 file.close(unlocks=False)  # the owner keeps the lock, even if this process dies
             try:
                 theirs.close()
-                with suppress(ConnectionError):
+                with suppress(OSError):  # the read reports an owner that has died or does not respond
                     ours.settimeout(election.TIMEOUT_SECS)
                     ours.sendall(request, MSG_NOSIGNAL)
-                with suppress(OSError):  # macOS reports ENOTCONN if the owner has already died
                     ours.shutdown(socket.SHUT_WR)
                 output, _, report = _read_to_end(ours, poller).partition(REPORT_MARK)
             finally:

@@ -11,7 +11,7 @@ import os
 import re
 import shutil
 from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import ExitStack, contextmanager, suppress
 from functools import partial
 from pathlib import Path
 
@@ -30,7 +30,7 @@ from telha_queue.engines.rocks.paths import (
     sync,
     validate_path,
 )
-from telha_queue.errors import CorruptionError, InvalidPath, StorageError, path_error
+from telha_queue.errors import CorruptionError, InvalidPath, StorageError, StoreClosed, path_error
 from telha_queue.reports import RestoreReport, SnapshotReport
 
 MARK_NAME = "telha.mark"
@@ -59,16 +59,20 @@ def take_snapshot(store: Store, directory: str, *, is_final: bool = True) -> Sna
     """
     source = os.fsdecode(store.directory())
     destination = check_destination(directory, source)
-    with staging_path(destination) as staged:
-        sequence = store.copy_to(os.fsencode(staged))
-        os.chmod(staged, DIRECTORY_MODE)
-        seen_us = store.last_seen_us()  # read after the copy, so that nothing in the copy is later
-        _write_file(staged, SNAPSHOT_NAME, label(seen_us))
-        _save_tokens(store, staged)
-        _sync_all(staged)
-        mark_copy(os.fsencode(staged), sequence)
-    if is_final:
-        record_snapshot(store.directory_fd())
+    with ExitStack() as stack:
+        with staging_path(destination) as staged:
+            if (source_fd := store.directory_fd()) < 0:
+                raise StoreClosed
+            stack.callback(os.close, source_fd := os.dup(source_fd))  # another thread may close the store
+            sequence = store.copy_to(os.fsencode(staged))  # fails if one did so before the dup
+            os.chmod(staged, DIRECTORY_MODE)
+            seen_us = store.last_seen_us()  # read after the copy, so that nothing in the copy is later
+            _write_file(staged, SNAPSHOT_NAME, label(seen_us))
+            _save_tokens(source_fd, staged)
+            _sync_all(staged)
+            mark_copy(os.fsencode(staged), sequence)
+        if is_final:
+            record_snapshot(source_fd)
     return snapshot_report(destination)
 
 
@@ -78,20 +82,20 @@ def snapshot_report(directory: str) -> SnapshotReport:
     return SnapshotReport(Path(directory), _read_seen_us(directory), size_bytes)
 
 
-def read_token_file(store: Store) -> bytes | None:
-    """Return the token file of an open store, wherever it has moved, or None if it has none. Raises OSError."""
+def read_token_file(directory_fd: int) -> bytes | None:
+    """Return the token file of a queue directory, wherever it has moved, or None if it has none. Raises OSError."""
     try:
-        os.lstat(TOKENS_NAME, dir_fd=store.directory_fd())
+        os.lstat(TOKENS_NAME, dir_fd=directory_fd)
     except FileNotFoundError:
         return None
-    with open(TOKENS_NAME, "rb", opener=partial(os.open, dir_fd=store.directory_fd())) as file:
+    with open(TOKENS_NAME, "rb", opener=partial(os.open, dir_fd=directory_fd)) as file:
         return file.read()
 
 
-def _save_tokens(store: Store, staged: str) -> None:
+def _save_tokens(source_fd: int, staged: str) -> None:
     """Store the queue's access tokens as suspended, because any of them may be revoked after the snapshot."""
     try:
-        if (document := read_token_file(store)) is None:
+        if (document := read_token_file(source_fd)) is None:
             _write_file(staged, NO_TOKENS_NAME, b"")
             return
         tokens, suspended = TokenDocument.decode(document)

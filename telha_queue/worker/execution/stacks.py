@@ -21,7 +21,7 @@ from typing import Any
 from telha_queue.worker.execution.outcome import RUNTIME_DIRS
 
 if sys.platform != "win32":
-    _STACK_SIGNAL = getattr(signal, "SIGRTMAX", signal.SIGUSR2)
+    _STACK_SIGNAL = signal.SIGRTMAX - 2 if hasattr(signal, "SIGRTMAX") else signal.SIGUSR2  # QEMU reserves the last two
     """Makes `faulthandler` dump the stack of a task process, even while native code holds its GIL."""
 _DUMP_SECS = 0.25
 _MAX_FRAMES = 50

@@ -42,6 +42,8 @@ def _join_new_group() -> int:
     """A group's leader cannot call `os.setsid`, which a handler may do. Another process therefore creates the group."""
     leader = os.posix_spawn(sys.executable, [sys.executable, "-ISc", ""], os.environ, setpgroup=0)
     try:
+        with suppress(PermissionError):  # under qemu-user, posix_spawn returns before the group exists
+            os.setpgid(leader, leader)
         os.setpgid(0, leader)
     finally:
         with suppress(OSError):  # SIGCHLD is ignored
