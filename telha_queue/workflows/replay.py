@@ -248,6 +248,7 @@ class Replay:
         number, declared = self._last_number + 1, tuple(self._declarations.since(self._last_number))
         if self._skipped is not None:
             cancel_children(self.queue, self.job.scope, self.job.job_id, self._skipped)
+            self.delete_rows(self.rows.of_children(self._skipped.number))  # a retry can reuse its number
             number, self._skipped = self._skipped.number + 1, None  # a waiting gather may own rows
         excludes = self._has_ordered_sets or differs_in_0_2(declared, name)
         return Step(

@@ -285,3 +285,15 @@ def test_changed_number_of_children_is_a_mismatch(queue, echo):
 def test_invalid_child_is_not_retried(queue, spec, reason):
     record = Run(queue, lambda flow: flow.gather("all", [JobSpec("echo"), spec])).run()
     assert (record.dead_reason, reason in record.last_error, states(queue, "echo")) == ("not_retryable", True, [])
+
+
+def test_retried_gather_does_not_inherit_the_results_of_a_removed_one(queue, calls, echo):
+    run = Run(queue, lambda flow: flow.gather("old", [child(echo, "old"), *by_hand("slow")]), echo)
+    for _ in range(2):  # the second run stores one result
+        run.run()
+        queue.reschedule(ACME, run.job_id, delay_secs=0)
+    run.function = lambda flow: flow.removed("old") or gathers(echo, "ab")(flow)
+    calls.errors["b"] = [Permanent()]
+    run.run()
+    retry_from(queue, ACME, run.job_id, "all")
+    assert run.result() == ["a", "b"]
