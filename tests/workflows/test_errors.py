@@ -189,3 +189,12 @@ def test_exit_in_a_step_is_not_masked_by_the_next_step(queue):
 
     record = Run(queue, flow_function).run()
     assert (record.state, record.last_error[:13]) == (JobState.PENDING, "SystemExit: 3")
+
+
+class Problem(BaseModel, extra="allow"):
+    title: str
+
+
+def test_model_in_an_error_keeps_its_extra_fields():
+    problem = Problem(title="declined", balance=30)
+    assert stored(DeclinedError(problem=problem)).problem == problem
