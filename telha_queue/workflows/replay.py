@@ -34,7 +34,7 @@ from telha_queue.workflows.failures import (
     stored_attributes,
 )
 from telha_queue.workflows.history import PAGE_STEPS, History
-from telha_queue.workflows.inputs import Call, digests_with, value_digest
+from telha_queue.workflows.inputs import Call, call_digest, digests_with, value_digest
 from telha_queue.workflows.ordered_sets import SetOrderer
 from telha_queue.workflows.replay_check import ReplayCheck
 from telha_queue.workflows.rows import MAX_NAME_BYTES, Rows
@@ -90,12 +90,15 @@ class Replay:
         self._last_number = 0
         self._beginning = threading.Lock()
         self._active: str | None = None
+        self._active_call: Call | None = None
         self.span: Any = None
         """The tracing span of the active step."""
         self._abandoned: BaseException | None = None
         self._skipped: Step | None = None
         """A step that was waiting when a deploy removed it."""
         self._failed: tuple[Step, Exception] | None = None
+        self._invalid_signal: bytes | None = None
+        """The row that caused that failure. It is kept while a run after a crash would have to fail again."""
         self._handled: list[tuple[Step, Exception]] = []
         """The steps that are stored with an error, which no attempt runs again."""
         self._halt: BaseException | None = None
@@ -214,6 +217,7 @@ class Replay:
                 if self._may_have_ended:
                     self._await_clean_up()
                 self._active, self.span = name, tracing.start_step_span(step_type, name, step.number)
+                self._active_call = call if self._displaced else None
                 self._restore_progress()
                 self.job._flush_progress()  # the step may run for long
                 if self._output is not None:
@@ -268,6 +272,12 @@ class Replay:
         if call is None or not self.has_read_attempt or self._first_attempt == 1 or self.job.record.attempts:
             return False
         return any((name, digest) in self._strays for digest in digests_with(call, 1, self._first_attempt))
+
+    def _accept_changed_input(self, step: Step) -> None:
+        """A step may change its argument, such as a client's counter. A later call with it shows no reordering."""
+        call, self._active_call = self._active_call, None
+        if call is not None and (digest := call_digest(*call)) != step.input:
+            self._displaced = {key: number for key, number in self._displaced.items() if key[1] != digest}
 
     def _mismatch(self, action: str) -> StepMismatch:
         step = self._ahead[0]
@@ -335,26 +345,27 @@ class Replay:
 
     # Errors of steps
 
-    def fail(self, step: Step, error: Exception, consumed_key: bytes | None = None) -> None:
+    def fail(self, step: Step, error: Exception, invalid_signal: bytes | None = None) -> None:
         """Record a step's error for operators, and halt if the step is to be retried. Otherwise the caller raises it.
 
         The step is stored with its error only if the workflow goes on to another.
         """
         with self.halting():
             self._end_span(error)
+            self._accept_changed_input(step)
+            self._invalid_signal = invalid_signal
             _add_note(error, f"in step {step.name!r}")
             step = step._replace(error=error_message(error)[:_MAX_ERROR_CHARACTERS])
             try:
                 with self.writing() as tx:
                     self.put_open(tx, step)
-                    if consumed_key is not None:
-                        tx.delete(STEPS_FAMILY, consumed_key)
             except JobError as write_error:  # the step's own error matters more
-                if isinstance(write_error, LeaseConflict) or consumed_key is not None:
+                if isinstance(write_error, LeaseConflict):
                     raise
             if self._output is not None:
                 step = step._replace(output=self._output.retract(step.output))
             if self._is_retried(error):
+                self._discard_invalid_signal()
                 self.halt(error)
             description = describe_error(error, min(MAX_ERROR_BYTES, self.queue.config.max_payload_bytes // 4))
             self._order_attributes(error, description)
@@ -391,7 +402,13 @@ class Replay:
     def _store_failure(self) -> None:
         if self._failed is not None:
             step, error = self._failed
-            self._handled.append((self.end(step), error))
+            self._handled.append((self.end(step, self._invalid_signal), error))
+            self._invalid_signal = None
+
+    def _discard_invalid_signal(self) -> None:
+        """Let the next attempt wait for another signal."""
+        if self._invalid_signal is not None:
+            self.delete_rows([self._invalid_signal])
 
     def raise_stored(self, step: Step) -> None:
         """Raise the error with which a step was stored, if any. Does not block."""
@@ -433,6 +450,7 @@ class Replay:
                 f"the value of step {step.name!r} cannot be stored: {error}; store it elsewhere and return a reference"
             ) from None
         self._end_span(None)
+        self._accept_changed_input(step)
         if step.number == WARNING_STEPS:
             advice = "each resumption replays them all, so call flow.restart in a long loop"
             log.warning("workflow %s (%s) has stored %d steps; %s", self.job.job_id, self.job.kind, step.number, advice)
@@ -548,6 +566,8 @@ class Replay:
             if error is None:
                 self._store_failure()
             self._check_replay("returned" if error is None else f"raised {summarize(error)}", value_digest(value))
+        if isinstance(error, Exception):
+            self._discard_invalid_signal()
         for step, handled in self._handled:
             if handled is error:  # every further attempt would end the same way
                 raise Permanent(

@@ -147,3 +147,26 @@ def test_job_with_the_key_of_a_later_child_is_not_adopted(queue, clock, name):
     assert "of another producer" in run.run().last_error
     run.retry()
     assert run.result() == ["a", "b"]
+
+
+def test_client_that_its_step_changes_is_not_taken_for_a_reordering(queue, clock):
+    @dataclass
+    class Client:
+        calls: int = 0
+
+    def poll(client):
+        client.calls += 1
+
+    def watch(flow):
+        client = Client()
+        for _ in range(3):
+            for _ in range(3):
+                flow.step("poll", poll, client)
+            flow.sleep("pause", 1)
+        return "done"
+
+    run = Run(queue, watch, max_attempts=1)
+    for _ in range(3):
+        run.run()
+        clock.advance(1)
+    assert run.result() == "done"

@@ -14,7 +14,7 @@ from telha_queue.config import SIGNAL_KIND, WAKE_KIND
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import IdempotencyConflict, InvalidArgument, InvalidTransition, JobNotFound
 from telha_queue.testing import WorkerLost, run_due
-from telha_queue.worker import Worker
+from telha_queue.worker import BadPayload, Worker
 from telha_queue.workflows import CONTROL_TASKS, send_signal, waits
 from telha_queue.workflows.control import deliver
 from tests.polling import wait_until
@@ -319,3 +319,22 @@ def test_defaults_beside_a_secret_are_stored(queue, clock):
     clock.advance(1)
     run.result()
     assert seen == [Login(token="x", id=seen[0].id)] * 2
+
+
+def test_caught_error_of_an_invalid_signal_is_raised_again_after_a_crash(queue, clock):
+    def review(flow):
+        try:
+            return flow.wait("review", int)
+        except BadPayload:
+            return "invalid"
+
+    run = Run(queue, review)
+    run.run()
+    run.signal("review", "no number")
+    run_due(queue, CONTROL_TASKS, scope=ACME)
+    with pytest.raises(WorkerLost):
+        run.run(tasks=[], lost_at="handled")
+    clock.advance(3600)
+    queue.reap_expired()
+    clock.advance(3600)
+    assert run.result() == "invalid"
