@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import math
+import os
 import time
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
@@ -56,6 +57,7 @@ class Combiner:
 
     def __init__(self, queue: Queue) -> None:
         self._queue = queue
+        self._pid = os.getpid()
         self._writer = _Writer(queue)
         self._thread = Background("telha-write", self._writer.serve)
         self._thread.finish_before_closing(queue)
@@ -97,6 +99,8 @@ class Combiner:
 
     def transaction(self) -> Transaction:
         """Like `Queue.transaction`. One that updates a single job and writes data, as a step does, may be combined."""
+        if os.getpid() != self._pid:  # a forked child inherits the queue, but not the thread
+            return self._queue.transaction()
         return Transaction(self._commit, self._queue._now_us, self._queue._max_payload_bytes)
 
     def _commit(self, work: WriteSet) -> TransactionResult:

@@ -2,6 +2,7 @@
 
 import asyncio
 import os
+import signal
 import threading
 from collections.abc import Iterable
 from concurrent.futures import ThreadPoolExecutor
@@ -12,6 +13,7 @@ from opentelemetry.sdk.trace import TracerProvider
 from telha_queue import App
 from telha_queue.app import combining, waiting
 from telha_queue.errors import BacklogFull, InvalidArgument, JobNotFound, StorageFull
+from telha_queue.worker import Worker
 from tests.polling import TIMEOUT_SECS, wait_until
 
 
@@ -209,3 +211,22 @@ def test_code_of_the_application_does_not_run_on_the_loop(live_app):
         asyncio.run(total.enqueue_async(threads.add(threading.get_ident()) or 1 for _ in "a"))
     assert threads
     assert threading.get_ident() not in threads
+
+
+@pytest.mark.filterwarnings("ignore:.*fork.*:DeprecationWarning")
+@pytest.mark.parametrize("live_app", ["postgresql"], indirect=True)
+def test_forked_worker_stores_steps_through_an_inherited_queue(live_app, monkeypatch):
+    monkeypatch.setattr(combining, "DIRECT_CALLS", 0)
+    monkeypatch.setattr(combining, "_OVERDUE_SECS", 3600)
+    run = live_app.workflow("flow")(lambda flow: flow.step("a", echo, "a")).enqueue()
+    queue = live_app.queue
+    if not (pid := os.fork()):
+        try:
+            Worker(queue, tasks=live_app.tasks).run()
+        finally:
+            os._exit(2)
+    try:
+        assert run.result(TIMEOUT_SECS) == "a"
+    finally:
+        os.kill(pid, signal.SIGKILL)
+        os.waitpid(pid, 0)
