@@ -205,4 +205,5 @@ def _is_rejection(error: BaseException) -> bool:
     """Whether nothing was written, possibly because of one item."""
     if isinstance(error, StorageError):
         return isinstance(error, CorruptRecord) and error.outcome == "none"
-    return isinstance(error, JobError)
+    # A plain JobError is a server's internal error, which may follow the write.
+    return isinstance(error, JobError) and type(error) is not JobError and not hasattr(error, "outcome")

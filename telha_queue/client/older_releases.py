@@ -48,10 +48,12 @@ class ServerFeatures:
             if job.group is not None and isinstance(stored, JobRecord) and stored.is_new and stored.group is None:
                 with suppress(JobError):
                     self._greet_again()
-                raise UnsupportedByEngine(
+                error = UnsupportedByEngine(
                     f"the call was applied, but job {stored.job_id} was stored without its group {job.group!r}: "
                     "the server has been replaced by a version that does not support groups; upgrade it"
                 )
+                vars(error)["outcome"] = "unknown"  # a combined write must not be repeated
+                raise error
 
     @contextmanager
     def requiring_metering(self, what: str) -> Iterator[None]:

@@ -10,9 +10,11 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 from opentelemetry.sdk.trace import TracerProvider
 
-from telha_queue import App
+from telha_queue import App, JobSpec
 from telha_queue.app import combining, waiting
-from telha_queue.errors import BacklogFull, InvalidArgument, JobNotFound, StorageFull
+from telha_queue.errors import BacklogFull, InvalidArgument, JobError, JobNotFound, StorageFull
+from telha_queue.server.grpc.dispatcher import internal_error
+from telha_queue.wire.messages import CALLS
 from telha_queue.worker import Worker
 from tests.polling import TIMEOUT_SECS, wait_until
 
@@ -230,3 +232,21 @@ def test_forked_worker_stores_steps_through_an_inherited_queue(live_app, monkeyp
     finally:
         os.kill(pid, signal.SIGKILL)
         os.waitpid(pid, 0)
+
+
+@pytest.mark.parametrize("live_app", ["server"], indirect=True)
+@pytest.mark.parametrize("cause", ["internal error", "downgrade"])
+def test_write_that_may_have_been_applied_is_not_repeated(live_app, writes, monkeypatch, cause):
+    task, engine = live_app.task()(echo), live_app.queue._engine
+    store = engine.enqueue_many
+
+    def store_and_fail(*args):
+        records = store(*args)
+        if cause == "downgrade":
+            engine._server.verify_groups([JobSpec("echo", group="ignored")] * 2, records)
+        raise internal_error(CALLS["EnqueueMany"])
+
+    monkeypatch.setattr(engine, "enqueue_many", store_and_fail)
+    outcomes = during_a_write(task, writes, map(task.enqueue_async, "ab"))
+    assert len(live_app.queue.list()) == 3
+    assert all(isinstance(each, JobError) for each in outcomes)
