@@ -163,7 +163,13 @@ class Transport:
                 try:
                     return self._attempt(name, data, metadata + retry_headers, **options)
                 except grpc.RpcError as rpc_error:
-                    self.reconnect(reconnect_count, rpc_error, may_have_written=not call.is_idempotent)
+                    try:
+                        self.reconnect(reconnect_count, rpc_error, may_have_written=not call.is_idempotent)
+                    except TooBusy as error:
+                        if not retry_headers:
+                            raise
+                        text = f"the reply to a write was lost, and resending it failed: {error}"
+                        raise StorageError(text, outcome="unknown") from None
                 if not call.is_idempotent:
                     # Another server may lack the call or have a lower size limit. Both imply that nothing changed.
                     if self.greeting.server_id != server_id:

@@ -7,12 +7,15 @@ import threading
 from collections.abc import Iterable
 from concurrent.futures import ThreadPoolExecutor
 
+import grpc
 import pytest
 from opentelemetry.sdk.trace import TracerProvider
 
 from telha_queue import App, JobSpec
 from telha_queue.app import combining, waiting
-from telha_queue.errors import BacklogFull, InvalidArgument, JobError, JobNotFound, StorageFull
+from telha_queue.client.channel_pool import NOT_SENT
+from telha_queue.client.local_transport import _ConnectionLost
+from telha_queue.errors import BacklogFull, InvalidArgument, JobError, JobNotFound, StorageError, StorageFull
 from telha_queue.server.grpc.dispatcher import internal_error
 from telha_queue.wire.messages import CALLS
 from telha_queue.worker import Worker
@@ -250,3 +253,26 @@ def test_write_that_may_have_been_applied_is_not_repeated(live_app, writes, monk
     outcomes = during_a_write(task, writes, map(task.enqueue_async, "ab"))
     assert len(live_app.queue.list()) == 3
     assert all(isinstance(each, JobError) for each in outcomes)
+
+
+@pytest.mark.parametrize("live_app", ["server"], indirect=True)
+def test_resend_to_a_busy_server_has_an_unknown_outcome(live_app, monkeypatch):
+    task, transport = live_app.task()(echo), live_app.queue._engine.transport
+    asyncio.run(task.enqueue_async("first"))
+    attempt, codes = transport._attempt, [grpc.StatusCode.RESOURCE_EXHAUSTED, grpc.StatusCode.UNAVAILABLE]
+
+    def lose_reply_then_refuse(name, *args, **options):
+        if name != "Enqueue" or not codes:
+            return attempt(name, *args, **options)
+        if (code := codes.pop()) is grpc.StatusCode.UNAVAILABLE:
+            attempt(name, *args, **options)
+        raise _ConnectionLost(code, "injected")
+
+    monkeypatch.setattr(live_app.queue._engine, "_call", lambda *_: NOT_SENT)
+    monkeypatch.setattr(transport, "_attempt", lose_reply_then_refuse)
+    outcome = None
+    try:
+        asyncio.run(task.enqueue_async("once"))
+    except StorageError as error:
+        outcome = error.outcome
+    assert (outcome, len(live_app.queue.list())) == ("unknown", 2)
