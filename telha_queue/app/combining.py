@@ -116,7 +116,10 @@ class Combiner:
     def _write(self, request: _Write | None, write_alone: Callable[[], T]) -> T:
         if request is not None:
             self._thread.submit(request)
-            request.block(math.inf)
+            request.block(_OVERDUE_SECS)
+            # The writer may be waiting for this very call, if a log handler makes it.
+            if request.is_open and not self._thread.withdraw(request):
+                request.block(math.inf)
             if request.outcome is not None:
                 return cast(T, request.result())
         try:
@@ -160,7 +163,10 @@ class _Writer:
         by_scope: dict[bytes | None, list[_Write]] = {None: []}
         size_bytes = 0
         for _ in range(min(len(inbox.requests), MAX_BATCH_JOBS)):
-            request = inbox.requests.popleft()
+            try:
+                request = inbox.requests.popleft()
+            except IndexError:  # withdrawn
+                break
             by_scope.setdefault(None if request.scope is None else request.scope.key, []).append(request)
             if (size_bytes := size_bytes + request.size_bytes) >= MAX_WRITE_BYTES:
                 break

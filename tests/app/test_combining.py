@@ -1,6 +1,7 @@
 """Concurrent enqueues share a write, and each caller keeps its own guarantees."""
 
 import asyncio
+import logging
 import os
 import signal
 import threading
@@ -276,3 +277,14 @@ def test_resend_to_a_busy_server_has_an_unknown_outcome(live_app, monkeypatch):
     except StorageError as error:
         outcome = error.outcome
     assert (outcome, len(live_app.queue.list())) == ("unknown", 2)
+
+
+@pytest.mark.parametrize("live_app", ["postgresql"], indirect=True)
+def test_log_handler_can_enqueue_during_a_shared_write(live_app, monkeypatch):
+    monkeypatch.setattr(combining, "DIRECT_CALLS", 0)
+    task, handler = live_app.task()(echo), logging.NullHandler()
+    handler.handle = lambda record: task.enqueue("alert")
+    task.options(scope="acme").enqueue("")
+    monkeypatch.setattr(logging.getLogger("telha_queue"), "handlers", [handler])
+    threading.Thread(target=task.options(scope="acme ").enqueue, args=[""], daemon=True).start()  # logs a warning
+    wait_until(lambda: len(live_app.queue.list()) == 3)
