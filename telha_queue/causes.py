@@ -86,9 +86,18 @@ _LEASE_EXPIRED = r"(?s)lease of .+ expired"
 def cause_of(job: JobRecord) -> str:
     """Return the text by which failed jobs are grouped, and which `JobFilter.cause` matches.
 
-    It is the summary line of the last error with variable parts masked, cut to 200 characters afterwards. Status codes,
-    error numbers and the names of keys, attributes and fields are kept. Without an error it is the `dead_reason`, or ""
-    for a job that is not dead.
+    It is the summary line of the last error with variable parts masked, cut to 200 characters afterwards. Without an
+    error it is the `dead_reason`, or "" for a job that is not dead.
+
+    Numbers, ids that contain a digit, email addresses, quoted strings, paths and URLs become "…", except for:
+    - HTTP statuses, as requests, httpx, aiohttp, urllib, urllib3, botocore, openai and anthropic report them;
+    - error numbers and codes, such as "[Errno 2]";
+    - a missing key that consists of words, even if it is data such as a user name;
+    - the names in Python's own AttributeError, NameError, ImportError and TypeError;
+    - the first invalid field of a pydantic model, and the type of its error.
+
+    Other missing keys give "KeyError: <number>" or "KeyError: '…'". A filter may omit the kept details: "KeyError: …"
+    matches every missing key.
     """
     error = shown_error(job) or ""
     message = headline(error)

@@ -80,6 +80,14 @@ class JobSpec(NamedTuple):
     """One job for `enqueue_many`; the fields are the arguments of `enqueue`.
 
     `cost` is only an attribute: unpacking and indexing omit it.
+
+    When an idempotency key is repeated, the first call's options and dependencies apply. The payload is not compared
+    once the job has been coalesced, or has so many events that its trail has dropped some.
+
+    `depends_on` takes ids or records, and keeps their order. Duplicates count once, and completed jobs do not block. An
+    unblocked job still waits for its `not_before`. In `enqueue_many(atomic=True)`, `Transaction.enqueue_many` and
+    `complete(then=...)`, it also takes earlier specs of the same list; a spec that is listed several times stands for
+    all its jobs.
     """
 
     kind: str
@@ -181,6 +189,13 @@ class Unique(NamedTuple):
     - "debounce": coalesce, and postpone that job to the new job's due time, but at most until `max_wait_secs` after it
       was first enqueued.
 
+    "replace" leaves a finished holder unchanged. Coalescing raises UniqueConflict if the kinds differ or the holder is
+    leased, since its worker has the old payload. A coalesced job keeps its position, priority, times and keys. A record
+    that was read earlier may show the new payload, because payloads and results above 4,096 bytes load on access.
+
+    A job may also have an idempotency key, and never conflicts with itself. Retrying a dead job reclaims its key; if
+    another job holds it, `Queue.retry` raises UniqueConflict and a bulk retry skips the job.
+
     `max_wait_secs` is only an attribute: unpacking and indexing omit it.
     """
 
@@ -191,7 +206,10 @@ class Unique(NamedTuple):
 
     @classmethod
     def one_waiting(cls, key: str) -> Unique:
-        """Allow one pending job in addition to running ones. While it is pending, further enqueues return it."""
+        """Allow one pending job in addition to running ones. While it is pending, further enqueues return it.
+
+        This is short for `until="leased"`. If a running job fails, both are pending and the newer keeps the key.
+        """
         return cls(key, until="leased")
 
     @classmethod
@@ -200,6 +218,9 @@ class Unique(NamedTuple):
 
         Pass `delay_secs` with each enqueue. The job is due that long after the last one, but no later than
         `max_wait_secs` after the first. An enqueue while the job is running adds a new job.
+
+        An enqueue that would expire before it is due raises InvalidArgument. A job that is waiting for a retry takes
+        the new payload, unless a newer job has taken the key. See docs/reference/state-machine.md.
         """
         return cls(key, "leased", "debounce", max_wait_secs)
 

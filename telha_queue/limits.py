@@ -92,11 +92,22 @@ class LimitUsage(NamedTuple):
 
 
 class WaitReason(NamedTuple):
-    """One reason why a pending job cannot be leased now."""
+    """One reason why a pending job cannot be leased now.
+
+    `reason` is one of:
+    - "delay": the job is scheduled for later, or in backoff.
+    - "pause": its scope or kind is paused.
+    - "dependencies": it depends on unfinished jobs.
+    - "expired": the reaper will mark it dead.
+    - "running": it needs a free slot in a limit.
+    - "rate": it needs a start to leave a limit's window.
+    - "ordered": it is behind a job that will run again.
+    - "cost": it needs room in a budget.
+    - "oversized": it costs more than the whole budget.
+    - "cooldown": its key is cooling down.
+    """
 
     reason: str
-    """One of "expired", "delay", "pause" and "dependencies", or a limit's "running", "rate", "ordered", "cost",
-    "oversized" or "cooldown"."""
     limit: str | None = None
     """The name of the limit, for the reasons of one."""
     until: int | None = None

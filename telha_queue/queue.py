@@ -128,7 +128,8 @@ class Queue(QueueBase):
 
     Batch methods take up to 1,000 items, perform one write, and return one outcome per item, in order. An outcome is a
     JobRecord or an error, which is returned instead of raised and does not affect the other items. With `atomic=True`,
-    the first error is raised and nothing is changed.
+    the first error is raised and nothing is changed. An oversized batch, or an item that should be a lease and is not,
+    always raises.
 
     Some methods accept `durability="sync"`, which fsyncs before returning even in "group" or "os" mode. If that fsync
     fails, the StorageError's `outcome` is "unknown": the change may be applied but not on disk.
@@ -304,7 +305,8 @@ class Queue(QueueBase):
     ) -> JobRecords:
         """Atomically complete a job and enqueue up to 999 successors in its scope. Returns the successors.
 
-        Raises LeaseConflict, and enqueues nothing, if the lease is lost.
+        Raises LeaseConflict, and enqueues nothing, if the lease is lost. A successor that reuses the completed job's
+        idempotency key is not stored, here or in `complete`.
         """
         successors = check.spec_list("jobs", jobs, MAX_SUCCESSORS)
         return self._chain(lease, result, late, successors, durability)[1:]
@@ -384,7 +386,8 @@ class Queue(QueueBase):
         """Save a continuation and extend the lease in one write. The continuation is dropped when the lease ends.
 
         With `durable=True`, it is stored separately as `durable_continuation` and stays available to later attempts
-        until the job is completed.
+        until the job is completed. It also survives a retry and the restore of a backup. Either kind is limited to
+        `max_payload_bytes`, and at most 1 MiB.
         """
         data = check.continuation(continuation, self._max_payload_bytes)
         is_durable, ttl_us = check.flag("durable", durable), check.heartbeat_us(lease_ttl_secs)
@@ -507,6 +510,9 @@ class Queue(QueueBase):
         The job's key cools down in the limit named `limit`. By default, that is every matching limit with `rate` or
         `cost_rate`, or else every one with `running`. Without such a limit, the job's kind is paused in its scope.
         Longer cooldowns and pauses are kept. Raises InvalidArgument if the named limit does not apply to the job.
+
+        Through a server, cooling down a key that tenants share needs a token for all scopes. A server from before 0.2.0
+        delays only this job.
         """
         return self._throttle(lease, check_limit.throttle_us(delay_secs), limit, None)
 
@@ -588,7 +594,9 @@ class Queue(QueueBase):
 
         `newest=True` orders by `ended_at`, or by `created_at` for an unfinished job, latest first. `since` (inclusive)
         and `until` (exclusive) are timestamps that bound this time, and imply `newest`. `after` must then be a record.
-        The call reads jobs until the page is full; use `search` to bound the work.
+        The call reads jobs until the page is full; use `search` to bound the work. Ties are ordered by id. A job
+        appears at most once in such a page, but the states are read separately, so one that changes state more than
+        once during the call can be missed.
         """
         if check.flag("newest", newest) or since is not None or until is not None:
             if check.flag("ready", ready):
@@ -616,9 +624,12 @@ class Queue(QueueBase):
         """Return up to `limit` (1 to 1,000) jobs that match a `JobFilter`, newest first as in `list`.
 
         One call examines at most 10,000 jobs, so a page can be short or empty although older jobs match. Pass the
-        page's `after` to continue, until it is None. The scope, state, time range, id prefix and idempotency key narrow
-        the jobs that are examined; the other fields are compared with each of them. With `id_prefix` or
-        `idempotency_key`, jobs are ordered by id, highest first. See docs/guides/managing-jobs.md.
+        page's `after` to continue, until it is None. The scope, state, `archived`, time range, id prefix and
+        idempotency key narrow the jobs that are examined; the other fields are compared with each of them. With
+        `id_prefix` or `idempotency_key`, jobs are ordered by id, highest first.
+
+        With `text` or `cause`, a call also stops after two seconds of CPU time, and with `signal` after two seconds.
+        Like `list`, it also checks the jobs that finish during the call, which `scanned` does not count.
         """
         return self._search(which, limit, read_cursor(after), MAX_SCANNED_JOBS)
 
@@ -716,7 +727,8 @@ class Queue(QueueBase):
 
         Raises NotEnded on timeout; a timeout of 0 checks once. Raises JobNotFound if the id is unknown or belongs to
         another scope, and StoreClosed if the queue is closed meanwhile. Ctrl-C interrupts the wait within 50 ms. If the
-        job dies and is retried before this call observes it, the wait continues.
+        job dies and is retried before this call observes it, the wait continues. The timeout uses real time, even with
+        a manual clock.
         """
         key, id_bytes = scope_key(scope), check.uuid_bytes(job_id)
         return wait_until_finished(check.duration_us("timeout_secs", timeout_secs), key, id_bytes, self._engine)
@@ -742,7 +754,10 @@ class Queue(QueueBase):
         return self._engine.next_due_us(key, pairs, ticket_time_us(check.integer("ticket", ticket, 0, MAX_TICKET)))
 
     def wake(self) -> None:
-        """Wake all blocked calls so that they check their condition again. Does nothing if the queue is closed."""
+        """Wake all blocked calls so that they check their condition again. Does nothing if the queue is closed.
+
+        This ends `wait_ready`, but a blocking lease call keeps waiting. It may be called from a signal handler.
+        """
         self._engine.wake()
 
     def now_us(self) -> int:
@@ -772,10 +787,12 @@ class Queue(QueueBase):
 
         Any lease is revoked: its holder's next call raises LeaseConflict, and a worker's handler sees `job.lost`.
         Raises InvalidTransition for a finished job. `actor` and `reason` are recorded in the event trail, truncated to
-        4 KiB.
+        4 KiB. If this races with `complete`, exactly one succeeds.
 
-        Under a `running` limit, a revoked lease keeps its slot until its holder completes, fails or releases it, or
-        for one lease TTL.
+        Under a `running` limit, a revoked lease keeps its slot until its holder completes, fails or releases it; that
+        call is rejected as usual. Otherwise the slot is freed, silently and without a reaper, once both the lease's
+        deadline and one lease TTL since the cancellation have passed. A retry, a purge or a restart does not free it.
+        Exports and copies omit such slots.
         """
         command = Command(Operation.CANCEL, detail=check.optional_audit_detail(actor, reason))
         return self._engine.update(unfenced(scope_key(scope), check.uuid_bytes(job_id)), command, self._now_us())
@@ -824,14 +841,16 @@ class Queue(QueueBase):
         """Apply an action to every job that matches a `JobFilter`.
 
         "retry" applies to dead jobs, "cancel" to pending and leased jobs, and "archive" and "purge" to finished jobs.
+        Retry and purge also apply to archived jobs, if the filter selects them.
 
         Jobs are changed in atomic batches of up to 1,000; jobs enqueued meanwhile are ignored. If an error interrupts
         the call, earlier batches stay applied and repeating the call processes the rest.
 
         `actor` (1 to 128 bytes) and `reason` are recorded in each job's event trail. `dry_run` only counts matches.
-        `limit` stops after that many jobs; to continue, from any process, pass the report's `after`. A filter with
-        `since`, `id_prefix` or `idempotency_key` is processed newest first, and can also start at the `after` of a
-        `search`. `per_second` caps the rate, measured on the queue's clock.
+        `limit` stops after that many jobs; to continue, from any process, pass the report's `after`, which keeps the
+        original start time. A filter with `since`, `id_prefix` or `idempotency_key` is processed newest first, and can
+        also start at the `after` of a `search`. `per_second` caps the rate, in one-second batches on the queue's clock;
+        closing the queue meanwhile raises StoreClosed.
 
         `through` ends the action with the job at that cursor. To change only the jobs that a dry run matched, however
         often the call is repeated, use the same `JobFilter.as_of` and pass the dry run's `after` as `through`.
@@ -865,9 +884,13 @@ class Queue(QueueBase):
     ) -> None:
         """Stop leasing the jobs of a scope, of an exact kind in all scopes, or of one kind in one scope.
 
-        The pause applies to every lease call that starts after this returns, and survives restarts. Existing leases can
-        still be extended and finished. It lasts until `resume`, or for `duration_secs`; pausing again can only lengthen
-        it. `actor` (up to 128 bytes) is stored with the pause. Raises InvalidArgument if 4,096 pauses already exist.
+        The pause applies to every lease call that starts after this returns, and survives restarts and restores.
+        Existing leases can still be extended and finished. It lasts until `resume`, or for `duration_secs`; pausing
+        again can only lengthen it. `actor` (up to 128 bytes) is stored with the pause. Raises InvalidArgument if 4,096
+        pauses already exist.
+
+        A job that several pauses cover waits for all of them. A pause that matches no job, such as one of a prefix, is
+        stored anyway; `telha pause` warns about it.
         """
         key = check.pause_target(scope, kind)
         actor = actor if type(actor) is str and not actor else check.name("actor", actor, MAX_ACTOR_BYTES)
@@ -920,6 +943,24 @@ class Queue(QueueBase):
         A job is leased when every matching limit allows it. Replacing a limit keeps its recent starts and costs unless
         `scope`, `kinds` or `by` changes, and its overrides and cooldowns unless `by` does. Raises InvalidArgument if 64
         other limits exist.
+
+        Each number must be at least 1; to stop jobs, use `pause`. There is no bound on the number of keys.
+
+        `running` also counts leases that are older than the limit. A slot is taken in the same write as the lease, so a
+        crash cannot leak one. After a timeout, a `Worker` keeps the job leased until its handler returns. If that takes
+        longer than one lease TTL, or three seconds beyond a shutdown's grace period, it logs an error and frees the
+        slot. Threads that a handler leaves behind hold no slot. See also `cancel`.
+
+        Windows slide, and count a job from its lease. If a window is lengthened, starts from before the old one may
+        have been discarded, so the first longer window can admit more than the limit.
+
+        When a job does not fit the remaining budget, later jobs of its kind wait behind it, and other kinds leave room
+        for it until it runs or is paused or cancelled. This holds even if no worker handles its kind. A job that
+        exceeds the whole budget is skipped; workers look for such jobs every five minutes, and warn once per limit.
+
+        A full backlog still allows an enqueue that returns or coalesces with an existing job. A worker retries a
+        rejected periodic job every second while it runs. On PostgreSQL, an atomic batch or a transaction reports a
+        conflict or a missing dependency in preference to BacklogFull.
         """
         spec = check_limit.limit_spec(name, scope, kinds, by, running, rate, ordered, waiting, cost_rate)
         now_us = self._now_us()
@@ -928,7 +969,7 @@ class Queue(QueueBase):
             raise InvalidArgument(f"a queue can have at most {MAX_LIMITS} limits; remove one first")
 
     def remove_limit(self, name: str) -> bool:
-        """Remove a limit and return whether it existed. Waiting lease calls are woken."""
+        """Remove a limit with its overrides, and return whether it existed. Waiting lease calls are woken."""
         return self._engine.remove_limit(check_limit.limit_name(name), self._now_us())
 
     def limits(self) -> builtins.list[Limit]:
@@ -983,7 +1024,8 @@ class Queue(QueueBase):
     ) -> None:
         """Lease no job of one key of a limit for `secs` from now. This replaces the key's cooldown, so 0 ends it.
 
-        The key is named as for `set_limit_override`. Raises InvalidArgument if the limit only has `waiting`.
+        The key is named as for `set_limit_override`. Raises InvalidArgument if the limit only has `waiting`. A
+        throttled job keeps its own delay.
         """
         now_us, limit = self._exact_now_us(), self._stored_limit(name)
         key, until_us = check_limit.limit_key(limit, scope, group, kind), _end_us("secs", secs, now_us)
@@ -1114,8 +1156,8 @@ class Queue(QueueBase):
     def start_reaper(self) -> Reaper:
         """Start a thread that runs `reap_expired` every `reaper_interval_secs` until the queue is closed.
 
-        Later calls return the same reaper. The owner of a shared queue already reaps on that schedule, so there the
-        thread runs only its first pass and those that `run_now` requests.
+        The first pass runs immediately. Later calls return the same reaper. The owner of a shared queue already reaps
+        on that schedule, so there the thread runs only its first pass and those that `run_now` requests.
         """
         # After an owner's death, a client's timer could reclaim leases before their holders have reconnected.
         reaper = self._new_reaper(MAX_SECS if self._is_shared else self._config.reaper_interval_secs)
@@ -1137,7 +1179,7 @@ class Queue(QueueBase):
         return Reaper(self, interval_secs)
 
     def reap_expired(self, now_us: int | None = None) -> ReapReport:
-        """Run one reaper pass.
+        """Run one reaper pass over all scopes.
 
         Reclaims every lease that is at least `lease_grace_secs` past its deadline, marks expired pending jobs dead, and
         then archives and purges old finished jobs.

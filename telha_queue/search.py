@@ -81,6 +81,9 @@ Candidates = Iterator[tuple[bytes, JobRecord]]
 class JobFilter(NamedTuple):
     """Selects the jobs that satisfy every field that is set. An empty filter matches all live jobs.
 
+    Only `text` and `id_prefix` ignore case. The Python client evaluates `text`, `retrying` and `signal` itself, so they
+    work with an older server, whose HTTP API rejects them.
+
     `text` and the fields after it are only attributes: unpacking and indexing omit them.
     """
 
@@ -110,7 +113,10 @@ class JobFilter(NamedTuple):
     cause: str | None = None
     """The whole failure cause, as returned by `telha_queue.causes.cause_of`."""
     id_prefix: str | None = None
-    """At least the first eight hexadecimal digits of the id. Case and hyphens are ignored."""
+    """At least the first eight hexadecimal digits of the id. Case and hyphens are ignored.
+
+    Ids begin with their creation time, so jobs enqueued within the same 65 seconds can share their first eight digits.
+    """
     idempotency_key: str | None = None
     """Matches the last job that was enqueued with this key in each scope, even if the key has expired."""
     as_of: int | None = None
@@ -119,7 +125,11 @@ class JobFilter(NamedTuple):
     With the same value, a bulk action changes only jobs that its dry run matched.
     """
     text: str | None = None
-    """Part of the job's row in the dashboard, in any case: its arguments, kind, id, scope, group, worker or error."""
+    """Part of the job's row in the dashboard: its arguments, kind, id, state, scope, group, worker, outcome or error.
+
+    A JSON object has the form `to="ann", copies=2`. Payloads that are binary or over 4 KiB are skipped. In a Celery
+    message, only the call is searched, at the cost of one more read for 4 to 32 KiB.
+    """
     retrying: bool = False
     """Select only pending and leased jobs whose last attempt has failed."""
     signal: str | None = None

@@ -47,6 +47,9 @@ class Transaction:
 
     The limits are 1,000 job operations, 1,000 data rows, and 16 MiB of payloads, checkpoints, keys and values. The call
     that would exceed a limit raises InvalidArgument.
+
+    Operations on existing jobs apply in order, and before all enqueues. Completing a job thus frees its unique key for
+    a new job anywhere in the block.
     """
 
     def __init__(
@@ -139,7 +142,8 @@ class Transaction:
         """Extend a lease, so that the transaction commits only while the lease is held.
 
         `resets_attempts` also sets the job's `attempts` and `crashes` to 0, which restarts its limits and backoff.
-        The commit raises UnsupportedByEngine if the server or the queue's owner is too old for this operation.
+        The commit raises UnsupportedByEngine if the server or the queue's owner is older than 0.2.0 and this option is
+        set.
         """
         operation = Operation.RESET if check.flag("resets_attempts", resets_attempts) else Operation.EXTEND
         self._add_fenced(lease, Command(operation, ttl_us=check.heartbeat_us(lease_ttl_secs)))
@@ -179,7 +183,12 @@ class Transaction:
     def put(self, family: str, key: bytes, value: bytes) -> None:
         """Set a key in a family of application data. Read it with `Queue.data`.
 
-        The limits are 64 bytes of printable text for `family`, 1 KiB for `key` and `max_payload_bytes` for `value`.
+        The limits are 64 bytes of printable text for `family`, 1 KiB for `key` and `max_payload_bytes` for `value`. The
+        key must not be empty. The last write to a key wins; only a lease in the transaction excludes other workers.
+        Backups include this data, and job operations and `fsck` leave it alone.
+
+        The families "telha.steps" (steps and live output), "telha.history" (the dashboard's charts) and
+        "telha.internal_scopes" are reserved.
         """
         self._add_put(DataWrite(row_key(family, key), check.blob("value", value, self._max_payload_bytes)))
 

@@ -196,6 +196,9 @@ class Job(JobBase):
         Data stored with `put` and enqueued jobs exist if and only if the job is completed. This should be the
         handler's last action. If the lease is lost, the end of the block raises LeaseConflict and nothing is written,
         unless the worker's `late` setting accepts the completion. Raises JobError in a task with `process=True`.
+
+        The block allows no other operation on this job. Afterwards, the return value is ignored, an exception is only
+        logged, and neither middleware nor the rest of a batch can undo the completion.
         """
         with self.queue.transaction() as tx:
             tx.complete(self.record, result=result, late=self._task.limits.late)
@@ -211,7 +214,8 @@ class Job(JobBase):
         The release is the last operation, and uses no attempt. This should be the handler's last action: the job may
         run again at once, the return value is ignored, and a later exception is only logged. If the commit is
         rejected, nothing is written, and the job is still held unless the error is LeaseConflict. Any one thread may
-        call it. Raises JobError in a task with `process=True`.
+        call it. Raises JobError in a task with `process=True`. The job's slot under a limit is free from the commit,
+        even before the handler returns.
         """
         ended = threading.Event()
         try:
@@ -305,6 +309,8 @@ class Job(JobBase):
 
         It is written at once, and must precede `completing` or `releasing`. A later call replaces the earlier one.
         Raises only InvalidArgument: after a lost lease or a storage error, the estimate stays in the budget.
+
+        A batch task calls this on each of its jobs. If the API returns only a total, divide it among them.
         """
         self._report_cost(reported_cost(cost))
 

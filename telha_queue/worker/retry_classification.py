@@ -73,6 +73,15 @@ class Throttled(Released):
 
     The job, and on all workers the jobs that share its limits, wait for `delay_secs`, at most a day. `limit` names the
     one limit to hold back. The delay is given as for `Retry`, and is 30 by default. See `Queue.throttle`.
+
+    A `limit` that does not apply is logged and ignored. This worker releases the key's jobs that it has not started;
+    running jobs, and those that other workers have leased, continue. Each throttle is logged at level INFO and counted
+    as `throttled`.
+
+    The rejected lease stays in the budget. If the API does not charge for it, call `job.report_cost(0)` first.
+
+    Raising this in a batch task holds back every tenant in the batch. To hold back one, return it as the item of each
+    of that tenant's jobs.
     """
 
     delay_secs: float = 30
@@ -174,7 +183,12 @@ class ErrorRules:
     the same way and, if it has none, `unknown` applies: "retry" or "dead". An exception group is retryable if all of
     its members are. BacklogFull is transient unless `permanent` lists it. Use `extended` to add to the default rules.
 
-    The default texts do not apply to validation errors, such as ValueError, TypeError, KeyError and `ValidationError`.
+    LeaseConflict, StorageError, ConnectionError, TimeoutError, InterruptedError and BlockingIOError are transient by
+    default. The default texts do not apply to ValueError, TypeError, LookupError, AttributeError, NameError,
+    AssertionError and classes with "Validation" in their name, whose messages may quote data.
+
+    An exception group snoozes the job if all its members are `Released` or `Throttled`. For process tasks, define
+    exception classes at module level.
     """
 
     permanent: tuple[type[BaseException], ...] = ()

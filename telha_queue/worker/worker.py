@@ -92,30 +92,49 @@ _CLOSE_TIMEOUT_SECS = 5.0
 class Worker:
     """Runs jobs of the given tasks until it is stopped. Any number of workers may share a queue.
 
+    tasks: at most 1,024. Above 64, a server or a shared queue's owner must be 0.2.0 or newer. An app's handlers enqueue
+        to the app's queue, even if this worker serves another.
     scope: the scope to lease from; None means all scopes.
     concurrency: maximum number of running jobs; a batch counts as one. `lanes` reserve part of it for particular kinds.
-    prefetch: number of extra jobs to lease in advance; useful when writes are slow, as across a network. It is
-        suspended for lanes that serve a kind under a `rate` or `cost_rate`, or a batch task.
+        A worker with workflows has one spare slot, for the control job that cancels their children.
+    prefetch: number of extra jobs to lease in advance; useful when writes are slow, as across a network. It applies to
+        each lane and to the unreserved slots, except those that serve a batch task or a kind under a `rate` or
+        `cost_rate`.
     processes: maximum number of child processes; defaults to the CPUs that the affinity and cgroup quota allow.
-    rules: which exceptions are retried.
+    worker_id: the lease holder's name; defaults to the host, the PID and a random suffix.
+    lease_ttl_secs: the duration of each lease; defaults to the queue's.
+    reaper: start the reaper. A server or a shared queue's owner reaps regardless. If the queue has a
+        `lease_grace_secs`, the worker also reaps before each poll, which is seldom while it has a backlog.
+    grace_secs: how long a shutdown waits for running handlers.
+    rules: which exceptions are retried. Regardless, a job dies if the queue permanently rejects its outcome, such as an
+        oversized result.
     jitter: each backoff is lengthened by a random fraction of at most this value.
     late: passed to `Queue.complete`.
     health: address of the HTTP health endpoint, "unix:PATH" or a loopback "HOST:PORT".
     health_public: allow any host in `health`, and serve only probes and metrics, which have no job data.
     max_memory_bytes: when the resident memory of this process and its child processes exceeds this, `run` stops
         leasing, finishes the leased jobs and returns, so that the process can be replaced. `start` does not allow it.
+        The worker logs both sizes and fails `/readyz` meanwhile. The sum of the RSS is read a few times a second, so a
+        peak can go unnoticed; a handler's own subprocesses and a shared queue's owner do not count. Unless the limit is
+        at least 16 MiB above the worker's size with its resources, the command exits with code 2 before leasing. A
+        warning is logged if the child processes are unlikely to fit.
     middleware: functions that take a job and return a sync or async context manager, or yield once. The first is the
         outermost. They see the job's exception before `rules` classifies it, and may replace or suppress it.
     lifespan: functions like those of `middleware`, but without an argument, by name. Their values are opened before the
         first lease, appear in `Job.resources`, and are closed after the last job. Each child process opens its own.
     timeout_secs: the time limit for tasks that have none.
-    retries_timeout: if False, no job is retried after a timeout, whatever its task specifies.
-    applies_max_attempts: apply a task's `max_attempts` to jobs that were enqueued without a limit.
+    retries_timeout: if False, no job is retried after a timeout, whatever its task specifies. A TimeoutError that the
+        handler raises is still left to `rules`.
+    applies_max_attempts: apply a task's `max_attempts` to jobs that were enqueued without a limit. It is stored at the
+        first reported failure; until then, the reaper applies the queue's limit to crashes. If crashes have used up the
+        task's limit, the worker fails the job without running it.
     lease_grace_secs: the minimum time between the end of a lease's TTL and its reclamation. The worker lengthens its
         leases by the part that the queue's own `lease_grace_secs` does not cover.
     preset: "fail-fast" changes the defaults to `rules=ErrorRules(unknown="dead")`, `retries_timeout=False`,
         `lease_grace_secs=60` and `late="accept_if_unclaimed"`. The worker then also reclaims expired leases before it
-        polls, and their jobs skip the backoff.
+        polls, and their jobs skip the backoff. This covers its own kinds, and needs `reaper` and, with a token, `admin`
+        on all scopes. Of the jobs that were reclaimed while it was stopped or busy, only those among the first 1,000
+        pending ones skip the backoff.
     stored_schedules: also enqueue the jobs of the stored schedules in `scope`, whatever their kinds. `tasks` may then
         be empty. A token needs the permission `enqueue`.
 
@@ -346,8 +365,14 @@ class Worker:
         attempt, and its handler's result is discarded. Concurrent callers wait for the same shutdown.
 
         A queue that does not answer is waited for until the grace period ends or, if that is later, for 3 s after its
-        last answer; 5 s for a directory or a unix socket. One that keeps answering gets up to 10 s more. The grace
-        period ends early once the worker holds no job.
+        last answer; 5 s for a directory or a unix socket, whose owner may be changing. One that keeps answering gets up
+        to 10 s more. The grace period ends early once the worker holds no job. If the queue answers reads but not
+        writes, as when a row is locked, the 3 s count from when the last handler returned or was released. An outcome
+        that was not stored is logged, and its job runs again once the lease expires. On PostgreSQL, these bounds
+        include the exit of the worker commands, but not your own call of `Queue.close`.
+
+        Handlers under a `running` or `ordered` limit get 3 s more to return. Closing the queue or exiting the program
+        also stops the worker, without a grace period.
         """
         with self._state_lock:
             is_first, self._is_stopped = not self._is_stopped, True
@@ -474,9 +499,10 @@ class Worker:
     def wait_idle(self, timeout_secs: float = 60, *, wait_for_limits: bool = False) -> bool:
         """Block until no job is running and a new poll finds no due job for this worker.
 
-        It waits for partial batches, but not for jobs that are delayed or in backoff. With `wait_for_limits`, it also
-        waits for throttled jobs, and for those that a limit, a cooldown or a timed pause holds back, unless they are
-        oversized; a token then needs permission to read. Returns False on timeout or if the worker is not running.
+        It waits for partial batches, but not for jobs that are delayed, in backoff or paused indefinitely. With
+        `wait_for_limits`, it also waits for throttled jobs, and for those that a limit, a cooldown or a timed pause
+        holds back, unless they are oversized; a token then needs `read:work_item`. Returns False on timeout or if the
+        worker is not running.
         """
         deadline = time.monotonic() + timeout_secs
         while self._poller.is_alive and self._slots.wait_drained(deadline - time.monotonic(), self._should_abort):
@@ -632,7 +658,11 @@ class Worker:
 
     @property
     def is_healthy(self) -> bool:
-        """False if the queue or a resource closed early, an internal thread has died or too many handlers are hung."""
+        """False if the queue or a resource closed early, an internal thread has died or too many handlers are hung.
+
+        Too many means `concurrency` handlers, or as many cancelled calls of `asyncio.to_thread` as its pool has
+        threads: `concurrency` + min(32, usable CPUs + 4). Until then, hung threads are replaced.
+        """
         components = (self._poller, self._writer, self._monitor)
         threads_ok = self._is_stopped or not self._is_started or all(component.is_alive for component in components)
         return threads_ok and not (

@@ -4,8 +4,79 @@
 
     app = Celery(broker="telha:///var/lib/app/jobs", backend="telha:///var/lib/app/jobs")
 
-Entry points register the URLs. So does importing this package, for programs without package metadata.
-See docs/guides/celery.md.
+Entry points register the URLs. A program that uses kombu without Celery, or has no package metadata, must import this
+package first, or it gets "No such transport: telha". A program that forks for each batch of messages should read
+`app.backend` or `app.connection().transport` in the parent, which imports the queue's code without connecting.
+
+The rules below supplement the guide, docs/guides/celery.md.
+
+Job states:
+- A prefetched task's job has the note "prefetched". Within half a second of its start, the note is "running" and
+  `progress_text` is "started". `telha workers` lists each worker by its `-n` name, with its pool's size and tasks.
+- A completed job's result has the `state` SUCCESS, RETRY, REPLACED, IGNORED or REVOKED. A success has up to 256
+  characters of the value's repr in `result`, except under `ignore_result`. REVOKED has a `reason`, and includes
+  terminated and expired tasks; an expired task is still delivered, so that the worker can mark it.
+- A job is dead if its task raised an exception or `Reject`, exceeded a time limit, lost its process, is not registered
+  or was interrupted.
+- An operator's retry overrides `expires` and earlier revocations. The result is PENDING once a worker has received the
+  task. On success its chain or chord continues, and on failure its error callbacks run again.
+- Acknowledging a message completes its job for a plain kombu consumer, and for a task whose custom `Strategy` does not
+  send `task_received`.
+- Given a task id, `telha jobs show` and `result` use the task's latest job. So do `retry`, `reschedule`, `cancel`,
+  `archive` and `purge`, if Celery generated the id. Task ids have no index, so old ones take longer to find. The HTTP
+  API gives the id and the call in `celery_task`.
+
+Redelivery:
+- A repeated delivery sets `delivery_info["redelivered"]`.
+- A message that loses a second worker is delayed by a random time of up to `lease_ttl_secs`. This separates a task that
+  kills workers from those prefetched with it.
+- If no worker is running, the reaper returns messages after the queue's backoff, which `backoff_cap_secs` bounds.
+- Without `acks_late`, a task's start is recorded first, so that only an operator's retry runs it again. It is reaped
+  only after ten times `lease_ttl_secs`. The next worker marks it dead, but one from before 0.2.0 runs it again.
+
+When a write fails, after `patience_secs` or at once on a full disk:
+- A task whose start cannot be recorded does not begin, and returns to the queue.
+- The worker keeps trying to record an outcome. If the lease expires first, the task counts as interrupted.
+- A result that was not stored stays PENDING, its job is dead and its chord fails.
+
+Limits:
+- `running`, `rate` and `cost_rate` count leases, so a worker stops prefetching within five seconds once such a limit
+  matches one of its queues. A task that Celery's own `rate_limit` delays is already leased. A killed worker's tasks
+  keep their slots until their leases end.
+- Under `waiting`, `delay()` raises BacklogFull, possibly partway through a group. Messages from a worker or a running
+  task, such as retries and callbacks, instead wait outside the backlog, where no list or count shows them.
+- By default, a message holds about 900 kB of text or 780 kB of incompressible bytes. A larger one raises
+  PayloadTooLarge in `delay()`, and a larger result fails its task, normally with `EncodeError`.
+
+Results:
+- `result_expires=None` keeps results. With Celery 5.7, `result_failure_expires` sets another lifetime for failures.
+  Storing results also deletes expired ones, so beat is not needed for that.
+- With the "rpc://" backend, each reply is a job. One that is unread after `result_expires` is dead until it is purged,
+  so set `ignore_result` on tasks whose results are never fetched.
+- `get()` polls at a tenth of the time that it has waited, between 1 and 100 ms, so `on_message` can miss a brief state.
+- As on Redis, `then()` calls back in the background under gevent or eventlet, and otherwise while the same thread waits
+  for any result.
+
+Chords:
+- A redelivered header task is counted once, and header tasks may set `ignore_result`.
+- A header that is a generator is published as it is produced, and each group that it yields gives the body one list of
+  results, in order. Celery flattens the groups in a list, and `chord(header, body) | task` turns a generator into a
+  list. To keep the nesting, write `chord(header, body | task)`.
+- On Celery 5.7, `chord([x, a | group(b, chord([c], d))], body)` never starts `body`, even on Redis, because Celery
+  gives `d` the wrong group id.
+- An unfinished or failed chord is kept for 30 days, regardless of `result_expires`. `result_chord_expires` can only
+  extend that time, and 0 means forever.
+- The body can start twice if the process that publishes it is killed or stalls for 30 seconds at that moment, and its
+  task is redelivered.
+
+Remote control:
+- Control messages and events wait for a busy consumer. After 30 seconds without a heartbeat, or 10 minutes for a
+  `Broadcast` queue, it receives no more, and other workers delete the rest. A worker also misses heartbeats while a
+  task holds the GIL or does not yield in a green pool.
+- A worker checks for a stored revocation when it receives a task and again before starting it, regardless of
+  `destination`. A revocation lasts 30 days, counted from the task's ETA if that is more than a week away.
+- Only Celery's broadcast, which workers remember for three hours, stops a task that starts within 10 ms of its
+  revocation, or that is published afterwards with no ETA and from outside any task.
 """
 
 from typing import Any

@@ -47,7 +47,18 @@ from telha_queue.worker.execution.event_loop import LoopExecutor
 
 
 class TelhaBackend(BaseTaskBackend):
-    """Stores Django tasks in a shared directory, on a queue server or in PostgreSQL. It connects on first use."""
+    """Stores Django tasks in a shared directory, on a queue server or in PostgreSQL. It connects on first use.
+
+    A job's priority is 128 minus its task's, and its kind is "QUEUE:MODULE.FUNCTION". It instead has the kind
+    "QUEUE:task", and the task's name as its group, if:
+    - the task is not in a `tasks` module or TASK_MODULES;
+    - `using()` sent it to another queue or backend;
+    - its kind would be longer than 128 bytes; or
+    - the backend has more than 64 tasks and queues in total.
+
+    A deploy can thus change a task's kind. A worker also leases the kinds of the jobs that are unfinished when it
+    starts, up to 64 kinds in all. If `telha workers` lists an old kind without a worker, restart a worker.
+    """
 
     supports_async_task = True
     supports_defer = True
@@ -56,7 +67,15 @@ class TelhaBackend(BaseTaskBackend):
 
     @property
     def queue(self) -> Queue:
-        """This process's `Queue`. Do not close it. Django's tests get a queue in memory by default."""
+        """This process's `Queue`. Do not close it. Django's tests get a queue in memory by default.
+
+        That applies under any runner that calls `setup_test_environment`, and each process of `--parallel` has its own.
+
+        To test with a worker in another process, use `override_settings` with a PATH or ADDRESS that the project's
+        settings do not name; a directory and its `telha.sock` count as one. `clear` then removes only the tasks that
+        this process enqueued. A settings module for tests also needs `"ISOLATE_TESTS": False`. Do not put the queue in
+        Django's test database, because its connections would keep Django from dropping it.
+        """
         return self._options.open_queue()
 
     @property
@@ -65,7 +84,10 @@ class TelhaBackend(BaseTaskBackend):
         return self._options.scope
 
     def enqueue(self, task: Task[..., Any], args: Any, kwargs: Any) -> TaskResult[Any]:
-        """Store a task. With the option DATABASE, it joins that connection's open transaction."""
+        """Store a task. With the option DATABASE, it joins that connection's open transaction.
+
+        In arguments and return values, tuples become lists, keys become strings, and NaN is rejected.
+        """
         self.validate_task(task)
         if self._catalog.find(task.module_path) is None:
             raise InvalidTask(f"a worker could not find {task.module_path}; assign the task to a name in its module")
@@ -89,7 +111,12 @@ class TelhaBackend(BaseTaskBackend):
         return result
 
     def get_result(self, result_id: str) -> TaskResult[Any]:
-        """Read a task's current result. Raises TaskResultDoesNotExist, also if the task or its queue was removed."""
+        """Read a task's current result. Raises TaskResultDoesNotExist, also if the task or its queue was removed.
+
+        `worker_ids` and `attempts` count every run, even one that a shutdown interrupted, which MAX_ATTEMPTS does not
+        count. `errors` has each failed run, with up to 4 KiB of traceback; a lost worker or a cancellation appears as
+        `TaskAborted`. After many attempts, the oldest errors are dropped and the oldest worker ids are empty.
+        """
         try:
             job_id = UUID(str(result_id))
         except ValueError:
@@ -104,7 +131,18 @@ class TelhaBackend(BaseTaskBackend):
         self._options.clear_test_queue()
 
     def create_worker(self, queue_names: Collection[str] = (), **settings: Any) -> worker.Worker:
-        """Create a `Worker`, with these `settings`, for the given queues or else all QUEUES. Raises ConfigError."""
+        """Create a `Worker`, with these `settings`, for the given queues or else all QUEUES. Raises ConfigError.
+
+        If QUEUES is empty, the queues must be named. A job with an unknown task is retried, in case a newer worker
+        knows it. An async task gets its own event loop, and is cancelled if its lease ends.
+
+        Before and after each task, database connections that are broken or older than CONN_MAX_AGE are closed. The
+        worker turns on CONN_HEALTH_CHECKS in its process, so a connection that dropped while idle fails no task.
+
+        `task_started` is sent for each run, and `task_finished` when a run succeeds or fails for the last time, except
+        with `TaskAborted`. The outcome is not yet stored then, so do not refresh the signal's `task_result`. An
+        exception in a receiver of these signals is logged, and does not affect the task.
+        """
         if "rules" in settings:
             raise ConfigError("the backend's RETRY_ON option decides which errors are retried; remove rules")
         names = sorted(queue_names or self.queues)
@@ -120,7 +158,14 @@ class TelhaBackend(BaseTaskBackend):
         return worker.Worker(self.queue, tasks=handlers, scope=self.scope, rules=self._options.rules, **settings)
 
     def check(self, **kwargs: Any) -> Iterator[checks.CheckMessage]:
-        """Check the settings and import the task modules, without opening the queue."""
+        """Check the settings and import the task modules, without opening the queue.
+
+        The messages are:
+        - telha_queue.E001: an option is invalid, or a task module cannot be imported.
+        - telha_queue.E002: a queue name is unprintable or longer than 123 bytes.
+        - telha_queue.E003: DATABASE is not PostgreSQL.
+        - telha_queue.W001: there are more than 64 tasks and queues.
+        """
         try:
             kinds_needed = self._catalog.kinds_needed
         except (ImproperlyConfigured, ImportError) as error:
