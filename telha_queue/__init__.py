@@ -1,4 +1,28 @@
-"""An embedded, durable job queue for Python."""
+"""An embedded, durable job queue for Python.
+
+**Threads and processes.** An exclusive queue's storage calls release the GIL. In shared mode, each concurrent call uses
+its own connection, which is kept for reuse. A `Queue` cannot be pickled, so with the `spawn` or `forkserver` start
+method, open it in each process. For `fork`, see `StoreForked`.
+
+**Ctrl-C.** An exclusive queue interrupts a waiting call in the main thread within 50 ms, and finishes other calls
+first. In shared mode, any call is interrupted within 50 ms, though a write may still take effect, and a signal handler
+may use or close the queue.
+
+**Closing.** An exclusive queue wakes waiters with StoreClosed and waits for calls in progress. A shared one waits up to
+5 s for other threads' calls, syncs this process's writes and disconnects. Queues close at interpreter exit, but Python
+joins non-daemon threads first, so close explicitly if those may be waiting.
+
+**Daemons.** A program may close every descriptor after opening a shared queue. The queue and its keepers reconnect, and
+leave the reused numbers alone; if the directory has moved meanwhile, calls raise InvalidPath. RocksDB and gRPC cannot
+do this, so open an exclusive queue, or call `connect`, only after becoming a daemon. If descriptor 0, 1 or 2 is closed,
+the queue opens /dev/null on it, so that stray output cannot reach its files.
+
+**Queue time.** After a restart, time resumes from the latest one stored: that of the newest job, the last close, the
+last purge or the last jump made by `Queue.reap_expired`. A new owner also catches up with each client of the previous
+one, at its next call. A client's estimate catches up as it makes calls: within a second in shared mode, and with each
+lease or within five minutes through a server. `reschedule` to a later time, a timed `pause`, `cool_down` and a filter
+with `older_than_secs` first ask the owner for its time, which costs one call. In shared mode, so does `throttle`.
+"""
 
 from __future__ import annotations
 
@@ -98,6 +122,10 @@ def restore(
 
     A server rejects the original's access tokens, and callers without a token, until `telha token reinstate` or
     `telha token create` is run. That does not apply if the snapshot shows that the original never had a token.
+
+    The ended leases use no attempt. Copies also reject each other's leases, if they are restored one at a time with a
+    correct clock. A plain copy of a closed queue needs no restore, but accepts the original's leases, so stop its
+    workers first.
     """
     _platform.require_rocksdb(directory)
     from telha_queue.engines.rocks.snapshots import restore_snapshot

@@ -25,7 +25,11 @@ class JobError(Exception):
 
 
 class ConfigError(JobError, ValueError):
-    """A setting is missing, malformed or out of range, or conflicts with the settings of a shared queue."""
+    """A setting is missing, malformed or out of range, or conflicts with the settings of a shared queue.
+
+    On PostgreSQL, it is also raised for a missing database, a renamed schema, or a schema that this role can neither
+    use nor upgrade.
+    """
 
 
 class InvalidArgument(JobError, ValueError):
@@ -41,7 +45,16 @@ class InvalidScope(InvalidArgument):
 
 
 class InvalidPath(InvalidArgument):
-    """A path is unusable: it is empty, inaccessible, a symbolic link, not a directory, or contains unrelated files."""
+    """A path is unusable: it is empty, inaccessible, a symbolic link, not a directory, or contains unrelated files.
+
+    Parent directories may be symbolic links. A queue's directory must contain `telha.lock` or be empty, apart from a
+    fresh volume's entries such as `lost+found`, and cannot be inside another queue or snapshot. Opening another user's
+    shared queue raises this error too, or PermissionDenied for root. It is also raised for a PostgreSQL schema
+    without a queue, if `create` is false.
+
+    If the directory is deleted, a server or background owner exits once it notices, and calls in shared mode raise this
+    error. An exclusive queue raises StorageError, but only when it needs a new file.
+    """
 
 
 class PayloadTooLarge(InvalidArgument):
@@ -57,6 +70,8 @@ class JobNotFound(JobError, LookupError):
     """The scope has no job with this id.
 
     A job in another scope raises the same error, so one tenant cannot probe for the ids of another.
+
+    The record of a job that has since been purged raises it when it loads a payload or result above 4,096 bytes.
     """
 
     def __init__(self, job_id: UUID) -> None:
@@ -193,6 +208,8 @@ class ChangesLost(JobError):
 
     Read the jobs again and resume from `oldest`, the smallest sequence number after which no change is missing.
     A restored or recovered queue skips far ahead of all the numbers it issued before.
+
+    Disabling the feed has the same effect. In each case, the history may differ from what readers saw.
     """
 
     def __init__(self, after: int, *, oldest: int) -> None:
@@ -202,19 +219,35 @@ class ChangesLost(JobError):
 
 
 class UnsupportedByEngine(JobError):
-    """The queue's storage engine does not support this operation."""
+    """The queue's storage engine does not support this operation.
+
+    It is also raised for a feature that an older server or owner lacks:
+    - Release 0.1.0 lacks costs, budgets, debouncing, overrides, cooldowns and timed pauses.
+    - A server that predates limits reports none, and lacks groups, weights, the `ready` filter and ready counts. After
+      a downgrade under a connected client, a call may store its jobs without their group before it raises the error.
+    - A server that predates the list of workers lacks `workers`, and a `Worker` runs there unlisted.
+    """
 
 
 class Unauthenticated(JobError):
-    """The server rejected the token: it is missing, wrong, expired or revoked. Nothing was changed."""
+    """The server rejected the token: it is missing, wrong, expired or revoked. Nothing was changed.
+
+    On PostgreSQL, the user or password is wrong. No error's message contains the password.
+    """
 
 
 class PermissionDenied(JobError):
-    """The caller is authenticated but lacks permission for this operation or scope. Nothing was changed."""
+    """The caller is authenticated but lacks permission for this operation or scope. Nothing was changed.
+
+    On PostgreSQL, the role lacks a privilege.
+    """
 
 
 class TooBusy(JobError):
-    """The server is at capacity. Nothing was changed; try again later."""
+    """The server is at capacity or stopping. Nothing was changed; try again later.
+
+    On PostgreSQL, the pool or the server has no free connection, or the server's `lock_timeout` has passed.
+    """
 
 
 class StorageError(JobError):
@@ -222,6 +255,14 @@ class StorageError(JobError):
 
     `outcome` is "none" if nothing was written, and "unknown" if a write was in progress and may or may not be present
     after the store is reopened. In that case, retry with the same idempotency key or check the job first.
+
+    On a full or failing disk, the first failed write has an unknown outcome. Later writes fail with "none" until the
+    store is reopened (see `Queue.reopen`), as they do after a failed flush or compaction. In mode "sync", no read or
+    rejection reveals the failed write unless it has become durable. A concurrent call, even a read, can therefore fail
+    with "unknown" too; repeat it.
+
+    It is also raised on a read-only file system, and in shared mode if a write is resent after more than ten minutes or
+    after its job was purged. Such a write is not repeated.
     """
 
     def __init__(self, message: str, *, outcome: str = "none") -> None:
@@ -237,11 +278,26 @@ class StoreClosed(StorageError):
 
 
 class ServerUnreachable(StorageError):
-    """The server did not respond before the timeout. `outcome` says whether the call may have taken effect."""
+    """The server did not respond before the timeout. `outcome` says whether the call may have taken effect.
+
+    In shared mode, a slow call has no time limit while the owner responds. The error is raised in these cases:
+    - One call loses its owner 20 times.
+    - A reply is 10 s overdue, and the owner then accepts no connection for 60 s.
+    - A process that is opening the queue, or a command that has it open, is suspended or blocked for 60 s. Resume or
+      end it; the message has its PID unless it is in another container. An exclusive open raises StoreLocked instead.
+
+    On PostgreSQL, no primary is reachable, the server's `transaction_timeout` has passed, or no reply came, even
+    because of a lock, within `patience_secs` or 10 s, whichever is longer.
+    """
 
 
 class StoreForked(StoreClosed):
-    """This process was forked from one that had a queue open. Use `shared=True`, or open queues after the fork."""
+    """This process was forked from one that had a queue open. Use `shared=True`, or open queues after the fork.
+
+    Shared and PostgreSQL queues reconnect in a child, but a `Queue` that is connected to a server does not. If the
+    parent has opened any queue exclusively, the child can neither use it nor open another exclusively; use `spawn` or
+    `subprocess`. The parent is unaffected.
+    """
 
     def __init__(
         self,
@@ -252,7 +308,10 @@ class StoreForked(StoreClosed):
 
 
 class StoreLocked(StorageError):
-    """The directory is already open. `pid` is the owner's process id, or None if unknown or in another container."""
+    """The directory is already open. `pid` is the owner's process id, or None if unknown or in another container.
+
+    To use one directory from several processes, open it with `shared=True` in all of them.
+    """
 
     def __init__(self, path: str, pid: int | None) -> None:
         owner = f"process {pid}" if pid else "another process, possibly in another container"
@@ -265,7 +324,11 @@ class StoreLocked(StorageError):
 
 
 class StorageFull(StorageError):
-    """The disk is full. Reads still work; reopen the queue once there is space."""
+    """The disk or quota is full. Reads still work, and writes resume once there is space.
+
+    If PostgreSQL's WAL fills its disk, the server stops, and later calls raise ServerUnreachable. No acknowledged write
+    is lost.
+    """
 
 
 def path_error(path: str, number: int | None) -> InvalidPath | StorageError:
@@ -302,15 +365,28 @@ _INVALID_PATH_ERRNOS = (
 
 
 class CorruptionError(StorageError):
-    """Stored data is damaged."""
+    """Stored data is damaged.
+
+    `recover="point_in_time"` handles most WAL damage and a truncated MANIFEST, but not a missing SST file, CURRENT or
+    MANIFEST. `Recovered.lost_rows` is a lower bound, since a truncated MANIFEST loses uncounted SST files. Corrupt id,
+    clock or scope-name rows do not prevent opening.
+    """
 
 
 class CorruptRecord(CorruptionError):
-    """A row cannot be decoded. It is left untouched, is never leased, and does not affect other jobs."""
+    """A row cannot be decoded. It is left untouched, is never leased, and does not affect other jobs.
+
+    `Queue.list` omits it, and counts include it in the state of its key. If it was leased, the reaper reports it on
+    each pass and logs a warning. A job with two rows can leave a count off by one until `fsck(repair=True)`.
+    """
 
 
 class UnsupportedVersion(CorruptRecord):
-    """One row, or the whole store, was written by a newer release in a format this one cannot read."""
+    """One row, or the whole store, was written by a newer release in a format this one cannot read.
+
+    That includes a newer RocksDB, and a PostgreSQL schema that is not backward compatible. The data is untouched, so
+    upgrade, or use the build that wrote it.
+    """
 
 
 STATE_NAMES = ("pending", "leased", "completed", "failed", "dead")

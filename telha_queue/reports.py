@@ -172,7 +172,12 @@ class RestoreReport(NamedTuple):
 
 
 class JobChange(NamedTuple):
-    """An entry in the change feed. It describes the job immediately after the change."""
+    """An entry in the change feed. It describes the job immediately after the change.
+
+    Every event except a heartbeat is a change, which is written atomically with its job. So are archiving ("archived")
+    and purging, which leave the state as it was. Numbers follow each job's event order and the order of non-overlapping
+    calls. A failed write may leave a gap.
+    """
 
     seq: int
     """The sequence number, which is strictly increasing."""
@@ -188,7 +193,11 @@ class JobChange(NamedTuple):
 
 
 class Changes(NamedTuple):
-    """A page of the change feed, oldest first."""
+    """A page of the change feed, oldest first.
+
+    A change is returned only once all lower-numbered writes have finished and it is on disk, so in modes "group" and
+    "os" a non-empty page costs an fsync. A call for one scope scans at most 20,000 changes, or 100,000 on PostgreSQL.
+    """
 
     changes: list[JobChange]
     after: int
@@ -229,7 +238,11 @@ class WorkerSchedule(NamedTuple):
 
 
 class WorkerInfo(NamedTuple):
-    """A live worker, as of its last announcement. `worker_id` and `started_at` together identify it."""
+    """A live worker, as of its last announcement. `worker_id` and `started_at` together identify it.
+
+    A `Worker` announces itself from a thread of its own, and a failed announcement does not affect jobs. Towards the
+    limits of `Queue.announce_worker`, it counts once for every 256 tasks, and a periodic task counts as four.
+    """
 
     worker_id: str
     scope: Scope | None

@@ -2,6 +2,19 @@
 
 The client implements the engine interface, so a remote `Queue` behaves like an embedded one. `AsyncQueue` offers the
 same methods as coroutines. `LeaseStream` adds streaming leases, which only a server provides.
+
+For "unix:PATH", a synchronous client enqueues, leases, extends, completes and fails jobs over the queue's
+`shared.sock`, which is the fastest transport. That requires the server's user, no token, no green threads, and fewer
+than `max_connections` connections on that socket. Other calls use `PATH.local`, or gRPC if that is unreachable.
+`connect` never starts a background owner.
+
+A write that is resent after the server has restarted raises StorageError with an unknown outcome, unless it used
+`shared.sock`. `telha worker` waits for a missing server indefinitely, and other commands for 5 seconds.
+
+Idle workers wait in one queue per scope and kind filter, and one is woken per job. Disconnected workers are skipped; an
+unresponsive one delays the job by 20 ms.
+
+`Queue.snapshot` takes a name instead of a path, and the server writes to `ServerSettings.snapshots_dir`.
 """
 
 from __future__ import annotations

@@ -116,6 +116,17 @@ class AsyncQueue(AsyncWrapper[Queue], AsyncOperations):
 
     `get`, `find` and `wait` return a job with its payload and result, and leased jobs include their payload. Other
     methods leave payloads and results larger than 4 KiB on the server.
+
+    Reading such a value raises StorageError. There is no `start_reaper`, and the operations in a transaction are
+    buffered, so they are not awaited.
+
+    Use the queue only in the loop that connected it. Before the main coroutine returns, cancel and await the tasks that
+    are leasing. Otherwise `asyncio.run` aborts their calls, and those jobs stay leased until their leases expire.
+
+    `using`, like a task's, takes a psycopg `AsyncConnection`, an asyncpg connection inside `connection.transaction()`,
+    or SQLAlchemy's `AsyncSession` or `AsyncConnection` on either driver. Await each call before running another
+    statement on that connection. A cancelled call may have added its job to the transaction. To await the job's result,
+    pass `notify=True` and commit first; until then it is not found.
     """
 
     # Server operations are added from OPERATIONS, below the class. These methods exist only on the client.

@@ -35,6 +35,10 @@ class LeaseStream:
     Up to `ahead` jobs are prefetched to hide round trips; their leases are already running. `close`, which any thread
     may call, ends the iteration and releases the jobs not yet yielded, without counting an attempt. The stream reopens
     automatically after a lost connection.
+
+    If the server is down at `close`, those leases expire instead. Delivered leases survive a server restart, but a
+    network failure may release the jobs delivered just before it, invalidating their leases. Limits count a prefetched
+    job as started, so use `lease_next` under a strict rate.
     """
 
     def __init__(

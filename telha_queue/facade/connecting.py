@@ -46,6 +46,14 @@ def connect(
     `patience_secs`. Permanent errors, such as an HTTP address or TLS on only one side, fail immediately. Raises
     ServerUnreachable or Unauthenticated, and for PostgreSQL also PermissionDenied, TooBusy, ConfigError if the role
     cannot upgrade an unusable schema, and UnsupportedVersion if it is too new.
+
+    On PostgreSQL, these rules apply as well:
+    - A write is also resent if its wait for the synchronous standby is cancelled.
+    - If a lease call runs out of retries, its jobs are released without using an attempt as soon as the process reaches
+      the server. If it exits first, or is cut off for longer than the lease, the lease expires as after a crash.
+    - If the database hangs, `Queue.close` returns within 5 s, cancelling blocked statements. A worker still stops
+      within its grace period, though a write that starts in its last seconds gets 3 s.
+    - If a transaction under `Queue.using` finishes a job, the next reaper pass releases its dependents.
     """
     if _selects_postgres(address, token, tls, config, clock, create):
         from telha_queue.postgres.queue import PostgresQueue

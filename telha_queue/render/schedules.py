@@ -64,6 +64,9 @@ def schedules(queue: Source, scope: Scope | None = None) -> list[ScheduleStatus]
     does not grow with the number of jobs.
 
     Raises UnsupportedByEngine if the server or the queue's owner is an older release.
+
+    Workers announce each task's previous and upcoming ticks, and the last that they ran. Runs are read from their jobs,
+    so they survive restarts until those are purged.
     """
     now_us = queue.now_us()
     workers: Counter[_Key] = Counter()

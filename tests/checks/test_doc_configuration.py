@@ -67,6 +67,5 @@ def test_write_buffer_total() -> None:
 
 
 def test_all_errors_are_documented() -> None:
-    documented = {name for row in table(OPERATING, "error") for name in quoted(row["error"])}
-    actual = {name for name, cls in vars(errors).items() if isinstance(cls, type) and issubclass(cls, errors.JobError)}
-    assert documented == actual - {"JobError"}
+    classes = [cls for cls in vars(errors).values() if isinstance(cls, type) and issubclass(cls, errors.JobError)]
+    assert [cls for cls in classes if not cls.__doc__ or cls.__name__ in page("docs/api/errors.rst")] == []

@@ -130,7 +130,7 @@ def test_a_real_scrape_is_valid_and_has_every_metric_and_label_of_the_rules(tmpf
         grouped = set(re.findall(r"\w+", " ".join(re.findall(r"\b(?:by|on) \((.*?)\)", rule["expr"]))))
         assert all(grouped <= target_labels | labels_of[name] for name in names), rule["alert"]
         assert set(re.findall(r"\$labels\.(\w+)", str(rule["annotations"]))) <= (grouped if names else target_labels)
-    guide = (ROOT / "docs" / "guides" / "monitoring.md").read_text()
+    guide = (ROOT / "docs" / "reference" / "metrics.md").read_text()
     assert [name for name in (*labels_of, *(rule["alert"] for rule in RULES)) if f"`{name}" not in guide] == []
 
     promtool("check", "metrics", text=scraped.text)

@@ -1,4 +1,4 @@
-"""The queue's Prometheus metrics. Their names and labels are stable; docs/guides/monitoring.md lists them."""
+"""The queue's Prometheus metrics. Their names and labels are stable; docs/reference/metrics.md lists them."""
 
 from __future__ import annotations
 
