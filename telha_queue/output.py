@@ -1,4 +1,13 @@
-"""The live output of a job: its events, its rows and their reader. docs/internals/format.md specifies the rows."""
+"""The live output of a job: its events, its rows and their reader. docs/internals/format.md specifies the rows.
+
+- Items are stored every 50 ms, in one write per job. Readers poll, so a slow one does not slow the job.
+- A reader that starts after a `Reset` sees only the surviving items. A dead task keeps the output of its last attempt.
+- A workflow's failed step is retracted to its start or its durable checkpoint, even if the workflow catches the error.
+- A job that has lost its lease stores no more items, and so cannot complete late.
+- A job keeps about its latest 16 MiB of output, until it is purged; readers skip older items without notice.
+- Snapshots and `telha copy` include output; an export does not.
+- On a server, the worker's token also needs `read:work_item` and `write:work_item`.
+"""
 
 from __future__ import annotations
 

@@ -8,6 +8,9 @@
     clock.advance(secs=10)
 
 The last line skips the backoff of any failed job without sleeping.
+
+Unlike a worker, `run_due` runs process tasks in the calling thread, and writes every `Job.progress` call at once. A
+handler's background asyncio tasks may run only while an async handler does. No reaper runs; call `Queue.reap_expired`.
 """
 
 from __future__ import annotations
@@ -43,7 +46,7 @@ class ManualClock:
     """A clock that moves only on request. Pass it to `memory_queue` or `Queue.open` and call `advance`. Thread-safe.
 
     Moving it wakes the blocked calls of every queue that uses it, so a delayed job is leased as soon as it is due. If
-    the clock is set back, the queue stays at the latest time it has seen.
+    the clock is set back, the queue stays at the latest time it has seen. A shared queue does not accept a clock.
     """
 
     def __init__(self, start_us: int = START_US) -> None:
@@ -88,6 +91,7 @@ def memory_queue(config: QueueConfig | None = None, clock: Clock | None = None) 
     """Create a queue that stores its jobs in memory and otherwise behaves like an on-disk queue.
 
     Without `config`, the defaults apply and environment variables are ignored. `clock` defaults to the wall clock.
+    The queue takes no snapshots.
     """
     settings = QueueConfig() if config is None else config
     return Queue(MemoryEngine(settings), settings, clock)

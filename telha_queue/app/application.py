@@ -67,6 +67,9 @@ class App:
     config: for a directory or PostgreSQL; see `Queue.open`.
 
     Thread-safe, and usable after a fork. Raises ConfigError for invalid settings.
+
+    PyInstaller needs no options to freeze an app. With process tasks, call `multiprocessing.freeze_support()` first
+    under the `__main__` guard.
     """
 
     def __init__(
@@ -121,7 +124,39 @@ class App:
         With `batch`, each parameter receives a list with one value per job, as in `telha_queue.worker.task`, and
         `current_jobs` returns the jobs. Raises ConfigError for invalid options, and for a kind that is taken.
 
-        The parentheses are optional. A function with the same module and qualified name replaces the earlier one.
+        The parentheses are optional. A function with the same module and qualified name replaces the earlier one, as
+        in a notebook or a reload. A worker that already exists keeps the earlier definition.
+
+        Put other decorators below this one, and use `functools.wraps`. A plain decorator over an `async def` is called
+        in a thread, and its coroutine is then awaited. That happens on the worker's event loop if the wrapper's source
+        shows that it returns the function's result unchanged. Otherwise the task is sync, and each job gets its own
+        loop. Annotate an async workflow with `AsyncFlow` to keep it async.
+
+        Context variables that one job sets, including the `decimal` context, do not reach the next. A child of
+        `os.fork()` exits at the end of the handler or workflow step, with the status that a script would have. It
+        stores no outcome, and runs neither middleware nor `atexit` functions.
+
+        A batch opens when a job of its kind is leased in the usual order, and waits `batch_wait_secs`, at most 3,600,
+        to fill. Its handler may be async or a process task. These rules also apply to explicit batch tasks:
+        - Parameters cannot have defaults. With `TYPED`, annotate each of them and the return value as `list[T]`. A job
+          whose payload does not match is dead, and the handler runs without it. Type checkers do not check `enqueue`,
+          except for an explicit task with one parameter besides the jobs.
+        - The handler returns None, or a list, tuple or NumPy array with one item per job. An exception there applies to
+          its job as if raised, and a result that cannot be stored fails only its job. Any other return value makes
+          every job dead. So does reordering the handler's lists in place, because results could not be matched to jobs.
+        - Raising `Released` or `Throttled` snoozes every job. Other exceptions retry them in smaller batches, after
+          their backoff. Until a job runs alone, so does a timeout with `retries_timeout=False`, and so does a permanent
+          error, without the backoff.
+        - Leases are renewed while the batch fills and runs. A job whose renewal fails before the start is left out; one
+          cancelled since its last renewal still reaches the handler. After the start, a lost job's `lost` becomes true
+          and its outcome is rejected.
+        - At `timeout_secs`, all unfinished jobs time out together. With `progress_secs`, call `progress()` on every job
+          until the handler returns, even those already processed or not yet reached. A stalled job fails alone, and the
+          handler is stopped when the last job times out.
+        - A batch can mix scopes, groups and priorities. Its outcomes are not written atomically, so after a crash some
+          of its jobs may run again.
+        - Size is counted in jobs, not bytes, so a worker can hold `concurrency` times `batch` payloads in memory. Each
+          worker fills its own batches, so more workers mean smaller batches when jobs are scarce.
         """
         return self._decorator("task", kind, options, task_handler, (AppTask, AsyncAppTask))
 
@@ -142,7 +177,7 @@ class App:
         """Declare a durable workflow: a function whose first parameter is a `Flow`, or an `AsyncFlow` if it is async.
 
         It is otherwise like `task`. Attempts and backoff count from the last stored step, and `timeout_secs` applies
-        to each run between two waits.
+        to each run between two waits. Every step counts as progress for `progress_secs`.
         """
         if unknown := sorted(options.keys() - WorkflowOptions.__optional_keys__):
             raise ConfigError(f"a workflow has no option {unknown[0]}; for a process or a batch, gather a task")
@@ -187,10 +222,14 @@ class App:
 
         `Handle.result` then runs the due jobs itself, and moves a manual clock by up to its timeout instead of
         waiting. `clock` defaults to one that starts at the current time, and `config` to the app's. `options` are
-        those of `run_due`, which enforces no timeouts and starts no processes. Async jobs share one event loop.
+        those of `run_due`, which enforces no timeouts and starts no processes. Expired jobs and leases are reaped,
+        and a `lifespan` is opened again at each due time.
 
         With `replay`, each workflow is released and resumed after every step. If it then passes another input, reaches
         another step or ends differently, it dies, and the call that ran it raises JobFailed.
+
+        The block's async jobs share one new event loop, which is not that of an async test. In an async handler, wait
+        with `result_async`: `result` blocks the loop, so its jobs run on another.
         """
 
         def run(queue: Queue, loop: InlineLoop | None) -> list[JobRecord]:

@@ -37,7 +37,8 @@ def may_return_none(task: Task[..., Any]) -> bool:
 class Handle(Generic[R_co]):
     """A job and the type of its result. It caches nothing; every method calls the app's queue.
 
-    Methods raise JobNotFound once the job is purged. Those that end in `_async` do not block the event loop.
+    Methods raise JobNotFound once the job is purged. Those that end in `_async` neither block the event loop nor use
+    its default executor.
     """
 
     __slots__ = ("_enqueued", "_source", "_task")
@@ -182,7 +183,10 @@ class WorkflowHandle(Handle[R_co]):
     __slots__ = ()
 
     def signal(self, name: str, value: object = True, *, idempotency_key: str | None = None) -> None:
-        """Send a value other than None to the workflow's next `wait` for this name, which need not have begun."""
+        """Send a value other than None to the workflow's next `wait` for this name, which need not have begun.
+
+        The rules of `telha_queue.workflows.send_signal` apply.
+        """
         send_signal(self._source.queue(), self.scope, self.job_id, name, value, idempotency_key=idempotency_key)
 
     async def signal_async(self, name: str, value: object = True, *, idempotency_key: str | None = None) -> None:
@@ -197,6 +201,9 @@ class WorkflowHandle(Handle[R_co]):
         """Resume a dead workflow at the step that failed, or run it again from the step with this number or name.
 
         Raises InvalidTransition unless it is dead.
+
+        Pass the number if the name repeats. That step and all later ones are discarded, so a wait needs a new signal,
+        and a gather creates new children. Their output is retracted; if there is any, the job's checkpoint is dropped.
         """
         if from_step is None:
             return self._source.queue().retry(self.scope, self.job_id)

@@ -20,10 +20,53 @@ class WorkflowOptions(HandlerOptions, total=False):
     """The options of `App.workflow`. All but the backoff are those of `telha_queue.worker.task`.
 
     Here `keeps_result` is True by default.
+
+    The backoff follows an error or a timeout; if a worker dies, its jobs get the queue's. The job's trail keeps each
+    error with its notes, causes and tracebacks, shortened to 3,500 characters.
+
+    Both timeouts count from the start of the handler, and so exclude starting a process, importing the task, opening
+    resources and building validators. Before that, a job with a timeout may wait five minutes (or its timeout, if
+    longer) for the import or for a blocked event loop. Under a limit on running jobs, a timeout is recorded only once
+    the handler has returned.
+
+    The timeouts still apply after a job is cancelled or its lease is lost. The handler's outcome is then rejected and
+    logged once; only a reclaimed job can be completed late, if the worker's `late` allows it.
     """
 
     codec: Codec | CodecFactory
-    """`TYPED` by default."""
+    """Encodes the arguments and the result; `TYPED` by default.
+
+    `TYPED` writes a JSON object with one member per argument. Times are ISO 8601 strings, decimals are strings, bytes
+    are URL-safe base64, and model fields use their validation aliases. A task can move from `JSON` to `TYPED` with jobs
+    in the queue.
+
+    Each argument must match its annotation in pydantic's strict mode, and decode to an equal value; otherwise
+    enqueueing raises InvalidType. A result that fails the same check makes the job dead (`not_retryable`). This
+    rejects:
+    - a `datetime` or a dataclass that is unannotated or `Any`, and a subclass of the annotated type;
+    - a member of a union that JSON cannot tell from another; give such members a `Literal` field;
+    - a `SecretStr`, or an excluded field or private attribute that validation does not restore;
+    - a value that a serializer changes, or that a validator changes each time it runs.
+
+    Dataclass fields with `init=False` are not supported. Three conversions are accepted. An int annotated as `float`
+    arrives as a float, a tuple annotated as `Sequence` or `Any` as a list, and a named time zone as its UTC offset.
+
+    The worker applies pydantic's usual conversions, such as "3" to 3, and the handler's defaults. A mismatch, an
+    unknown argument or an unknown dataclass field makes the job dead with BadPayload. A pydantic model follows its own
+    configuration.
+
+    A model keeps its `model_fields_set`, so a handler can apply a partial update with `exclude_unset=True`. Unset
+    fields are not stored, and take the worker's defaults. A field is stored anyway, and arrives as set, if it comes
+    from a factory such as `uuid4`, its default was modified in place, or it identifies a member of a union.
+
+    Annotations are evaluated on first use, in the task's module, except that of an explicit task's job. One that names
+    a local class, an import under `TYPE_CHECKING` or an unsupported type raises ConfigError then.
+
+    `JSON` and `MSGPACK` (extra `worker`) ignore annotations, and deliver tuples as lists. `JSON` converts keys to
+    strings, and `MSGPACK` keeps their types. Enqueueing raises InvalidArgument for what they cannot store, such as a
+    set, or JSON keys that collide as strings. A custom codec needs `name`, `encode` and `decode`, and for results
+    `encode_result` and `decode_result`.
+    """
     backoff_base_secs: float | None
     """The delay before the second attempt. This and the next two default to the queue's settings."""
     backoff_factor: float | None
@@ -33,9 +76,23 @@ class WorkflowOptions(HandlerOptions, total=False):
 
 
 class TaskOptions(WorkflowOptions, total=False):
-    """The options of `App.task`."""
+    """The options of `App.task`: those that `WorkflowOptions` describes, and `process`."""
 
     process: bool
+    """Run the handler, which cannot be async, in a child process.
+
+    - `Worker` rejects a task from a notebook, `python -c` or a zipapp. If a file in the working directory hides a
+      standard module, the worker sets `PYTHONSAFEPATH` and reorders `sys.path`.
+    - The job has no `queue`. Its `checkpoint` and `stats` raise once the handler has returned.
+    - If the process dies or sends unreadable data, the job fails with cause "crash" and the process is replaced. If it
+      cannot start, the cause is "error".
+    - The process ignores SIGTERM, SIGHUP and Ctrl-C, and exits with the worker, even after `kill -9`.
+    - Its subprocesses are killed with it, on a timeout, a crash or the worker's exit. To keep one running, start it
+      with `start_new_session=True`.
+    - It has its own process group, unless the worker has a controlling terminal. There it shares the worker's group, so
+      that subprocesses can read the terminal and receive Ctrl-C. A subprocess whose parent has exited is then killed
+      only if it was started by `exec` with the inherited environment.
+    """
 
 
 class WorkerOptions(TypedDict, total=False):
@@ -55,7 +112,41 @@ class WorkerOptions(TypedDict, total=False):
     late: str
     health: str | None
     middleware: Iterable[Middleware]
+    """Functions that take the job and wrap its handler, outermost first. They exit before the outcome is written.
+
+    An exception before `yield` skips the handler and is treated as the handler's, so `Released` postpones the job. One
+    after `yield` replaces the handler's exception or result. Code there needs `finally` to run when the handler raises.
+    Middleware cannot read or change the return value. The handler sees its context variables; the next job does not.
+
+    Async middleware runs on the event loop, also around a sync handler. Around a process task, all middleware runs in
+    the child process, so define it at module level.
+
+    On a timeout, the middleware of an async task sees CancelledError. Around a sync handler it exits only when the
+    handler returns, and in a killed process it never exits. If the lease ends before the handler starts, the handler is
+    skipped and the middleware sees `Released`.
+
+    In a batch, middleware is entered for each job in order, and exits in reverse order with its own job's exception. A
+    job whose middleware raises before `yield` is left out. It follows that:
+    - Middleware that holds a lock or a pooled connection per job can deadlock.
+    - After an async batch times out, all its middleware must exit within five seconds in total, or it counts as hung.
+    - The handler does not see the context variables that middleware sets, because they would belong to an arbitrary
+      job. It must take the tenant from each job's `scope`.
+    """
     lifespan: Mapping[str, ResourceFactory] | None
+    """Functions without arguments, by name, that open the values of `Job.resources`.
+
+    The worker's process opens every resource, even if only process tasks use it. If one fails, the others close and
+    ConfigError is raised. Resources close after handlers have had their time to finish, even if a thread is still
+    running. An async one gets ten seconds, and errors are logged.
+
+    Async resources use the event loop of the async handlers. An object that is both a sync and an async context manager
+    is entered as an async one. If one closes by itself, as when its task group fails, the error is logged. In the
+    worker's own process, the worker also becomes unhealthy, so `run` exits with code 7.
+
+    A task process opens its own resources at its first job, so define the functions at module level. If one fails, the
+    job uses an attempt and is retried, whatever the error rules say. A process that is idle at shutdown gets ten
+    seconds to close them; one that is killed in mid-job does not close them.
+    """
     timeout_secs: float | None
     retries_timeout: bool | None
     applies_max_attempts: bool

@@ -57,7 +57,7 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
     """A task or workflow of an `App`. `P` is its parameters, `R` its result and `H` the type of its handles.
 
     Its scope is that of `options`, else that of the running job, else the app's. Without any, methods raise
-    InvalidArgument. Those that end in `_async` do not block the event loop.
+    InvalidArgument. Those that end in `_async` neither block the event loop nor use its default executor.
     """
 
     _handle_class: Callable[..., Any] = Handle

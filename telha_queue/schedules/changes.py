@@ -57,7 +57,13 @@ def set_schedule(
     """Create a schedule that enqueues `job` at each tick, or replace the definition of the one with this name.
 
     `cron`, `every_secs`, `zone` and `misfire` are as for `periodic`. With `skips_overlap`, a tick is skipped while the
-    job of an earlier one is unfinished.
+    job of an earlier one is unfinished; jobs from before the option was set do not count. If `job` has a `unique` key,
+    a tick is skipped while any job holds that key, and cannot replace, coalesce or debounce the holder. In both cases,
+    `misfire="all"` acts like "one".
+
+    `job` cannot have `not_before`, `expires_at`, `idempotency_key`, `depends_on` or another scope. Each run gets the
+    headers `telha-schedule-name` and `telha-scheduled-at` (in microseconds). For `misfire`, a tick has started once its
+    job is enqueued, so give the job `expires_secs` to limit how long it may then wait.
 
     It is safe to call at every program start: an unchanged definition writes nothing, a paused schedule stays paused,
     and a due tick is kept unless the timing changes. Raises InvalidArgument, and BacklogFull under a `waiting` limit.

@@ -2,6 +2,12 @@
 
 A workflow is one job. Its function runs from the top on every lease, and a step that is already stored returns its
 value without running. To wait, it releases the job; a signal, its children or the clock make the job due again.
+
+An app's workers run the control jobs, `telha.signal` and `telha.wake`, without middleware. A workflow with children
+keeps one pending wake job until it ends, and one for a deadline. If a wake job is cancelled, its workflow continues
+within a day.
+
+Steps are deleted when the job is purged. A process caches 32 MiB of them, and at most 8 MiB of one workflow.
 """
 
 from telha_queue.workflows.children import ChildFailed, TaskSpec, child_of, parent_id

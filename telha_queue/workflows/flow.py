@@ -85,14 +85,36 @@ class Flow(_BaseFlow):
 
     The function runs from the top whenever the workflow resumes, so the code between steps must do the same each time.
     A wait, a retry, a stop or a cancellation unwinds it with an exception that `except Exception` does not catch.
+    So do a restart, InvalidStep and StepMismatch. No step then runs in its `finally` blocks.
+
+    The sets in a workflow's arguments and values are a subclass that iterates in the same order in every process, as
+    does `items - done` with such a set on the left. Sort any other set before looping over it, including
+    `mapping.keys() - done` and those of `model_dump()`. For a library that accepts no subclass, pass `set(items)`.
     """
 
     def step(self, name: str, function: Callable[P, R], /, *args: P.args, **kwargs: P.kwargs) -> R:
         """Call a function and store its return value, or return the value that an earlier run has stored.
 
         The function runs at least once, and never again once it is stored. The value is validated against its return
-        annotation, and is returned as decoded. An error that the worker's rules name as transient is retried first,
-        and raised only on the last attempt; any other is raised at once. See docs/guides/workflows.md.
+        annotation, and is returned as decoded. Without an annotation it must be JSON data, and a tuple becomes a list.
+        A generic function, such as `extract(model: type[T]) -> T`, has the type that it is given. A value that does not
+        match, or exceeds `max_payload_bytes`, ends the workflow with InvalidStep; a type that can never be stored does
+        so before the step runs.
+
+        The step stores a digest of its arguments. That omits objects such as clients, the variables of a lambda and the
+        mutable object of a method. A resumed workflow that passes other arguments receives the stored value, and the
+        worker logs a warning. One that makes the same calls in another order stops with StepMismatch.
+
+        `Retry`, and an error that the worker's rules name as transient, is retried first, and raised only on the last
+        attempt. After `Throttled`, the step runs again when the cooldown ends. Any other error is raised at once, even
+        if the worker would retry it as unknown. If the workflow goes on, in an `except` or `finally` block:
+        - The failure is stored when the next step begins. If the workflow then raises it again, it dies at once, and
+          only `retry(from_step=...)` runs the failed step again.
+        - Later runs raise a copy, with its class, message, `args`, cause and up to 64 KiB of the attributes that are
+          data. To use another attribute, such as a response object, catch the exception inside the step.
+        - In the copy, a local or generated class becomes its base class, as does one whose module is not yet imported.
+          If a deploy moves or removes a module-level class, the workflow stops with StepMismatch until the old name
+          works again.
         """
         replay, digest = self._replay, call_digest(function, args, kwargs)
         value_format = self._format(name, function, args, kwargs)
@@ -146,7 +168,18 @@ class Flow(_BaseFlow):
         The results are in the order of `children`. That of a plain `JobSpec` is its stored bytes, empty if it has none.
         Raises ChildFailed if a child is dead, or with `partial` returns it in that child's place. Children that have
         not completed after `timeout_secs` are cancelled, and have failed. If the workflow dies or is cancelled first,
-        its children are cancelled.
+        the app's workers cancel its children, even if all their slots are full, and retrying it resumes them.
+
+        - A child cannot have an idempotency or unique key. Results are matched to the specs by kind and payload, so the
+          order of the specs may differ between runs.
+        - If the backlog is full, the workflow enqueues the children that fit, and tries again every ten seconds.
+        - With `partial`, the outcomes are stored, so retrying a child later changes nothing.
+        - A child that completed before the deadline counts, however late the workflow resumes. Retrying a workflow that
+          died in this step starts the timeout again.
+        - A cancelled child is listed as dead. If it is running, it frees its slot only when its worker notices.
+        - With `purge_after_secs`, results are collected twice in each such period. If a child is purged first, the
+          workflow dies, and its retry runs that child again. With `partial`, and in `first`, that child instead fails
+          with the reason "purged".
         """
         return [*Gather(self._replay, timeout_secs, partial=bool(partial)).run(name, [*children]).values()]
 
@@ -169,6 +202,7 @@ class Flow(_BaseFlow):
         """Enqueue a job once, and return its id. The job is independent, so it survives the workflow's cancellation.
 
         It may have its own scope and keys, whose conflicts are raised. While the backlog is full, the workflow waits.
+        A retry from this step or an earlier one enqueues another job.
         """
         return start(self._replay, "start", name, spec)
 
@@ -176,15 +210,25 @@ class Flow(_BaseFlow):
         """Like `start`, for a job in the workflow's scope that runs when the workflow first ends, in any way.
 
         After that, a retry that resumes past this step ends with InvalidStep; retry from this step or an earlier one.
-        A restart discards the step, and so that check, but keeps the job for a later round that makes the same call.
-        The spec cannot have a key, an expiry or the policy "cancel".
+        For a child workflow, do so before retrying its parent.
+
+        - A restart discards the step, and so that check, but keeps the job for a later round that makes the same call.
+          Repeat the call in each round if a retry must not resume after the clean-up.
+        - A retried workflow runs no step until its earlier deferred jobs have ended. To skip one, cancel it.
+        - Given `flow.job.job_id`, the job can read the outcome with `Handle.record`. It must not wait for the result,
+          because a retried workflow waits for this job. It can overlap a cancelled step that is still running.
+        - The spec cannot have an idempotency key, a unique key or an expiry. The job runs even if a dependency of its
+          own dies, so the policy "cancel" is rejected.
+        - The job counts toward a `waiting` limit.
         """
         return start(self._replay, "defer", name, spec)
 
     def restart(self, spec: JobSpec) -> NoReturn:
         """Discard all steps, and call the workflow's function again with the arguments of its own `spec(...)`.
 
-        The job, its options, output and unread signals remain, so the options of the spec are ignored.
+        The job keeps its id, payload, options, keys, expiry, output and unread signals, so the options of the spec are
+        ignored. The new arguments become step 1, so `retry(from_step=1)` is rejected. A restart is not a wait, so
+        `timeout_secs` keeps counting.
         """
         restart(self._replay, spec)
 
@@ -198,7 +242,7 @@ class Flow(_BaseFlow):
         """Wait without a worker for a signal of this name, and return its value, or None after `timeout_secs`.
 
         Each call consumes one signal, which may have been sent earlier. Raises BadPayload, and discards the signal, if
-        its value is not a valid `value_type`.
+        its value is not a valid `value_type`. A signal that was sent in time counts even if no worker was running.
         """
         received = self.wait_any(name, [name], value_type, timeout_secs=timeout_secs)
         return None if received is None else received[1]
@@ -229,7 +273,10 @@ class Flow(_BaseFlow):
 
 
 class AsyncFlow(_BaseFlow):
-    """The `Flow` of an async workflow. Await each step before the next; `added` and `removed` are not async."""
+    """The `Flow` of an async workflow. Await each step before the next; `added` and `removed` are not async.
+
+    A step that is never awaited ends the workflow with InvalidStep.
+    """
 
     @overload
     async def step(self, name: str, function: Callable[P, Awaitable[R]], /, *args: P.args, **kwargs: P.kwargs) -> R: ...
