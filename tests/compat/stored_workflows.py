@@ -1,15 +1,21 @@
-"""Record a directory with unfinished workflows and a stored schedule: `python -m tests.compat.stored_workflows`.
+"""Record queues with unfinished workflows and a stored schedule: `python -m tests.compat.stored_workflows`.
 
-`stored/format_1_workflows` was written by release 0.2.0 (fd8212e4). Never regenerate it, or change these steps.
+Release 0.2.0 (fd8212e4) wrote these recordings. Never regenerate them, or change these steps.
+
+- `stored/format_1_workflows`: a directory, by `record`.
+- `stored/format_1_interrupted`: a directory, by `record_interrupted`.
+- `stored/postgres_3_workflows`: a schema, by both.
 """
 
-from telha_queue import App, AsyncFlow, Flow
-from telha_queue.schedules import set_schedule
-from telha_queue.testing import run_due
-from telha_queue.workflows import send_signal
-from tests.compat.stored_queue import ACME, STORED, write_recording
+from contextlib import suppress
 
-RECORDING = STORED / "format_1_workflows"
+from telha_queue import App, AsyncFlow, Flow, connect
+from telha_queue.schedules import set_schedule
+from telha_queue.testing import START_US, ManualClock, WorkerLost, run_due
+from telha_queue.workflows import send_signal
+from tests.compat.stored_postgres import PLACEHOLDER, dump
+from tests.compat.stored_queue import ACME, CONFIG, STORED, write_recording
+from tests.postgres.servers import Server
 
 
 def declare(app, effects):
@@ -67,5 +73,44 @@ def record(queue):
     send_signal(queue, ACME, payments.job_id, "paid", 2, idempotency_key="payment 2")  # remains undelivered
 
 
+def declare_interrupted(app, effects, between_steps=lambda: None):
+    def double(number: int) -> int:
+        effects.append(number)
+        return 2 * number
+
+    @app.workflow()
+    def doubling(flow: Flow, number: int) -> int:
+        number = flow.step("second", double, flow.step("first", double, number))
+        between_steps()
+        return flow.step("third", double, number)
+
+    return doubling
+
+
+def record_interrupted(queue):
+    """Stop two workflows after their second step. One is in backoff, and one is leased to a lost worker."""
+
+    def fail():
+        raise ConnectionError
+
+    app = App("unused")
+    doubling = declare_interrupted(app, [], fail)
+    for number, lost_at in (100, None), (1000, "handled"):
+        queue.enqueue_many(ACME, [doubling.spec(number)])
+        with suppress(WorkerLost):
+            run_due(queue, [doubling.task], lost_at=lost_at)
+
+
+def write_schema(target):
+    target.mkdir()
+    with Server() as server:
+        with connect(server.url(schema=PLACEHOLDER), config=CONFIG, clock=ManualClock(START_US)) as queue:
+            record(queue)
+            record_interrupted(queue)
+        (target / "queue.sql").write_text(dump(server, PLACEHOLDER))
+
+
 if __name__ == "__main__":
-    write_recording(RECORDING, record)
+    write_recording(STORED / "format_1_workflows", record)
+    write_recording(STORED / "format_1_interrupted", record_interrupted)
+    write_schema(STORED / "postgres_3_workflows")
