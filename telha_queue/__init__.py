@@ -95,7 +95,7 @@ __all__ = [
     "current_jobs",
     "restore",
 ]
-__version__ = "0.2.0"
+__version__ = "0.3.0"
 
 
 def build_info() -> dict[str, str | bool]:
