@@ -254,6 +254,10 @@ docs: compile .venv/.docs build/mermaid-js-tiny-$(MERMAID).tgz ## Build the docu
 	@$(PY) -m sphinx --quiet --fail-on-warning --conf-dir docs/site --doctree-dir build/doctrees . build/docs
 	@echo "Open build/docs/index.html, or serve it: $(PY) -m http.server -b 127.0.0.1 -d build/docs"
 
+.PHONY: reference
+reference: build ## Regenerate the tables of options and routes in docs/reference/
+	@$(PY) -m tests.checks.reference_tables
+
 .PHONY: proto
 proto: build ## Regenerate the protobuf descriptor after editing telha_queue/wire/jobs.proto
 	@$(PY) -m grpc_tools.protoc -I telha_queue/wire --descriptor_set_out=telha_queue/wire/jobs.binpb jobs.proto

@@ -216,6 +216,7 @@ def telha() -> None:
       7  worker: fatal error
       8  jobs wait, jobs watch, jobs output --follow: the job is dead
       9  jobs wait, jobs watch: the job has not finished
+     10  worker: --max-memory was exceeded
     """  # noqa: D301 - click needs a literal \b to leave the list unwrapped
 
 

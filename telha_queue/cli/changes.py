@@ -22,8 +22,15 @@ if TYPE_CHECKING:
 
 @click.command()
 @queue_options
-@integer_option("--after", low=0, default="0", help="Start after sequence number N.")
-@integer_option("--limit", low=1, high=MAX_LIST, default="100", help="List at most N changes.")
+@integer_option(
+    "--after",
+    low=0,
+    default="0",
+    help="Start after sequence number N (default 0); exit with 1 if later changes were discarded.",
+)
+@integer_option(
+    "--limit", low=1, high=MAX_LIST, default="100", help="List at most N changes (default 100, at most 1000)."
+)
 @click.option("--scope", metavar="SCOPE", type=arguments.scope, help="List only changes in this scope.")
 @integer_option(
     "--keep",

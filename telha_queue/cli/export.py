@@ -43,7 +43,7 @@ _LOOKUP_PARAMS = ("id_prefix", "idempotency_key")
     metavar="FILE",
     type=click.Path(dir_okay=False, allow_dash=True),
     default="-",
-    help="Write to FILE instead of stdout.",
+    help="Write to FILE instead of stdout; a new file gets mode 0600.",
 )
 @click.option("--dry-run", is_flag=True, help="Count the matching jobs without writing them.")
 def export(

@@ -55,7 +55,11 @@ filter_options = combine(
         metavar="TEXT",
         help="Only jobs with TEXT, in any case, in their arguments, kind, ID, scope, group, worker or error line.",
     ),
-    click.option("--error", metavar="TEXT", help="Only jobs whose last error or dead reason contains TEXT."),
+    click.option(
+        "--error",
+        metavar="TEXT",
+        help="Only jobs whose last error or dead reason, as stored or displayed, contains TEXT (case-sensitive).",
+    ),
     click.option("--cause", metavar="TEXT", help="Only jobs with this whole failure cause, as the dashboard shows it."),
     click.option(
         "--since",

@@ -35,7 +35,12 @@ _UNUSED_POLLS = 5
 @click.command()
 @queue_options
 @click.argument("id_text", metavar="ID")
-@click.option("--output", type=click.Path(allow_dash=True), metavar="FILE", help="Write to FILE instead of stdout.")
+@click.option(
+    "--output",
+    type=click.Path(allow_dash=True),
+    metavar="FILE",
+    help="Write to FILE instead of stdout; a new file gets mode 0600.",
+)
 @click.option("--step", metavar="STEP", help="Write the value of the workflow's step with this number or name.")
 def result(path: str | None, as_json: bool, id_text: str, output: str | None, step: str | None) -> None:
     """Write a completed job's result as raw bytes."""

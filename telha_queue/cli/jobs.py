@@ -62,7 +62,12 @@ _not_before_option = click.option(
 @click.option("--payload", metavar="TEXT", help="The payload, as UTF-8.")
 @click.option("--payload-file", type=arguments.INPUT, help="Read the payload from a file; - is stdin.")
 @click.option(
-    "--scope", metavar="SCOPE", type=arguments.scope, default="system", show_default=True, help="The job's scope."
+    "--scope",
+    metavar="SCOPE",
+    type=arguments.scope,
+    default="system",
+    show_default=True,
+    help="The job's scope. An app replaces the default.",
 )
 @integer_option("--priority", low=0, high=255, default=128, show_default=True, help="0 to 255; lower is leased sooner.")
 @_delay_option
@@ -85,21 +90,32 @@ _not_before_option = click.option(
     help="How long the unique key is held: done (default), leased (default for debounce), or a number of seconds.",
 )
 @click.option(
-    "--on-conflict", type=click.Choice(list(CONFLICTS)), default="return", help="Action if the unique key is taken."
+    "--on-conflict",
+    type=click.Choice(list(CONFLICTS)),
+    default="return",
+    help="Action if the unique key is taken (default return).",
 )
 @click.option(
     "--max-wait-secs",
     type=arguments.secs,
     metavar="SECS",
-    help="With --on-conflict debounce: postpone a job until at most SECS after its first enqueue.",
+    help="Required by debounce: each new delay postpones the job, to at most SECS after its first enqueue.",
 )
 @integer_option("--max-attempts", low=1, high=MAX_ATTEMPTS, help="Attempt limit for this job.")
-@click.option("--expires-secs", type=arguments.secs, metavar="SECS", help="Stop leasing the job SECS from now.")
+@click.option(
+    "--expires-secs",
+    type=arguments.secs,
+    metavar="SECS",
+    help="Stop leasing the job SECS from now; the reaper then marks it dead.",
+)
 @click.option(
     "--depends-on", multiple=True, metavar="ID", type=arguments.job_id, help="Wait for job ID to complete; repeatable."
 )
 @click.option(
-    "--dependency-policy", type=click.Choice(list(POLICIES)), default="hold", help="Action if a dependency dies."
+    "--dependency-policy",
+    type=click.Choice(list(POLICIES)),
+    default="hold",
+    help="Action if a dependency dies (default hold, until it is retried).",
 )
 @create_option
 @click.pass_context
@@ -212,7 +228,7 @@ def _explain_missing_dependency(scope: Scope, is_explicit: bool) -> Iterator[Non
 @click.argument("id_text", metavar="ID")
 @click.option("--payload", "payload_only", is_flag=True, help="Write only the raw payload to stdout.")
 @integer_option("--step", low=1, help="List a workflow's steps from N, and that step's children.")
-@integer_option("--child", low=0, help="With --step: list the children from position N.")
+@integer_option("--child", low=0, help="With --step: list the children from position N; the first is 0.")
 def show(
     path: str | None, as_json: bool, id_text: str, payload_only: bool, step: int | None, child: int | None
 ) -> None:

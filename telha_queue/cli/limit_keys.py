@@ -28,7 +28,7 @@ def _key_options(command: Command) -> Command:
             cls=ExplicitScope,
             metavar="SCOPE",
             type=arguments.scope,
-            help="The key of a limit by scope or by group.",
+            help="The key of a limit by scope or by group; defaults to the limit's own scope.",
         ),
         click.option("--group", metavar="GROUP", help="With --scope: the key of a limit by group."),
         click.option("--kind", metavar="KIND", help="The key of a limit by kind."),

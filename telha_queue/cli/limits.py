@@ -72,7 +72,7 @@ def named_limit(queue: Queue, name: str) -> Limit:
     high=MAX_LIST,
     default=10,
     show_default=True,
-    help="Maximum number of keys, and of overrides, per limit.",
+    help="Maximum number of keys, and of overrides, per limit; at most 1000.",
 )
 def list_limits(path: str | None, as_json: bool, name: str | None, max_keys: int) -> None:
     """List limits with their busiest keys and their overrides.

@@ -15,7 +15,11 @@ from telha_queue.cli.options import database_option, json_option
 @click.command()
 @database_option
 @json_option
-@click.option("--sql", is_flag=True, help="Print the SQL instead of running it.")
+@click.option(
+    "--sql",
+    is_flag=True,
+    help="Print the SQL instead of running it. It is one transaction, which blocks the queue while it builds indexes.",
+)
 @click.option(
     "--after",
     metavar="VERSION",

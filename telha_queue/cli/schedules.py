@@ -56,15 +56,29 @@ _DEFINITION_OPTIONS = (
     integer_option("--max-attempts", low=1, high=MAX_ATTEMPTS, help="Attempt limit of each job."),
     click.option("--delay-secs", type=arguments.secs, metavar="SECS", help="Delay each job by SECS."),
     click.option("--expires-secs", type=arguments.secs, metavar="SECS", help="Stop leasing each job after SECS."),
-    click.option("--unique", metavar="KEY", type=Unique, help="Skip a tick while an unfinished job holds this key."),
-    click.option("--header", "headers", metavar="NAME=VALUE", type=_header, multiple=True, help="Repeatable."),
+    click.option(
+        "--unique", metavar="KEY", type=Unique, help="Each job holds this unique key; skip a tick while another does."
+    ),
+    click.option(
+        "--header",
+        "headers",
+        metavar="NAME=VALUE",
+        type=_header,
+        multiple=True,
+        help="A header of each job; repeatable.",
+    ),
 )
 
 
 def _named(command: Command) -> Command:
     """Add the queue options, the argument NAME and --scope."""
     scope_option = click.option(
-        "--scope", metavar="SCOPE", type=arguments.scope, default="system", show_default=True, help="Its scope."
+        "--scope",
+        metavar="SCOPE",
+        type=arguments.scope,
+        default="system",
+        show_default=True,
+        help="The schedule's scope. An app replaces the default.",
     )
     return queue_options(click.argument("name")(scope_option(command)))
 

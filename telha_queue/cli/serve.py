@@ -55,9 +55,11 @@ NO_ADDRESS = "none"
     "--snapshots",
     "snapshots_dir",
     type=click.Path(file_okay=False),
-    help="Directory for snapshots (default: next to the queue directory).",
+    help="Directory for snapshots (default: the queue's path plus .snapshots).",
 )
-@click.option("--metrics-scopes", type=int, metavar="N", help="Export metrics by scope, for at most N scopes.")
+@click.option(
+    "--metrics-scopes", type=int, metavar="N", help="Export metrics by scope, for at most N scopes (up to 200)."
+)
 @click.option(
     "--grace-secs", type=arguments.secs, help="Time for in-flight requests to finish after SIGTERM (default 30)."
 )

@@ -75,7 +75,11 @@ _POLICY_OPTIONS = (
     ),
     _repeatable("--permanent", metavar="REF", help="Exception class that is not retried"),
     _repeatable("--transient", metavar="REF", help="Exception class that is retried"),
-    _repeatable("--transient-text", metavar="TEXT", help="Retry errors whose message contains TEXT"),
+    _repeatable(
+        "--transient-text",
+        metavar="TEXT",
+        help="Retry errors that match no class and whose message contains TEXT, in any case",
+    ),
     click.option("--unknown-errors", type=_choice("retry", "dead"), help="Effect of other errors (default retry)."),
     click.option(
         "--apply-max-attempts",
@@ -87,7 +91,7 @@ _POLICY_OPTIONS = (
         "--lease-grace-secs",
         type=arguments.secs,
         metavar="SECS",
-        help="Minimum time before an expired lease of this worker can be reclaimed.",
+        help="Minimum time before an expired lease of this worker can be reclaimed (default 0).",
     ),
     click.option(
         "--late",
@@ -95,7 +99,11 @@ _POLICY_OPTIONS = (
         help="Whether a job may be completed after its lease was reclaimed (default refuse).",
     ),
     _repeatable(
-        "--lane", "lanes", metavar=_LANE_FORMAT, type=_lane, help="Reserve slots for kinds with these prefixes"
+        "--lane",
+        "lanes",
+        metavar=_LANE_FORMAT,
+        type=_lane,
+        help="Reserve slots for kinds with these prefixes, lending idle ones with borrow",
     ),
     _repeatable("--middleware", metavar="REF", help="Middleware, or a list of them, outermost first"),
     _repeatable("--lifespan", metavar="REF", help="Function that opens the resource of that name, or a dict of them"),
@@ -146,25 +154,43 @@ def _worker_arguments(options: Mapping[str, Any], module_name: str) -> dict[str,
 @target_options
 @create_option
 @click.option("--scope", metavar="SCOPE", type=arguments.scope, help="Lease only jobs in this scope.")
-@click.option("--processes", type=int, metavar="N", help="Run N worker processes, and restart any that exit.")
-@click.option("--batch", is_flag=True, help="Exit when no job is running or due.")
+@click.option(
+    "--processes", type=int, metavar="N", help="Run N worker processes (at most 512), and restart any that exit."
+)
+@click.option(
+    "--batch",
+    is_flag=True,
+    help="Exit when no job is running or due, leaving those that are delayed, in backoff, paused or held back by a "
+    "limit. Failed jobs do not change the exit code. Not with --processes.",
+)
 @click.option("--wait-for-limits", is_flag=True, help="With --batch, also wait for jobs that limits hold back.")
-@click.option("--max-tasks", type=int, metavar="N", help="Exit after running N jobs.")
+@click.option(
+    "--max-tasks",
+    type=int,
+    metavar="N",
+    help="Exit after running N jobs, counting each attempt and each job of a batch. Not with --processes.",
+)
 @click.option(
     "--max-memory",
     "max_memory_bytes",
     type=arguments.size,
     metavar="SIZE",
-    help="Finish the jobs and exit, to be replaced, above this much resident memory per process, such as 2GiB.",
+    help="Finish the jobs and exit, to be replaced, above this much resident memory in a worker process and its task "
+    "processes, such as 512M, 2GiB or 2Gi.",
 )
-@click.option("--concurrency", default=16, show_default=True, help="Maximum number of running jobs per process.")
+@click.option(
+    "--concurrency",
+    default=16,
+    show_default=True,
+    help="Maximum number of running jobs per process; a batch counts as one.",
+)
 @click.option("--prefetch", default=0, show_default=True, help="Jobs to lease in advance; useful when writes are slow.")
 @click.option(
     "--grace-secs",
     type=arguments.secs,
     default=30.0,
     show_default=True,
-    help="Time for handlers to finish after SIGTERM.",
+    help="Time for handlers to finish after SIGTERM; a second signal ends it.",
 )
 @click.option(
     "--lease-ttl-secs",
@@ -172,7 +198,8 @@ def _worker_arguments(options: Mapping[str, Any], module_name: str) -> dict[str,
     type=arguments.secs,
     metavar="SECS",
     envvar=f"{ENV_PREFIX}LEASE_TTL_SECS",
-    help="Lease duration: how long jobs stay leased if the worker is killed. Defaults to the queue's setting.",
+    help="Lease duration: how long jobs stay leased if the worker is killed. Defaults to the stored setting, then "
+    "$TELHA_JOBS_LEASE_TTL_SECS, then the owner's setting, then 300.",
 )
 @click.option("--health", metavar="ADDRESS", help="Serve health and status at a loopback HOST:PORT or unix:PATH.")
 @click.option("--health-public", is_flag=True, help="Allow any host in --health, and serve only probes and metrics.")

@@ -138,7 +138,7 @@ def _summary(value: workflows.Value) -> str:
     type=arguments.scope,
     help="The workflow's scope, for a token that may not read jobs.",
 )
-@click.option("--idempotency-key", metavar="KEY", help="Send nothing if a job in the scope has this key.")
+@click.option("--idempotency-key", metavar="KEY", help="Send nothing if a signal to this workflow has this key.")
 def signal(
     path: str | None,
     as_json: bool,

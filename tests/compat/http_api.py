@@ -72,17 +72,20 @@ def openapi_facts(document):
         yield from model_facts(f"http model {name}", model, definitions, is_request=name in requests)
 
 
-def http_facts():
-    from telha_queue.server.mcp.tools import TOOLS  # the documentation is built without the mcp extra
-
+def openapi_document():
     with (
         TemporaryDirectory() as directory,
         memory_queue() as queue,
         Server(queue, directory, ServerSettings(http="127.0.0.1:0", grpc=None)) as server,
         build_opener(ProxyHandler({})).open(f"{server.listeners[0].address}/openapi.json") as response,
     ):
-        document = json.load(response)
-    yield from openapi_facts(document)
+        return json.load(response)
+
+
+def http_facts():
+    from telha_queue.server.mcp.tools import TOOLS  # the documentation is built without the mcp extra
+
+    yield from openapi_facts(openapi_document())
     for url, (_, parameters) in GET_VIEWS.items():
         yield f"page {url}"
         yield from (f"page {url} query {name}" for name in parameters)

@@ -9,23 +9,10 @@ from collections.abc import Callable
 from typing import Any
 from uuid import uuid4
 
-from fastapi.routing import APIRoute
-
 from telha_queue import Queue
 from telha_queue.server import ServerSettings
 from telha_queue.server.access import Permission
-from telha_queue.server.http import (
-    bulk,
-    enqueue,
-    errors,
-    limits,
-    output,
-    queue,
-    schedules,
-    work_items,
-    workers,
-    workflows,
-)
+from telha_queue.server.http import errors
 from telha_queue.server.mcp.tools import TOOLS
 from tests.checks.pages import commands, page, quoted, table
 from tests.server.conftest import ACME, HttpClientFactory
@@ -69,11 +56,10 @@ def test_settings_table() -> None:
         assert getattr(ServerSettings(), quoted(row["setting"])[0]) == int(row["default"])
 
 
-def test_route_table_and_permissions(http_client: HttpClientFactory, make_token: Callable[..., str]) -> None:
+def test_routes_require_the_documented_permissions(
+    http_client: HttpClientFactory, make_token: Callable[..., str]
+) -> None:
     rows = {quoted(row["request"])[0]: row for row in table(HTTP, "request")}
-    parts = schedules, work_items, output, workflows, enqueue, bulk, queue, limits, workers
-    routes = [route for part in parts for route in part.router.routes if isinstance(route, APIRoute)]
-    assert rows.keys() == {f"{method} {route.path}" for route in routes for method in route.methods}
     for request, row in rows.items():
         needed = [*map(Permission, quoted(row["permission"]))]
         others = [each for each in Permission if each not in (*needed, Permission.ADMIN)]

@@ -32,32 +32,43 @@ class BulkFilter(Filter, models.RequestBody):
 class BulkRequest(models.RequestBody):
     """The jobs to act on. Requires a `filter` with at least one field, or `all`."""
 
-    filter: BulkFilter = Field(default_factory=BulkFilter.model_construct)
-    all: bool = Field(False, description="Act on every accessible job that the action applies to.")
+    filter: BulkFilter = Field(
+        default_factory=BulkFilter.model_construct,
+        description="A list's parameters except `ready`, `newest`, `limit` and `after`. `kind` may be a list.",
+    )
+    all: bool = Field(
+        False, description="Act on every accessible job that the action applies to; required without a filter."
+    )
     dry_run: bool = Field(False, description="Report the matches and change nothing.")
     preview: str | None = Field(
         None, description="To confirm a dry run, pass the `preview` of its response. It replaces `limit` and `after`."
     )
-    reason: str = Field("", max_length=1000, description="Recorded in each job's event trail.")
+    reason: str = Field("", max_length=1000, description="Recorded in each job's event trail, with the token's name.")
     limit: int = Field(1000, ge=1, le=MAX_JOBS, description="Stop after this many matches.")
-    after: str | None = Field(None, description="The `next` cursor of the previous response, with the same filter.")
+    after: str | None = Field(
+        None,
+        description="The previous response's `next`, with the same filter. It keeps the first request's time.",
+    )
 
 
 @router.post("/retry", response_model=models.BulkResult)
 def bulk_retry(session: CurrentSession, body: BulkRequest) -> JSONResponse:
-    """Requeue the dead jobs that match a filter, and reset their attempt counts."""
+    """Requeue the dead jobs that match a filter, and reset their attempt counts.
+
+    Requires `read:work_item` and `write:work_item`.
+    """
     return _run(session, "retry", body)
 
 
 @router.post("/cancel", response_model=models.BulkResult)
 def bulk_cancel(session: CurrentSession, body: BulkRequest) -> JSONResponse:
-    """Cancel the pending and leased jobs that match a filter."""
+    """Cancel the pending and leased jobs that match a filter. Requires `read:work_item` and `write:work_item`."""
     return _run(session, "cancel", body)
 
 
 @router.post("/archive", response_model=models.BulkResult)
 def bulk_archive(session: CurrentSession, body: BulkRequest) -> JSONResponse:
-    """Archive the completed and dead jobs that match a filter."""
+    """Archive the completed and dead jobs that match a filter. Requires `read:work_item` and `write:work_item`."""
     return _run(session, "archive", body)
 
 

@@ -47,6 +47,7 @@ def enqueue(session: CurrentSession, body: Item) -> JSONResponse:
     """Enqueue a job.
 
     Returns 201 for a new job, or 200 with the existing job that has the same idempotency key or unique key.
+    Requires `enqueue`.
     """
     if isinstance(body, list):
         raise InvalidArgument("the body must be one job; send a list of jobs to /v1/bulk/enqueue")
@@ -62,7 +63,7 @@ def enqueue(session: CurrentSession, body: Item) -> JSONResponse:
 def bulk_enqueue(session: CurrentSession, items: Items) -> JSONResponse:
     """Enqueue up to 1,000 jobs, and return one outcome for each, in order.
 
-    A rejected item does not affect the others, and the status is 200 nevertheless: check `failed`.
+    A rejected item does not affect the others, and the status is 200 nevertheless: check `failed`. Requires `enqueue`.
     """
     session.principal.require_operation("enqueue_many")  # Otherwise each item would be refused, with status 200.
     outcomes: dict[int, Outcome] = {}

@@ -20,13 +20,16 @@ router = APIRouter(route_class=ApiRoute, prefix="/v1", tags=["limits"], response
 
 @router.get("/limits", response_model=models.Limits)
 def list_limits(session: CurrentSession) -> JSONResponse:
-    """List the limits that can apply to the caller's scopes."""
+    """List the limits that can apply to the caller's scopes. Requires `read:work_item` or `lease`."""
     return JSONResponse({"limits": [limits.as_json_of(limit) for limit in session.limits()]})
 
 
 @router.post("/limits", response_model=models.Limits)
 def set_limit(session: CurrentSession, body: models.NewLimit) -> JSONResponse:
-    """Create a limit, or replace the one with this name. Jobs that are already leased keep running."""
+    """Create a limit, or replace the one with this name. Jobs that are already leased keep running.
+
+    Requires `admin`.
+    """
     session.set_limit(
         body.name,
         scope=None if body.scope is None else parse.scope_of(body.scope),
@@ -40,7 +43,7 @@ def set_limit(session: CurrentSession, body: models.NewLimit) -> JSONResponse:
 
 @router.post("/limits/remove", response_model=models.Removed)
 def remove_limit(session: CurrentSession, body: models.LimitName) -> JSONResponse:
-    """Remove a limit, with its overrides and cooldowns."""
+    """Remove a limit, with its overrides and cooldowns. Requires `admin`."""
     return JSONResponse({"removed": session.remove_limit(body.name)})
 
 
@@ -48,7 +51,10 @@ def remove_limit(session: CurrentSession, body: models.LimitName) -> JSONRespons
 def limit_usage(
     session: CurrentSession, name: str, max_keys: Annotated[int, Query(ge=1, le=MAX_LIST)] = 100
 ) -> JSONResponse:
-    """List a limit's keys in use: those with a cooldown, oversized jobs or a full backlog, then the busiest."""
+    """List a limit's keys in use: those with a cooldown, oversized jobs or a full backlog, then the busiest.
+
+    Requires `read:work_item`.
+    """
     return JSONResponse({"keys": [limits.usage_json(key) for key in session.limit_usage(name, max_keys=max_keys)]})
 
 
@@ -59,26 +65,29 @@ def list_overrides(
     limit: Annotated[int, Query(ge=1, le=MAX_LIST)] = 100,
     after: Annotated[str | None, Query(description="The `next` cursor of the previous page.")] = None,
 ) -> JSONResponse:
-    """List a limit's overrides. There are none for an unknown limit."""
+    """List a limit's overrides. There are none for an unknown limit. Requires `read:work_item`."""
     return JSONResponse(overrides.read_page(session, name, limit, after).as_json())
 
 
 @router.post("/limits/overrides", status_code=204)
 def set_override(session: CurrentSession, body: models.NewOverride) -> Response:
-    """Give one key of a limit its own numbers, replacing its previous override."""
+    """Give one key of a limit its own numbers, replacing its previous override. Returns 204. Requires `admin`."""
     session.set_limit_override(body.name, **_key_of(body), **body.rules())
     return Response(status_code=204)
 
 
 @router.post("/limits/overrides/remove", response_model=models.Removed)
 def remove_override(session: CurrentSession, body: models.LimitKey) -> JSONResponse:
-    """Return one key to its limit's numbers."""
+    """Return one key to its limit's numbers. Requires `admin`."""
     return JSONResponse({"removed": session.remove_limit_override(body.name, **_key_of(body))})
 
 
 @router.post("/limits/cooldown", status_code=204)
 def cool_down(session: CurrentSession, body: models.NewCooldown) -> Response:
-    """Lease no job of one key of a limit for a time. This replaces the key's cooldown."""
+    """Lease no job of one key of a limit for a time. This replaces the key's cooldown. Returns 204.
+
+    Requires `admin`.
+    """
     session.cool_down(body.name, body.secs, **_key_of(body))
     return Response(status_code=204)
 
@@ -89,12 +98,12 @@ def _key_of(body: models.LimitKey) -> dict[str, Any]:
 
 @router.get("/weights", response_model=models.Weights)
 def list_weights(session: CurrentSession) -> JSONResponse:
-    """List the fairness weights other than 1."""
+    """List the fairness weights other than 1. Requires `read:work_item`."""
     return JSONResponse({"weights": [limits.weight_json(*entry) for entry in session.weights().items()]})
 
 
 @router.post("/weights", response_model=models.Weights)
 def set_weight(session: CurrentSession, body: models.NewWeight) -> JSONResponse:
-    """Set the number of consecutive leases that a scope gets in its turn under fair leasing."""
+    """Set the number of consecutive leases that a scope gets in its turn under fair leasing. Requires `admin`."""
     session.set_weight(parse.scope_of(body.scope), body.weight)
     return list_weights(session)

@@ -55,7 +55,7 @@ def output(
     """Stream a job's output as server-sent events, whose ids are positions.
 
     `item` has a value as JSON. `reset` has `{"to": N}`: discard the items whose id is above N. The last event is `end`,
-    with the job's `state`, or `error`, with a `Refusal`.
+    with the job's `state`, or `error`, with a `Refusal`. Requires `read:work_item`.
     """
     job = find_job(session, job_id)
     reader = OutputReader(session, job.scope, job.job_id, after if last_event_id is None else last_event_id, json_line)

@@ -36,7 +36,7 @@ def count(
 ) -> JSONResponse:
     """Count jobs by scope and state. Counts are exact and served from memory.
 
-    `limit` pages the scopes or, with `by_kind`, their kinds. The totals cover all pages.
+    `limit` pages the scopes or, with `by_kind`, their kinds. The totals cover all pages. Requires `read:work_item`.
     """
     scope_filter = None if scope is None else scope_of(session, scope)
     now_us, selected, kinds = session.now_us(), selected_scopes(session, scope_filter), defaultdict(list)
@@ -66,6 +66,7 @@ def ready_count(
     """Count the jobs that could be leased now, given delays, pauses, dependencies and limits.
 
     The count is exact. Its cost can grow with the number of pending jobs. `limit` pages `kinds`.
+    Requires `read:work_item`.
     """
     by_kind = without_internal(session).ready_counts_by_kind(scope_of(session, scope), kind or None)
     page, cursor = paged(by_kind.items(), start, limit)
@@ -74,7 +75,7 @@ def ready_count(
 
 @router.get("/paused", response_model=models.Pauses, responses=openapi_errors())
 def paused(session: CurrentSession) -> JSONResponse:
-    """List active pauses."""
+    """List active pauses. Requires `read:work_item`."""
     return JSONResponse({"paused": [pauses.as_json_of(pause) for pause in session.paused()]})
 
 
@@ -83,7 +84,7 @@ def pause(session: CurrentSession, body: models.What) -> JSONResponse:
     """Pause leasing for a scope, a kind, or a kind in one scope.
 
     Jobs that are already leased keep running. A pause that matches no job is stored too, and the response warns of it.
-    Pausing again keeps the later end.
+    Pausing again keeps the later end. Requires `write:work_item`.
     """
     scope = scope_of(session, body.scope)
     session.pause(scope, body.kind, actor=session.principal.name, duration_secs=body.duration_secs)
@@ -95,7 +96,7 @@ def pause(session: CurrentSession, body: models.What) -> JSONResponse:
 
 @router.post("/resume", response_model=models.Resumed, responses=openapi_errors())
 def resume(session: CurrentSession, body: models.What) -> JSONResponse:
-    """Remove the pause with exactly this scope and kind."""
+    """Remove the pause with exactly this scope and kind; `duration_secs` is rejected. Requires `write:work_item`."""
     if body.duration_secs is not None:
         raise InvalidArgument("duration_secs applies only to a pause; omit it to resume now")
     return JSONResponse({"resumed": session.resume(scope_of(session, body.scope), body.kind)})

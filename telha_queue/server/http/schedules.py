@@ -154,7 +154,10 @@ class NewSchedule(ScheduleChanges):
 def list_schedules(
     session: CurrentSession, scope: ScopeName = None, start: Start = 0, limit: PageRows = None
 ) -> JSONResponse:
-    """List the periodic tasks and the stored schedules, with their next and last runs. `limit` pages the latter."""
+    """List the periodic tasks and the stored schedules, with their next and last runs. `limit` pages the latter.
+
+    Requires `read:work_item`.
+    """
     selected = scope_of(session, scope)
     tasks, found = periodic.schedules(session, selected), find_schedules(session, selected)
     page, cursor = paged(found, start, limit)
@@ -165,13 +168,16 @@ def list_schedules(
 
 @router.get("/show", response_model=StoredSchedule, responses=openapi_errors(404))
 def show_schedule(session: CurrentSession, name: str, scope: ScopeName = None) -> JSONResponse:
-    """Return a stored schedule with its payload."""
+    """Return a stored schedule with its payload. Requires `read:work_item`."""
     return _reply(session, schedules.get_schedule(session, _scope(session, scope), name))
 
 
 @router.post("", response_model=StoredSchedule, responses=_CHANGE_ERRORS)
 def add_schedule(session: CurrentSession, body: NewSchedule) -> JSONResponse:
-    """Store a schedule. Without `replace`, an existing name is a conflict."""
+    """Store a schedule. An existing name is a conflict; with `replace`, it needs the permissions of an edit.
+
+    Requires `enqueue`.
+    """
     session.principal.require_operation("enqueue")
     job, timing = _given(body)
     store = schedules.set_schedule if body.replace else schedules.add_schedule
@@ -180,7 +186,7 @@ def add_schedule(session: CurrentSession, body: NewSchedule) -> JSONResponse:
 
 @router.post("/edit", response_model=StoredSchedule, responses=_CHANGE_ERRORS)
 def edit_schedule(session: CurrentSession, body: ScheduleChanges) -> JSONResponse:
-    """Change some fields of a stored schedule."""
+    """Change some fields of a stored schedule. Requires `read:work_item`, `write:work_item` and `enqueue`."""
     scope, (job, timing) = _scope(session, body.scope), _given(body)
     return _reply(
         session, schedules.edit_schedule(session, scope, body.name, lambda old: old._replace(**job), **timing)
@@ -189,26 +195,35 @@ def edit_schedule(session: CurrentSession, body: ScheduleChanges) -> JSONRespons
 
 @router.post("/pause", response_model=StoredSchedule, responses=_CHANGE_ERRORS)
 def pause_schedule(session: CurrentSession, body: ScheduleName) -> JSONResponse:
-    """Stop a stored schedule from creating jobs."""
+    """Stop a stored schedule from creating jobs. Requires `read:work_item`, `write:work_item` and `enqueue`."""
     return _reply(session, schedules.pause_schedule(session, _scope(session, body.scope), body.name))
 
 
 @router.post("/resume", response_model=StoredSchedule, responses=_CHANGE_ERRORS)
 def resume_schedule(session: CurrentSession, body: ScheduleName) -> JSONResponse:
-    """Continue a paused or stopped schedule with its next tick."""
+    """Continue a paused or stopped schedule with its next tick.
+
+    Requires `read:work_item`, `write:work_item` and `enqueue`.
+    """
     return _reply(session, schedules.resume_schedule(session, _scope(session, body.scope), body.name))
 
 
 @router.post("/run", response_model=models.WorkItem, status_code=201, responses=_CHANGE_ERRORS)
 def run_schedule(session: CurrentSession, body: ScheduleName) -> JSONResponse:
-    """Enqueue a stored schedule's job now, and return that job."""
+    """Enqueue a stored schedule's job now, and return that job.
+
+    Requires `read:work_item`, `write:work_item` and `enqueue`.
+    """
     job = schedules.run_schedule(session, _scope(session, body.scope), body.name)
     return JSONResponse(describe.as_json(job, job.scope), 201)
 
 
 @router.post("/remove", response_model=models.Removed, responses=openapi_errors(404, 409))
 def remove_schedule(session: CurrentSession, body: ScheduleName) -> JSONResponse:
-    """Delete a stored schedule. The jobs that it has created stay."""
+    """Delete a stored schedule. The jobs that it has created stay.
+
+    Requires `read:work_item`, `write:work_item` and `enqueue`.
+    """
     schedules.remove_schedule(session, _scope(session, body.scope), body.name)
     return JSONResponse({"removed": True})
 

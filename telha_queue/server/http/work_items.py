@@ -55,14 +55,14 @@ def list_work_items(session: CurrentSession, query: Annotated[ListQuery, Query()
     `newest`, and each parameter that implies it, makes the request a search. A search examines at most 10,000 jobs per
     request, so a page can be short or empty while `next` is set. Any page ends before its jobs have more than 100,000
     dependencies, or once their causes have taken half a second of CPU time. A job that changes state between two pages
-    may appear twice or be missed.
+    may appear twice or be missed. Requires `read:work_item`.
     """
     return _page_response(lambda size: query.page(session, query.kind or None, size), query.limit)
 
 
 @router.get("/{job_id}", response_model=models.WholeWorkItem, responses=openapi_errors(404))
 def show(session: CurrentSession, job_id: JobId) -> JSONResponse:
-    """Get a job with its payload and event trail."""
+    """Get a job with its payload, headers and event trail. Requires `read:work_item`."""
     job = find_job(session, job_id)
     document = describe.as_json(job, job.scope, job.payload) | framework_tasks.task_json(framework_tasks.task_of(job))
     parent = parent_id(job)
@@ -75,13 +75,19 @@ def show(session: CurrentSession, job_id: JobId) -> JSONResponse:
     responses=openapi_errors(404) | {200: BINARY_RESPONSE, 204: _EMPTY_RESPONSE},
 )
 def result(session: CurrentSession, job_id: JobId) -> Response:
-    """Download a job's result. Returns 204 if it has none. That of a Celery task is only a summary."""
+    """Download a job's result. Returns 204 if it has none. That of a Celery task is only a summary.
+
+    Requires `read:work_item`.
+    """
     return download_response(find_job(session, job_id).result)
 
 
 @router.get("/{job_id}/waiting", response_model=models.WaitReasons, responses=openapi_errors(404))
 def why_waiting(session: CurrentSession, job_id: JobId) -> JSONResponse:
-    """List every reason why a job has not started."""
+    """List why a job has not started (`wait_reasons`), and what keeps a free worker from leasing it (`waiting`).
+
+    Requires `read:work_item`.
+    """
     job = find_job(session, job_id)
     return JSONResponse(waiting.as_json(session, job, wait_of(read_status(session, job))))
 
@@ -93,7 +99,7 @@ def dependents(
     limit: Annotated[int, Query(ge=1, le=MAX_LIST)] = 100,
     after: Annotated[str | None, Query(description="The `next` cursor of the previous page.")] = None,
 ) -> JSONResponse:
-    """List the jobs that have this job in their `depends_on`, ordered by id."""
+    """List the jobs that have this job in their `depends_on`, ordered by id. Requires `read:work_item`."""
     job = find_job(session, job_id)
     return _page_response(
         lambda size: keyed_page(session.dependents(job.scope, job.job_id, limit=size, after=key_of(after)), size), limit
@@ -102,20 +108,23 @@ def dependents(
 
 @router.post("/{job_id}/retry", response_model=models.WorkItem, responses=openapi_errors(404, 409))
 def retry(session: CurrentSession, job_id: JobId) -> JSONResponse:
-    """Requeue a dead job and reset its attempt count. Does not wait for the job to run."""
+    """Requeue a dead job and reset its attempt count. Does not wait for the job to run. Requires `write:work_item`."""
     return job_response(session.retry(*locate_job(session, job_id), actor=session.principal.name))
 
 
 @router.post("/{job_id}/cancel", response_model=models.WorkItem, responses=openapi_errors(404, 409))
 def cancel(session: CurrentSession, job_id: JobId, body: models.Cancellation | None = None) -> JSONResponse:
-    """Cancel a pending or leased job. The lease holder gets LeaseConflict on its next call."""
+    """Cancel a pending or leased job. The lease holder gets LeaseConflict on its next call.
+
+    Requires `write:work_item`.
+    """
     reason = "" if body is None else body.reason
     return job_response(session.cancel(*locate_job(session, job_id), reason, actor=session.principal.name))
 
 
 @router.post("/{job_id}/reschedule", response_model=models.WorkItem, responses=openapi_errors(404, 409))
 def reschedule(session: CurrentSession, job_id: JobId, body: models.Rescheduling) -> JSONResponse:
-    """Change a pending job's priority, delay or both."""
+    """Change a pending job's priority, delay or both. Requires `write:work_item`."""
     return job_response(
         session.reschedule(*locate_job(session, job_id), priority=body.priority, delay_secs=body.delay_secs)
     )

@@ -53,7 +53,10 @@ class Workers(Paged):
 def list_workers(
     session: CurrentSession, scope: ScopeName = None, start: Start = 0, limit: PageRows = None
 ) -> JSONResponse:
-    """List the workers, busy or idle, and the kinds that have waiting jobs and no worker, which `limit` pages."""
+    """List the workers, busy or idle, and the kinds that have waiting jobs and no worker, which `limit` pages.
+
+    Requires `read:work_item`.
+    """
     selected = scope_of(session, scope)
     listed, unserved = session.workers(selected), workers.unserved_kinds(without_internal(session), selected)
     page, cursor = paged(unserved, start, limit)

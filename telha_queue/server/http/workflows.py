@@ -99,10 +99,19 @@ class WorkflowChildren(BaseModel):
 class NewSignal(models.RequestBody):
     """A signal to send."""
 
-    name: str = Field(min_length=1, max_length=MAX_NAME_BYTES, examples=["approved"])
-    value: Any = Field(True, description="Any value except null.")
-    scope: str | None = Field(None, description="Needed only by a token that may not read, and has several scopes.")
-    idempotency_key: str | None = Field(None, min_length=1, max_length=MAX_IDEMPOTENCY_KEY_BYTES)
+    name: str = Field(
+        min_length=1,
+        max_length=MAX_NAME_BYTES,
+        examples=["approved"],
+        description="The name that the workflow waits for.",
+    )
+    value: Any = Field(
+        True, description="Any JSON except null, of at most about 1,000 values and 16,384 characters per string."
+    )
+    scope: str | None = Field(None, description="The workflow's, if the token may not read and has several scopes.")
+    idempotency_key: str | None = Field(
+        None, min_length=1, max_length=MAX_IDEMPOTENCY_KEY_BYTES, description="Makes resending to this workflow safe."
+    )
 
 
 @router.get("/steps", response_model=WorkflowSteps, responses=openapi_errors(404))
@@ -112,7 +121,10 @@ def steps(
     start: Annotated[int, Query(ge=1, le=workflows.MAX_STEP, description=_START)] = 1,
     limit: Annotated[int, Query(ge=1, le=_MAX_STEPS)] = workflows.PAGE_STEPS,
 ) -> JSONResponse:
-    """List a workflow's steps in order, and its unconsumed signals. Any other job has none."""
+    """List a workflow's steps in order, and its unconsumed signals. Any other job has none.
+
+    Requires `read:work_item`.
+    """
     return JSONResponse(workflows.as_json(read_status(session, find_job(session, job_id), start, limit)))
 
 
@@ -122,7 +134,10 @@ def steps(
     responses=openapi_errors(404) | {200: BINARY_RESPONSE, 204: {"description": "The step has no value."}},
 )
 def step_value(session: CurrentSession, job_id: JobId, number: StepNumber) -> Response:
-    """Download the JSON that a step returned or a wait received. Returns 204 if there is none."""
+    """Download the JSON that a step returned or a wait received. Returns 204 if there is none.
+
+    Requires `read:work_item`.
+    """
     return download_response(read_value(session, find_job(session, job_id), number) or None)
 
 
@@ -134,14 +149,20 @@ def children(
     start: Annotated[int, Query(ge=0, le=workflows.MAX_STEP, description=_START)] = 0,
     limit: Annotated[int, Query(ge=1, le=workflows.PAGE_CHILDREN)] = workflows.PAGE_CHILDREN,
 ) -> JSONResponse:
-    """List a gather's children from position `start`, with their present states."""
+    """List the children of a `gather` or `first` from position `start`, with their present states.
+
+    Requires `read:work_item`.
+    """
     job = find_job(session, job_id)
     return JSONResponse(workflows.children_as_json(read_children(session, job, number, start, limit), job.scope))
 
 
 @router.post("/steps/{number}/retry", response_model=models.WorkItem, responses=openapi_errors(404, 409))
 def retry_from_step(session: CurrentSession, job_id: JobId, number: StepNumber) -> JSONResponse:
-    """Requeue a dead workflow, so that this step and all later ones run again."""
+    """Requeue a dead workflow, so that this step and all later ones run again.
+
+    Requires `read:work_item` and `write:work_item`.
+    """
     return job_response(retry_from(session, *locate_job(session, job_id), number, actor=session.principal.name))
 
 
@@ -155,6 +176,7 @@ def signal(session: CurrentSession, job_id: JobId, body: NewSignal) -> JSONRespo
     """Send a signal to a workflow, and return the job that delivers it.
 
     A caller that may not read is not told whether the workflow exists. If it does not, the returned job dies.
+    Requires `enqueue`.
     """
     session.principal.require_operation("enqueue")  # Otherwise an unknown job would be reported first.
     uuid = parse.job_id_of(job_id)
