@@ -105,13 +105,17 @@ class Flow(_BaseFlow):
         mutable object of a method. A resumed workflow that passes other arguments receives the stored value, and the
         worker logs a warning. One that makes the same calls in another order stops with StepMismatch.
 
+        A durable checkpoint belongs to the job, so after a resumption a step can find that of an earlier step. Include
+        the step's item in the checkpoint, and ignore a checkpoint of another item.
+
         `Retry`, and an error that the worker's rules name as transient, is retried first, and raised only on the last
         attempt. After `Throttled`, the step runs again when the cooldown ends. Any other error is raised at once, even
         if the worker would retry it as unknown. If the workflow goes on, in an `except` or `finally` block:
         - The failure is stored when the next step begins. If the workflow then raises it again, it dies at once, and
           only `retry(from_step=...)` runs the failed step again.
         - Later runs raise a copy, with its class, message, `args`, cause and up to 64 KiB of the attributes that are
-          data. To use another attribute, such as a response object, catch the exception inside the step.
+          data; a collection must be built-in and have at most 1,000 items. To use another attribute, such as a response
+          object, catch the exception inside the step.
         - In the copy, a local or generated class becomes its base class, as does one whose module is not yet imported.
           If a deploy moves or removes a module-level class, the workflow stops with StepMismatch until the old name
           works again.
