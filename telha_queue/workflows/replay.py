@@ -524,6 +524,10 @@ class Replay:
         except BaseException as error:  # noqa: BLE001  # `conclude` raises it
             self.halt(error)
 
+    def blocks_to_conclude(self, error: BaseException | None) -> bool:
+        """Whether `conclude` has a signal to discard. Does not block."""
+        return self._invalid_signal is not None and isinstance(error, Exception)
+
     def conclude(self, value: Any, error: BaseException | None) -> Any:
         """Given what the function returned or raised, return or raise the job's outcome; None if it is released."""
         if self._halt is None:

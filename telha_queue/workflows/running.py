@@ -44,8 +44,16 @@ async def run_workflow_async(job: Job, function: Callable[..., Awaitable[R]], ar
             return None, error
         return returned, None
 
+    async def conclude(returned: Any, error: BaseException | None) -> Any:
+        try:
+            if replay.blocks_to_conclude(error):
+                return await asyncio.to_thread(replay.conclude, returned, error)
+            return replay.conclude(returned, error)
+        finally:
+            del error  # its traceback refers to this frame
+
     while True:
-        value: R | None = replay.conclude(*await outcome())
+        value: R | None = await conclude(*await outcome())
         if not replay.has_restarted:
             return value
         if (task := asyncio.current_task()) and task.cancelling():  # the restart has hidden the exception

@@ -1,6 +1,7 @@
 """Sleeps and signals."""
 
 import logging
+from asyncio import _get_running_loop
 from contextlib import nullcontext, suppress
 from dataclasses import dataclass
 from datetime import date
@@ -17,6 +18,7 @@ from telha_queue.testing import WorkerLost, run_due
 from telha_queue.worker import BadPayload, Worker
 from telha_queue.workflows import CONTROL_TASKS, send_signal, waits
 from telha_queue.workflows.control import deliver
+from telha_queue.workflows.replay import Replay
 from tests.polling import wait_until
 from tests.workflows.harness import ACME, Calls, Run, workflow_task
 
@@ -338,3 +340,18 @@ def test_caught_error_of_an_invalid_signal_is_raised_again_after_a_crash(queue, 
     queue.reap_expired()
     clock.advance(3600)
     assert run.result() == "invalid"
+
+
+def test_invalid_signal_is_not_discarded_on_the_event_loop(queue, monkeypatch):
+    loops, delete_rows = [], Replay.delete_rows
+
+    async def review(flow):
+        return await flow.wait("review", int)
+
+    monkeypatch.setattr(Replay, "delete_rows", lambda *args: (loops.append(_get_running_loop()), delete_rows(*args)))
+    run = Run(queue, review)
+    run.signal("review", "no number")
+    assert "is invalid" in run.run().last_error
+    run.signal("review", 1)
+    run.retry()
+    assert (run.result(), {*loops}) == (1, {None})
