@@ -64,7 +64,7 @@ def canonical(value: Any) -> str:
 def call_digest(function: object, args: tuple[Any, ...], kwargs: Mapping[str, Any]) -> str:
     """Return the digest of a call's plain-data arguments. The object of a method counts if it is immutable data."""
     if type(function) is partial:
-        args, kwargs = function.args + args, {**function.keywords, **kwargs}
+        _, args, kwargs = _without_partial(function, args, kwargs)
     elif type(function) is MethodType and type(function.__self__).__hash__ not in (None, object.__hash__):
         with suppress(Exception):  # it has a mutable member
             hash(function.__self__)
@@ -85,6 +85,38 @@ def digests_with(call: Call, old: int, new: int) -> Iterator[str]:
     for name, value in kwargs.items():
         if type(value) is int and value == old:
             yield call_digest(function, args, {**kwargs, name: new})
+
+
+def argument_texts(call: Call) -> list[str]:
+    """Return the canonical text of each argument."""
+    _, args, kwargs = _without_partial(*call)
+    return [*map(canonical, (*args, *kwargs.values()))]
+
+
+def digest_before(call: Call, originals: Mapping[str, str]) -> str:
+    """Return the digest that a call had before its arguments changed. `originals` maps their texts to earlier ones."""
+
+    def restore(value: Any) -> Any:
+        if (text := originals.get(canonical(value))) is None:
+            return value
+        decoded = json.loads(text)
+        return decoded if canonical(decoded) == text else json.loads(text, object_hook=_with_integer_keys)
+
+    function, args, kwargs = _without_partial(*call)
+    return call_digest(function, (*map(restore, args),), {name: restore(value) for name, value in kwargs.items()})
+
+
+def _with_integer_keys(members: dict[str, Any]) -> dict[Any, Any]:
+    """They sort in another order than their strings."""
+    with suppress(ValueError):
+        return {int(key): member for key, member in members.items()}
+    return members
+
+
+def _without_partial(function: object, args: tuple[Any, ...], kwargs: Mapping[str, Any]) -> Call:
+    if type(function) is partial:
+        return None, function.args + args, {**function.keywords, **kwargs}
+    return function, args, kwargs
 
 
 def value_digest(value: object) -> str:

@@ -34,7 +34,7 @@ from telha_queue.workflows.failures import (
     stored_attributes,
 )
 from telha_queue.workflows.history import PAGE_STEPS, History
-from telha_queue.workflows.inputs import Call, call_digest, digests_with, value_digest
+from telha_queue.workflows.inputs import Call, argument_texts, digest_before, digests_with, value_digest
 from telha_queue.workflows.ordered_sets import SetOrderer
 from telha_queue.workflows.replay_check import ReplayCheck
 from telha_queue.workflows.rows import MAX_NAME_BYTES, Rows
@@ -90,7 +90,9 @@ class Replay:
         self._last_number = 0
         self._beginning = threading.Lock()
         self._active: str | None = None
-        self._active_call: Call | None = None
+        self._active_call: tuple[Call, list[str]] | None = None
+        self._originals: dict[str, str] = {}
+        """By the text of each argument that steps have changed, its text before they did."""
         self.span: Any = None
         """The tracing span of the active step."""
         self._abandoned: BaseException | None = None
@@ -210,14 +212,16 @@ class Replay:
                 )
             if self.job.lost:
                 raise Released("the lease has ended")
-            if (name, digest) in self._displaced and self._differs_by_attempt(name, call):
+            if (name, digest) in self._displaced and (
+                self._differs_by_attempt(name, call) or self._differs_by_steps(name, call)
+            ):
                 del self._displaced[name, digest]
             step = self._match(step_type, name, digest) if self._ahead else self._create(step_type, name, digest)
             if step.ended_at is None:
                 if self._may_have_ended:
                     self._await_clean_up()
                 self._active, self.span = name, tracing.start_step_span(step_type, name, step.number)
-                self._active_call = call if self._displaced else None
+                self._active_call = (call, argument_texts(call)) if call and self._displaced else None
                 self._restore_progress()
                 self.job._flush_progress()  # the step may run for long
                 if self._output is not None:
@@ -273,11 +277,16 @@ class Replay:
             return False
         return any((name, digest) in self._strays for digest in digests_with(call, 1, self._first_attempt))
 
-    def _accept_changed_input(self, step: Step) -> None:
-        """A step may change its argument, such as a client's counter. A later call with it shows no reordering."""
-        call, self._active_call = self._active_call, None
-        if call is not None and (digest := call_digest(*call)) != step.input:
-            self._displaced = {key: number for key, number in self._displaced.items() if key[1] != digest}
+    def _differs_by_steps(self, name: str, call: Call | None) -> bool:
+        """Whether this run has made the same call before steps changed its argument, such as a client's counter."""
+        return call is not None and (name, digest_before(call, self._originals)) in self._strays
+
+    def _note_changed_arguments(self) -> None:
+        if self._active_call is not None:
+            (call, texts), self._active_call = self._active_call, None
+            for before, after in zip(texts, argument_texts(call), strict=False):
+                if before != after:
+                    self._originals[after] = self._originals.pop(before, before)
 
     def _mismatch(self, action: str) -> StepMismatch:
         step = self._ahead[0]
@@ -352,7 +361,7 @@ class Replay:
         """
         with self.halting():
             self._end_span(error)
-            self._accept_changed_input(step)
+            self._note_changed_arguments()
             self._invalid_signal = invalid_signal
             _add_note(error, f"in step {step.name!r}")
             step = step._replace(error=error_message(error)[:_MAX_ERROR_CHARACTERS])
@@ -450,7 +459,7 @@ class Replay:
                 f"the value of step {step.name!r} cannot be stored: {error}; store it elsewhere and return a reference"
             ) from None
         self._end_span(None)
-        self._accept_changed_input(step)
+        self._note_changed_arguments()
         if step.number == WARNING_STEPS:
             advice = "each resumption replays them all, so call flow.restart in a long loop"
             log.warning("workflow %s (%s) has stored %d steps; %s", self.job.job_id, self.job.kind, step.number, advice)

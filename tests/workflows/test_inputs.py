@@ -149,19 +149,20 @@ def test_job_with_the_key_of_a_later_child_is_not_adopted(queue, clock, name):
     assert run.result() == ["a", "b"]
 
 
-def test_client_that_its_step_changes_is_not_taken_for_a_reordering(queue, clock):
+@pytest.mark.parametrize("hosts", ["aaa", "abc"])
+def test_client_that_its_step_changes_is_not_taken_for_a_reordering(queue, clock, hosts):
     @dataclass
     class Client:
         calls: int = 0
 
-    def poll(client):
+    def poll(client, host):
         client.calls += 1
 
     def watch(flow):
         client = Client()
         for _ in range(3):
-            for _ in range(3):
-                flow.step("poll", poll, client)
+            for host in hosts:
+                flow.step("poll", poll, client, host)
             flow.sleep("pause", 1)
         return "done"
 
