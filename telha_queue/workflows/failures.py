@@ -131,8 +131,7 @@ def _encode(value: Any, depth: int) -> Any:
     if isinstance(value, (set, frozenset)):  # it may be ordered
         cls = set if isinstance(value, set) else frozenset
     if (fields := value if cls is dict else fields_of(value)) is not None:
-        extra = getattr(value, "__pydantic_extra__", None) or {}
-        data = [_encode([*item], depth) for item in (extra | fields).items()]
+        data = [_encode([*item], depth) for item in fields.items()]
     elif cls in _COLLECTIONS:
         data = _encode([*value], depth)
     elif isinstance(value, Enum):

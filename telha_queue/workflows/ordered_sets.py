@@ -11,7 +11,7 @@ from operator import is_
 from typing import Any
 
 from telha_queue.workflows.inputs import canonical
-from telha_queue.workflows.values import fields_of
+from telha_queue.workflows.values import extra_fields_of, fields_of
 
 _SCALARS = frozenset([str, int, float, bool, bytes, type(None)])
 _DERIVING_METHODS = (
@@ -112,6 +112,7 @@ class SetOrderer:
         if isinstance(value, (list, deque, dict)):
             items, put = value.items() if isinstance(value, dict) else enumerate(value), type(value).__setitem__
         else:
+            self.apply(extra_fields_of(value))
             items, put = (fields_of(value) or {}).items(), object.__setattr__
         for key, member in [*items]:
             if (ordered := self.apply(member)) is not member:

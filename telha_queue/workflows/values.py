@@ -76,8 +76,14 @@ def _given_types(function: Callable[..., Any], args: tuple[Any, ...], kwargs: Ma
 
 
 def fields_of(value: object) -> dict[str, Any] | None:
-    """Return the declared fields of a model, a dataclass or a named tuple, or None for any other value."""
-    return None if isinstance(value, type) else _typed_modules().typed_equality.fields_of(value)
+    """Return all fields of a model, a dataclass or a named tuple, or None for any other value."""
+    fields = None if isinstance(value, type) else _typed_modules().typed_equality.fields_of(value)
+    return extra | fields if fields is not None and (extra := extra_fields_of(value)) else fields
+
+
+def extra_fields_of(value: Any) -> dict[str, Any] | None:
+    """Return the dict in which a model keeps the fields that it does not declare."""
+    return getattr(value, "__pydantic_extra__", None) if hasattr(type(value), "__pydantic_extra__") else None
 
 
 @cache

@@ -16,6 +16,8 @@ from pydantic import BaseModel, TypeAdapter, ValidationError, field_validator
 from telha_queue import JobState
 from telha_queue.worker import ErrorRules
 from telha_queue.workflows.failures import MissingClass, describe_error, rebuild_error
+from telha_queue.workflows.inputs import value_digest
+from telha_queue.workflows.ordered_sets import SetOrderer
 from tests.workflows.harness import ACME, Calls, Run
 
 
@@ -198,3 +200,13 @@ class Problem(BaseModel, extra="allow"):
 def test_model_in_an_error_keeps_its_extra_fields():
     problem = Problem(title="declined", balance=30)
     assert stored(DeclinedError(problem=problem)).problem == problem
+
+
+def test_extra_fields_are_part_of_an_input():
+    assert value_digest(Problem(title="", customer="a")) != value_digest(Problem(title="", customer="b"))
+
+
+def test_sets_in_extra_fields_are_ordered():
+    problem = Problem(title="", codes={8, 1})
+    assert [*SetOrderer().apply(problem).codes] == [1, 8]
+    assert "codes" not in vars(problem)
