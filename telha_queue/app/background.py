@@ -139,13 +139,6 @@ class Background(Generic[R]):
         self._inbox.requests.append(request)
         self._inbox.notify()
 
-    def withdraw(self, request: R) -> bool:
-        """Take a request back. Returns False if the thread already has it."""
-        with suppress(ValueError):
-            self._inbox.requests.remove(request)
-            return True
-        return False
-
 
 def _run(claim: threading.Lock, inbox: Inbox[R], serve: Callable[[Inbox[R]], None]) -> None:
     if claim.acquire(blocking=False):  # concurrent first callers each start a thread

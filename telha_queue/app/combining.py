@@ -3,8 +3,11 @@
 from __future__ import annotations
 
 import asyncio
+import inspect
+import logging
 import math
 import os
+import threading
 import time
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
@@ -34,6 +37,7 @@ DIRECT_CALLS = 2
 """How many threads write for themselves. So few gain less from a shared write than the hand-over costs."""
 _OVERDUE_SECS = 0.1
 """Later callers do not wait behind a write that has taken this long."""
+_THREAD_NAME = "telha-write"
 _LOCK_NOT_AVAILABLE = "55P03"
 _DEFAULTS = field_values(JobSpec(""))[2:]
 
@@ -59,7 +63,7 @@ class Combiner:
         self._queue = queue
         self._pid = os.getpid()
         self._writer = _Writer(queue)
-        self._thread = Background("telha-write", self._writer.serve)
+        self._thread = Background(_THREAD_NAME, self._writer.serve)
         self._thread.finish_before_closing(queue)
         self._direct_calls: list[None] = []
         """A counter that needs no lock."""
@@ -114,12 +118,9 @@ class Combiner:
         return len(self._direct_calls) >= DIRECT_CALLS and self._combines_threads and not green_library()
 
     def _write(self, request: _Write | None, write_alone: Callable[[], T]) -> T:
-        if request is not None:
+        if request is not None and not _may_hold_up_writer():
             self._thread.submit(request)
-            request.block(_OVERDUE_SECS)
-            # The writer may be waiting for this very call, if a log handler makes it.
-            if request.is_open and not self._thread.withdraw(request):
-                request.block(math.inf)
+            request.block(math.inf)
             if request.outcome is not None:
                 return cast(T, request.result())
         try:
@@ -163,10 +164,7 @@ class _Writer:
         by_scope: dict[bytes | None, list[_Write]] = {None: []}
         size_bytes = 0
         for _ in range(min(len(inbox.requests), MAX_BATCH_JOBS)):
-            try:
-                request = inbox.requests.popleft()
-            except IndexError:  # withdrawn
-                break
+            request = inbox.requests.popleft()
             by_scope.setdefault(None if request.scope is None else request.scope.key, []).append(request)
             if (size_bytes := size_bytes + request.size_bytes) >= MAX_WRITE_BYTES:
                 break
@@ -205,6 +203,14 @@ class _Writer:
         if len(jobs) == 1:
             return [engine.enqueue(key, jobs[0], queue._now_us())]
         return engine.enqueue_many(key, jobs, False, queue._now_us())
+
+
+def _may_hold_up_writer() -> bool:
+    """Whether the caller is on the writer's thread, or in a log handler, whose lock the writer needs to log."""
+    frame, in_logging = inspect.currentframe(), vars(logging)
+    while frame is not None and frame.f_globals is not in_logging:
+        frame = frame.f_back
+    return frame is not None or threading.current_thread().name == _THREAD_NAME
 
 
 def _is_rejection(error: BaseException) -> bool:

@@ -288,3 +288,18 @@ def test_log_handler_can_enqueue_during_a_shared_write(live_app, monkeypatch):
     monkeypatch.setattr(logging.getLogger("telha_queue"), "handlers", [handler])
     threading.Thread(target=task.options(scope="acme ").enqueue, args=[""], daemon=True).start()  # logs a warning
     wait_until(lambda: len(live_app.queue.list()) == 3)
+
+
+@pytest.mark.parametrize("live_app", ["postgresql"], indirect=True)
+def test_log_handler_can_enqueue_a_job_whose_write_logs(live_app, monkeypatch):
+    monkeypatch.setattr(combining, "DIRECT_CALLS", 0)
+    task, handler, log = live_app.task()(echo), logging.Handler(), logging.getLogger("telha_queue")
+    handler.emit = lambda record: record.msg == "alert" and task.options(scope="acme ").enqueue("")  # logs a warning
+    task.options(scope="acme").enqueue("")
+    monkeypatch.setattr(log, "handlers", [handler])
+    threading.Thread(target=log.error, args=["alert"], daemon=True).start()
+    try:
+        wait_until(lambda: len(live_app.queue.list()) == 2)
+    except BaseException:
+        handler.createLock()  # the exit would wait for the old one
+        raise
