@@ -24,10 +24,10 @@ from ops.finish cimport NextLease
 from ops.lease cimport next_due_time
 from ops.limit_reports cimport LimitBlock, UsedKey, list_blocks, list_usage
 from ops.limits cimport write_cooldown, write_limit, write_override, write_weight
-from ops.list cimport ANY_STATE, PageRequest, estimate_archived, list_id_range, list_jobs, list_key_owner
+from ops.list cimport ANY_STATE, PageRequest, list_id_range, list_jobs, list_key_owner
 from ops.new_job cimport NewJobView
 from ops.newest cimport list_newest
-from ops.raw_rows cimport RawRow, put_rows, scan_rows
+from ops.raw_rows cimport RawRow, put_rows, read_property, scan_rows
 from ops.ready cimport count_ready
 from ops.reaper cimport ReapCounts, reap
 from ops.release_dependents cimport release_dependents, resume_pending_releases
@@ -58,8 +58,8 @@ from record.keys cimport JOB_ID_BYTES, KEY_BYTES, PENDING, SCOPE_BYTES
 from record.record cimport Bytes, Row, nil
 from storage.rocksdb cimport PinnableSlice
 from storage.storage cimport (
-    CODE_NOT_FOUND, COLUMN_FAMILIES, DATA, PAYLOADS, RESULTS, SYNC, ColumnFamily, JobSettings, Status, compute_crc32c,
-    install_handlers, is_forked_child, skip_destructors,
+    ARCHIVE, CODE_NOT_FOUND, COLUMN_FAMILIES, DATA, PAYLOADS, RESULTS, SYNC, ColumnFamily, JobSettings, Status,
+    compute_crc32c, install_handlers, is_forked_child, skip_destructors,
 )
 from store.change_feed cimport feed_bounds, read_changes, set_feed_capacity
 from store.lease_order cimport LeaseRequest, next_by_scan
@@ -880,12 +880,18 @@ cdef class Store:
         return None if since_us == INT64_MAX else since_us
 
     def archived_estimate(self):
-        cdef uint64_t jobs = 0
+        return self.read_property(<size_t>ARCHIVE, b"rocksdb.estimate-num-keys")
+
+    def read_property(self, size_t family, bytes name not None):
+        """Return an integer property of the column family with this index, or 0 if RocksDB does not know it."""
+        cdef ColumnFamily c_family = <ColumnFamily>_check_family(family)
+        cdef Bytes c_name = borrow_bytes(name)
+        cdef uint64_t value = 0
         cdef Status status
         with nogil:
-            status = estimate_archived(self._c, &jobs)
+            status = read_property(self._c, c_family, c_name, &value)
         raise_for(&status)
-        return jobs
+        return value
 
     def keep_changes(self, uint64_t kept):
         cdef uint64_t after = 0

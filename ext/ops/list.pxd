@@ -1,6 +1,6 @@
 """Lists jobs page by page. Takes no job locks."""
 
-from libc.stdint cimport int64_t, uint64_t
+from libc.stdint cimport int64_t
 from libc.string cimport memcmp, memcpy
 
 from cache.cache cimport KindFilter, List, Outcome
@@ -157,13 +157,3 @@ cdef inline Status _append_by_id(
     elif status.code != CODE_NOT_FOUND:
         return status
     return Status()
-
-
-cdef inline Status estimate_archived(Store* store, uint64_t* jobs) noexcept nogil:
-    """Read RocksDB's estimate of the number of archived jobs, without a scan."""
-    cdef CallGuard guard
-    cdef Slice property = Slice(b"rocksdb.estimate-num-keys", 25)
-    cdef Status status = guard.enter(store)
-    if status.ok():
-        store.database.db().GetIntProperty(store.database.family(ARCHIVE), property, jobs)
-    return status

@@ -1,5 +1,6 @@
 """Reads and writes the rows of any column family without interpreting them."""
 
+from libc.stdint cimport uint64_t
 from libcpp.string cimport string
 
 from cache.cache cimport List, assign_bytes
@@ -55,3 +56,12 @@ cdef inline Status scan_rows(
             assign_bytes(out.add(), rows.value().data(), rows.value().size())
         rows.next()
     return rows.status()
+
+
+cdef inline Status read_property(Store* store, ColumnFamily family, Bytes name, uint64_t* value) noexcept nogil:
+    """Read an integer property of RocksDB. An unknown name leaves `value` unchanged."""
+    cdef CallGuard guard
+    cdef Status status = guard.enter(store)
+    if status.ok():
+        store.database.db().GetIntProperty(store.database.family(family), slice_of_bytes(name), value)
+    return status
