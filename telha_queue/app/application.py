@@ -68,6 +68,9 @@ class App:
 
     Thread-safe, and usable after a fork. Raises ConfigError for invalid settings.
 
+    Put a log handler that enqueues behind `logging.handlers.QueueHandler`. The queue's own threads also log, and the
+    handler would otherwise block them while it waits for its write.
+
     PyInstaller needs no options to freeze an app. With process tasks, call `multiprocessing.freeze_support()` first
     under the `__main__` guard.
     """

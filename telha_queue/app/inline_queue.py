@@ -57,7 +57,11 @@ class InlineQueue(Queue):
         return self.advance(0)
 
     def advance(self, secs: float) -> list[JobRecord]:
-        """Let `secs` seconds pass, running each job at its due time. Returns their records in order."""
+        """Let `secs` seconds pass, running each job at its due time. Returns their records in order.
+
+        The clock does not stop at lease deadlines. A lease that expires meanwhile is reaped at the next due time or at
+        the end, and its backoff starts then. After a simulated crash, advance past the TTL, then past the backoff.
+        """
         return self._run_until(check.duration_us("secs", secs), lambda: False)
 
     def wait(self, scope: Scope, job_id: UUID, timeout_secs: float) -> JobRecord:

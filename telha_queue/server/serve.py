@@ -62,8 +62,8 @@ class Server:
     If the queue was opened exclusively, the server also admits processes that open it with `shared=True`. If its
     directory is deleted, the server stops serving at once.
 
-    The server starts the queue's reaper, and still finds its tokens and sockets if the directory moves. Unlike `telha
-    serve`, it does not take a directory over from a background owner.
+    The server starts the queue's reaper, and still finds its tokens and sockets if the directory moves. Unlike
+    `telha serve`, it does not take a directory over from a background owner.
     """
 
     def __init__(

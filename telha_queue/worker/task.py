@@ -437,6 +437,8 @@ def task(
     batch_wait_secs: how long a partial batch waits for more jobs; 0.05 by default.
     output: the type of the values that the handler passes to `job.emit`, such as `str`.
 
+    See `App.task` for the rules of batches, `WorkflowOptions` for timeouts and codecs, and `TaskOptions` for processes.
+
     Raises ConfigError for invalid settings.
     """
 

@@ -152,4 +152,7 @@ def explain(error: ValueError, skipped_levels: int = 0) -> str:
 
 
 TYPED = Typed()
-"""Encodes arguments and results as JSON, and validates them against the handler's annotations."""
+"""Encodes arguments and results as JSON, and validates them against the handler's annotations.
+
+See `WorkflowOptions.codec` for the format, the values that it rejects and the rules for changing a signature.
+"""

@@ -92,6 +92,8 @@ _CLOSE_TIMEOUT_SECS = 5.0
 class Worker:
     """Runs jobs of the given tasks until it is stopped. Any number of workers may share a queue.
 
+    See `WorkerOptions` for the full rules of `middleware` and `lifespan`.
+
     tasks: at most 1,024. Above 64, a server or a shared queue's owner must be 0.2.0 or newer. An app's handlers enqueue
         to the app's queue, even if this worker serves another.
     scope: the scope to lease from; None means all scopes.

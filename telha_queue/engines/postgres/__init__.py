@@ -1,9 +1,4 @@
-"""The PostgreSQL engine. Requires the `postgres` extra.
-
-The engine assumes one primary. If Citus distributed the tables by scope, leases over all scopes would lose their global
-order, `find` would query every shard, the change feed would need a cursor per shard, and transactions across scopes
-would commit in two phases. One scope could still not outgrow one node.
-"""
+"""The PostgreSQL engine. Requires the `postgres` extra."""
 
 from __future__ import annotations
 
