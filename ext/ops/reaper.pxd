@@ -73,17 +73,8 @@ cdef inline Status reap(Store* store, int64_t now_us, ReapCounts* counts, List[R
         store.are_leases_loaded = False  # reload, to recover leases that were popped but not reaped
         lock.unlock()
     pass_lock.unlock()
-    _compact_moved_files(store)
+    store.compact_moved_files()
     return status
-
-
-cdef inline void _compact_moved_files(Store* store) noexcept nogil:
-    """Make RocksDB rewrite, once and in the background, the bottommost files that no compaction has read.
-
-    It moves a file that overlaps no other to the last level with its tombstones. If keys are ordered by time, no later
-    file overlaps it either, so it would stay forever. RocksDB looks for such files only when a snapshot is released.
-    """
-    store.database.db().ReleaseSnapshot(store.database.db().GetSnapshot())
 
 
 cdef inline void _pop_expired(Store* store, int64_t due_us, List[string]* expired) noexcept nogil:

@@ -90,6 +90,7 @@ cdef extern from "store/store.hpp" namespace "telha" nogil:
         void request_sync(int event) noexcept
         Status sync(DeferredWrites writes) noexcept
         Status flush() noexcept
+        void compact_moved_files() noexcept
         Status reopen() noexcept
         void reopen_if_failed() noexcept
         uint64_t next_created_at(int64_t now_us) noexcept
