@@ -87,19 +87,19 @@ def digests_with(call: Call, old: int, new: int) -> Iterator[str]:
             yield call_digest(function, args, {**kwargs, name: new})
 
 
-def argument_texts(call: Call) -> list[str]:
-    """Return the canonical text of each argument."""
+def argument_texts(call: Call) -> list[tuple[Any, str]]:
+    """Return each argument with its canonical text."""
     _, args, kwargs = _without_partial(*call)
-    return [*map(canonical, (*args, *kwargs.values()))]
+    return [(value, canonical(value)) for value in (*args, *kwargs.values())]
 
 
-def digest_before(call: Call, originals: Mapping[str, str]) -> str:
-    """Return the digest that a call had before its arguments changed. `originals` maps their texts to earlier ones."""
+def digest_before(call: Call, originals: Mapping[int, tuple[Any, str]]) -> str:
+    """Return the digest that a call had before its arguments changed. `originals` has their earlier texts by id."""
 
     def restore(value: Any) -> Any:
-        if (text := originals.get(canonical(value))) is None:
+        if id(value) not in originals:
             return value
-        decoded = json.loads(text)
+        decoded = json.loads(text := originals[id(value)][1])
         return decoded if canonical(decoded) == text else json.loads(text, object_hook=_with_integer_keys)
 
     function, args, kwargs = _without_partial(*call)

@@ -34,7 +34,7 @@ from telha_queue.workflows.failures import (
     stored_attributes,
 )
 from telha_queue.workflows.history import PAGE_STEPS, History
-from telha_queue.workflows.inputs import Call, argument_texts, digest_before, digests_with, value_digest
+from telha_queue.workflows.inputs import Call, argument_texts, canonical, digest_before, digests_with, value_digest
 from telha_queue.workflows.ordered_sets import SetOrderer
 from telha_queue.workflows.replay_check import ReplayCheck
 from telha_queue.workflows.rows import MAX_NAME_BYTES, Rows
@@ -90,9 +90,9 @@ class Replay:
         self._last_number = 0
         self._beginning = threading.Lock()
         self._active: str | None = None
-        self._active_call: tuple[Call, list[str]] | None = None
-        self._originals: dict[str, str] = {}
-        """By the text of each argument that steps have changed, its text before they did."""
+        self._active_arguments: Sequence[tuple[Any, str]] = ()
+        self._originals: dict[int, tuple[Any, str]] = {}
+        """By id, each argument that steps have changed, and its text before they did."""
         self.span: Any = None
         """The tracing span of the active step."""
         self._abandoned: BaseException | None = None
@@ -221,7 +221,7 @@ class Replay:
                 if self._may_have_ended:
                     self._await_clean_up()
                 self._active, self.span = name, tracing.start_step_span(step_type, name, step.number)
-                self._active_call = (call, argument_texts(call)) if call and self._displaced else None
+                self._active_arguments = argument_texts(call) if call and self._displaced else ()
                 self._restore_progress()
                 self.job._flush_progress()  # the step may run for long
                 if self._output is not None:
@@ -282,11 +282,10 @@ class Replay:
         return call is not None and (name, digest_before(call, self._originals)) in self._strays
 
     def _note_changed_arguments(self) -> None:
-        if self._active_call is not None:
-            (call, texts), self._active_call = self._active_call, None
-            for before, after in zip(texts, argument_texts(call), strict=False):
-                if before != after:
-                    self._originals[after] = self._originals.pop(before, before)
+        arguments, self._active_arguments = self._active_arguments, ()
+        for value, text in arguments:
+            if canonical(value) != text:
+                self._originals.setdefault(id(value), (value, text))
 
     def _mismatch(self, action: str) -> StepMismatch:
         step = self._ahead[0]

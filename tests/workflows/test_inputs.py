@@ -171,3 +171,17 @@ def test_client_that_its_step_changes_is_not_taken_for_a_reordering(queue, clock
         run.run()
         clock.advance(1)
     assert run.result() == "done"
+
+
+def test_item_that_equals_a_changed_one_is_still_a_reordering(queue):
+    orders = [[(0, "a"), (0, "b"), (1, "a")], [(1, "a"), (0, "a"), (0, "b")]]
+
+    def bill(order, host):
+        if orders and order["n"] == 0:
+            raise ConnectionError(host)
+        order["n"] += 1
+
+    run = Run(queue, lambda flow: [flow.step("bill", bill, {"n": n}, host) for n, host in orders.pop()], max_attempts=1)
+    run.run()
+    run.retry()
+    assert "another order" in run.run().last_error
