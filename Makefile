@@ -284,6 +284,7 @@ wheels: compile .venv/.wheels ## Build and check portable wheels in dist/ (needs
 
 PLATFORMS := arm64 musl macos windows portable
 .PHONY: check-platform
+check-platform: export TELHA_ROCKSDB := $(TELHA_ROCKSDB:auto=system)
 check-platform: ## Build and check another platform: make check-platform PLATFORM=arm64|musl|macos|windows|portable
 	@$(if $(filter $(PLATFORMS),$(PLATFORM)),,$(error PLATFORM is '$(PLATFORM)'; it must be one of: $(PLATFORMS)))
 	@$(MAKE) --no-print-directory --silent build $(if $(filter portable windows,$(PLATFORM)),,.venv/.wheels)

@@ -38,7 +38,7 @@ fi
 cxx="$compiler -isystem $python/include"
 CC=$cxx CXX=$cxx CFLAGS=-O0 CXXFLAGS=-O0 LDCXXSHARED="$compiler -shared $python/python${version/./}.dll" \
     SETUPTOOLS_EXT_SUFFIX=.pyd _PYTHON_HOST_PLATFORM=win-amd64 TELHA_CXXFLAGS=-O0 TELHA_BUILD=build/windows \
-    .venv/bin/python setup.py --quiet build --build-lib build/windows/lib
+    TELHA_ROCKSDB=none .venv/bin/python setup.py --quiet build --build-lib build/windows/lib
 rm -rf "$packages/telha_queue"
 cp -pR build/windows/lib/. "$packages"
 
