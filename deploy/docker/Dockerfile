@@ -8,7 +8,7 @@ FROM scratch AS app
 # The slow stage. It is cached until the base image or one of these three files changes.
 FROM ${BASE} AS rocksdb
 WORKDIR /src
-COPY scripts/system-packages.sh scripts/build-rocksdb.sh scripts/rocksdb.cmake scripts/
+COPY scripts/common.sh scripts/system-packages.sh scripts/build-rocksdb.sh scripts/rocksdb.cmake scripts/
 RUN scripts/system-packages.sh bundled && scripts/build-rocksdb.sh
 
 FROM rocksdb AS build

@@ -20,7 +20,7 @@ def fetch(tmp_path):
     script = page("scripts/build-rocksdb.sh")
     replacements = {
         r"^upstream_url=.*": f"upstream_url={tmp_path.as_uri()}/upstream.tar.gz",
-        r"^fetch_from_debian\(\) \{": r'\g<0> cp debian.tar.gz "$work/$archive"; return',
+        r"debian_source rocksdb \$version": "cp debian.tar.gz",
     }
     for origin in ("upstream", "debian"):
         source = tmp_path / origin

@@ -69,7 +69,7 @@ def rebuild(tmp_path, monkeypatch):
         ("ext/_pool.pyx", {"_pool"}, {"_pool"}),
         ("ext/ops/lease.pxd", {"_rocks"}, {"_rocks"}),
         ("ext/storage/crc32c.hpp", set(), {"_rocks"}),
-        ("telha_queue/_internal/_keeper.pxd", {"_keeper", "_rocks"}, {"_keeper", "_rocks"}),
+        ("telha_queue/_internal/_keeper.pxd", {"_keeper", "_pool", "_rocks"}, {"_keeper", "_pool", "_rocks"}),
     ],
 )
 def test_edit_rebuilds_only_the_modules_that_use_the_file(rebuild, path, translated, compiled):

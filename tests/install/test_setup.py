@@ -71,11 +71,10 @@ def test_system_mode_never_falls_back(build) -> None:
         build.rocksdb_options()
 
 
-def test_other_platforms_are_rejected() -> None:
-    program = "import runpy, setuptools.command.build_ext, sys, sysconfig; sysconfig.get_config_vars()"
-    program += f"; sys.platform = 'darwin'; runpy.run_path({str(SETUP)!r}, run_name='__main__')"
-    result = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, check=False)
-    assert result.stderr.startswith("telha-queue: darwin is not supported")
+def test_other_platforms_are_rejected(monkeypatch) -> None:
+    monkeypatch.setenv("_PYTHON_HOST_PLATFORM", "freebsd-14-amd64")
+    result = subprocess.run([sys.executable, SETUP], capture_output=True, text=True, check=False)
+    assert result.stderr.startswith("telha-queue: freebsd-14-amd64 is not supported")
 
 
 @pytest.mark.parametrize("line", ['#include "record/gone.hpp"', "from record.gone cimport Job"])
