@@ -48,6 +48,6 @@ LDFLAGS=-L$CMAKE_PREFIX_PATH/lib cross_wheel "$cache/musl/python" 3.13 x86_64-li
 
 install_wheel "$(echo build/musl/raw/*.whl)[postgres]" pytest pytest-timeout hypothesis "${target[@]}"
 smoke "$cache/musl/python/bin/python3" "$work/jobs"
-# On musl, Python 3.13.5 itself may crash if a daemon thread raises an exception during exit.
-[ $# -gt 0 ] || set -- tests/rocks/test_{fork,exit}.py -k 'not waiting_daemon_threads'
+# On musl, Python 3.13.5 may crash in drop_gil if a daemon thread prints a traceback during exit.
+[ $# -gt 0 ] || set -- tests/rocks/test_{fork,exit}.py -k 'not (waiting_daemon_threads or active_daemon_threads)'
 installed "$cache/musl/python/bin/python3" -m pytest -q "$@"
