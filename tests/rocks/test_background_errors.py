@@ -16,7 +16,8 @@ for _ in range(int(sys.argv[3])):
 queue.snapshot(f"{PATH}/../first")
 queue.enqueue(ACME, "before")
 limits = resource.getrlimit(resource.RLIMIT_NOFILE)
-resource.setrlimit(resource.RLIMIT_NOFILE, (3, limits[1]))
+os.close(spare := os.dup(0))  # the snapshot needs one descriptor before it flushes
+resource.setrlimit(resource.RLIMIT_NOFILE, (spare + 1, limits[1]))
 try:
     queue.snapshot(f"{PATH}/../second")
 except StorageError:
