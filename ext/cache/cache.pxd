@@ -118,6 +118,7 @@ cdef extern from "cache/ready_window.hpp" namespace "telha" nogil:
         KindFilter kinds
         const char* scope() noexcept
         void offer(const Row& row, int64_t not_before_us, bint is_current) noexcept
+        void remove(const char* key) noexcept
         void add(const char* key, const Bytes& value, int64_t not_before_us) noexcept
         const ReadyJob* first(int64_t now_us) noexcept
         int64_t next_due_us() noexcept

@@ -17,7 +17,7 @@ from record.transitions cimport is_expired
 from storage.rocksdb cimport WriteBatch
 from storage.storage cimport CODE_NOT_FOUND, Status
 from store.apply cimport apply_decoded
-from store.lease_order cimport LeaseRequest, fill_window, is_delayed, yield_store_mutex
+from store.lease_order cimport LeaseRequest, fill_window, is_delayed, is_leasable, yield_store_mutex
 from store.lookup cimport find_locked, get_job
 from store.notify cimport notify_updated
 from store.receipts cimport LEASE_RECEIPT, ReceiptKind, is_replay, put_receipt, replay
@@ -360,6 +360,8 @@ cdef inline Status next_due_time(Store* store, const char* scope, LeaseRequest r
     window = store.windows.find(scope, request.kinds[0])
     while status.ok():
         if window.first(request.now_us) != NULL:  # a job may have become ready since the caller's last attempt
+            if _remove_stale_first(store, window, request.now_us):
+                continue
             due_us[0] = request.now_us
             return status
         if window.is_complete():
@@ -374,6 +376,35 @@ cdef inline Status next_due_time(Store* store, const char* scope, LeaseRequest r
 
 
 # Stale window entries.
+
+
+cdef inline bint _remove_stale_first(Store* store, ReadyWindow* window, int64_t now_us) noexcept nogil:
+    """Remove a window's first entry and return True, unless its job may be ready. Requires the store mutex.
+
+    Otherwise a caller that waits without leasing would find the entry due again and again.
+    """
+    cdef ReadyJob first = window.first(now_us)[0]
+    cdef RecordView job
+    cdef bint is_eligible
+    cdef Status status
+    if store.locks.state(JobId(first.key + JOB_ID_AT)) != LOCK_NONE:
+        return False
+    if first.row.is_null():
+        status = get_job(store, first.key, &first.row)
+    if not status.ok() and status.code != CODE_NOT_FOUND:
+        return False  # a lease reports the error
+    is_eligible = (
+        status.ok()
+        and decode_row(first.row.key(), first.row.value(), &job).ok()
+        # `now_us` comes from the caller's ticket, and must not expire a job early.
+        and is_leasable(store, first.key, &window.kinds, &job, min(now_us, <int64_t>store.last_seen_us()))
+    )
+    if is_eligible and not is_delayed(&job, max(now_us, <int64_t>store.last_seen_us())):  # nor delay one that is ready
+        return False
+    window.remove(first.key)
+    if is_eligible:
+        window.offer(first.row, job.not_before, True)
+    return True
 
 
 cdef inline void relocate_stale(Store* store, LeaseBatch* leases, List[Outcome]* out) noexcept nogil:

@@ -305,3 +305,28 @@ def test_concurrent_reaper_passes_reap_each_lease_once(path, clock):
             thread.join()
         assert sum(report.reclaimed for report in reports) == 1000
         assert queue.reap_expired().reclaimed == 0
+
+
+@pytest.mark.parametrize("fairness", ["priority", "fair"])
+@pytest.mark.parametrize("change", ["cancelled", "postponed", "expired"])
+def test_former_due_time_does_not_end_every_wait(path, clock, change, fairness):
+    with Queue.open(path, OS_CONFIG.replace(fairness=fairness), clock) as queue:
+        job = queue.enqueue(ACME, "x", delay_secs=10, expires_secs=15 if change == "expired" else None)
+        assert queue.lease_next_any(worker_id="w") is None
+        due_us = queue.reschedule(ACME, job.job_id, delay_secs=60).not_before if change == "postponed" else None
+        if change == "cancelled":
+            queue.cancel(ACME, job.job_id)
+        clock.advance(secs=20)
+        assert queue.oldest_ready(None) is None
+        assert queue.next_due(None, None, queue.ready_ticket(None)) == due_us
+        clock.advance(secs=41)
+        assert (queue.lease_next_any(worker_id="w") is not None) == (change == "postponed")
+
+
+def test_old_ticket_does_not_delay_a_ready_job_again(path, clock):
+    with Queue.open(path, OS_CONFIG, clock) as queue:
+        jobs = [queue.enqueue(ACME, "x", delay_secs=10) for _ in range(2)]
+        ticket = queue.ready_ticket(None)
+        clock.advance(secs=20)
+        assert queue.lease_next_any(worker_id="w") is not None
+        assert queue.next_due(None, None, ticket) < jobs[1].not_before
