@@ -225,8 +225,7 @@ def test_outage_neither_blocks_an_emit_nor_times_out_a_handler_that_has_returned
 def test_batch_that_has_dropped_items_does_not_complete_late(app):
     @app.task(output=str, batch=2, batch_wait_secs=60)
     def late(text: list[str]) -> None:
-        queue.clock.advance(1000)
-        queue.reap_expired()
+        queue.reap_expired(queue.now_us() + 1000 * 10**6)  # moving the clock first would let the worker renew
         for job in current_jobs():
             job.emit("dropped")
             reasons.append(job.lost.wait(20) and job.lost.reason)
