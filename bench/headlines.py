@@ -21,7 +21,7 @@ PAGE = ROOT / "docs" / "reference" / "performance.md"
 NUMBER = r"\d[\d,.]*"
 BUSY = "busy, so these results are provisional"
 SUBJECT = "telha-queue"
-SOURCES = ("tasks", "peers", "embedded", "postgres", "workflows", "celery", "limits", "dashboard")
+SOURCES = ("tasks", "web", "peers", "embedded", "postgres", "workflows", "celery", "limits", "dashboard")
 SIZES = {"single jobs": "one at a time", "batches of 50": "in batches of 50"}
 MODES = {"sync": "sync: every write is fsynced", "os": "os: no fsync"}
 
@@ -137,6 +137,22 @@ def _tasks() -> list[str]:
     return [_chart_link(PAGE), _table(["workload", SUBJECT, "fastest other queue"], *rows)]
 
 
+def _web() -> list[str]:
+    workloads = {
+        "enqueue from 32 coroutines": "enqueue, 32 coroutines",
+        "enqueue from one coroutine": "enqueue, one coroutine",
+        "enqueue and await the result, from 32 coroutines": "enqueue and result, 32 coroutines",
+        "FastAPI latency at 500 requests/s, p50": "FastAPI at 500 requests/s, p50",
+        "FastAPI latency at 500 requests/s, p99": "FastAPI at 500 requests/s, p99",
+    }
+    web, rows = Results("web"), []
+    for engine, (name, label) in product(("directory", "PostgreSQL"), workloads.items()):
+        peer = "taskiq" if engine == "directory" or "result" in label else "pgqueuer"
+        figures = _against(web, f"{label}, {engine}, vs", {peer: peer})
+        rows.append([f"{engine}: {name}", _verdict(figures), f"{figures[peer]} ({peer})"])
+    return [_table(["workload", SUBJECT, "other queue"], *rows)]
+
+
 def _shared() -> list[str]:
     peers = Results("peers", "Many processes")
     systems = {
@@ -233,6 +249,15 @@ def _postgres() -> list[str]:
     ]
 
 
+def _postgres_tasks() -> list[str]:
+    labels = {"enqueue, one call at a time": "one call at a time", "run, in two worker processes": "two workers"}
+    workloads = {
+        name: _against(Results("web"), f"tasks, {label}, PostgreSQL, vs", {"pgqueuer": "pgqueuer"})
+        for name, label in labels.items()
+    }
+    return [_comparison("no-op tasks", workloads)]
+
+
 def _workflows() -> list[str]:
     peers = {"DBOS queue": "DBOS queued", "`DBOS.start_workflow`": "DBOS direct"}
     workloads = {
@@ -261,7 +286,18 @@ def render() -> dict[Path, str]:
     """Return the up-to-date text of each page and of the chart. Exits if a page lacks the markers of a section."""
     sections: dict[Path, list[Callable[[], list[str]]]] = {
         README: [_headline],
-        PAGE: [_conditions, _tasks, _shared, _embedded, _large_queues, _postgres, _workflows, _celery],
+        PAGE: [
+            _conditions,
+            _tasks,
+            _web,
+            _shared,
+            _embedded,
+            _large_queues,
+            _postgres,
+            _postgres_tasks,
+            _workflows,
+            _celery,
+        ],
     }
     pages = {RESULTS / "tasks.svg": _chart()}
     for page, functions in sections.items():
