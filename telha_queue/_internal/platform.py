@@ -13,6 +13,7 @@ import struct
 import sys
 import time
 from collections.abc import Callable
+from contextlib import suppress
 from functools import cache, partial
 from typing import TYPE_CHECKING
 
@@ -53,6 +54,14 @@ def has_rocksdb() -> bool:
     from importlib.util import find_spec
 
     return find_spec(name) is not None
+
+
+def trim_heap() -> None:
+    """Return freed memory to the system. Otherwise each of glibc's arenas keeps the memtables that it once held."""
+    with suppress(ImportError, OSError, AttributeError):  # no ctypes, a static Python, or another C library
+        import ctypes
+
+        ctypes.CDLL(None).malloc_trim(ctypes.c_size_t(0))
 
 
 def require_rocksdb(directory: object) -> None:

@@ -14,6 +14,7 @@ import time
 from contextlib import ExitStack, closing, suppress
 
 from telha_queue._internal.directory import DirectoryHandle
+from telha_queue._internal.platform import trim_heap
 from telha_queue._internal.process import close_queues_before_stores
 from telha_queue.config import QueueConfig
 from telha_queue.engines.rocks import RocksEngine
@@ -39,6 +40,8 @@ STOP_SECS = 2.0
 """How long the background owner keeps serving after a stop signal, for clients that were signalled with it."""
 EXIT_SECS = 3.0
 """How long it then has to finish its calls and close the store. Clients resend what it leaves unanswered."""
+TRIM_SECS = 20.0
+"""The least time between two trims of the heap. Only owners trim, because an application's heap may take long."""
 MAX_LOG_BYTES = 1024 * 1024
 _POLL_SECS = 0.05
 _GROUP_POLL_SECS = 1.0
@@ -62,6 +65,7 @@ class _OwnedQueue(Queue):
     ) -> None:
         self.after_close = ExitStack()
         self._reap_time = 0.0
+        self._trimmed_time = time.monotonic()
         self._closing = threading.Event()
         close_queues_before_stores()
         file.begin_busy()
@@ -78,6 +82,9 @@ class _OwnedQueue(Queue):
     def reap_expired(self, now_us: int | None = None) -> ReapReport:
         if (delay_secs := self.reap_delay_secs()) and self._closing.wait(delay_secs):
             raise StoreClosed
+        if time.monotonic() - self._trimmed_time >= TRIM_SECS:
+            self._trimmed_time = time.monotonic()
+            trim_heap()
         return super().reap_expired(now_us)
 
     def _close(self) -> None:

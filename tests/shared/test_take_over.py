@@ -1,6 +1,7 @@
 """Handing a shared queue from the background owner to a server and back."""
 
 import os
+import platform
 import threading
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, contextmanager
@@ -10,12 +11,13 @@ import pytest
 
 from telha_queue import Queue, Scope
 from telha_queue.errors import ConfigError, ServerUnreachable, StoreLocked
-from telha_queue.shared import election
+from telha_queue.shared import election, owner
 from telha_queue.shared.launch import Launcher, describe, is_in_use
 from telha_queue.shared.owner import borrow, take_over
 from telha_queue.shared.service import Service
 from tests.conftest import FAST_CONFIG, TIMEOUT_SECS
 from tests.owners import owner_pids
+from tests.torture.load.soak import anonymous_rss_kib
 
 SCOPE = Scope.named("acme")
 
@@ -119,3 +121,14 @@ def test_files_that_root_creates_belong_to_the_queues_user(shared_path, open_exc
     with open_exclusively(shared_path) as queue:
         queue.enqueue(SCOPE, "mail", b"")
     assert [path.name for path in shared_path.iterdir() if path.stat().st_uid != 12345] == []
+
+
+@pytest.mark.skipif(platform.libc_ver()[0] != "glibc", reason="only glibc keeps freed memory until it is trimmed")
+def test_reaper_of_an_owner_returns_freed_memory(shared_path, monkeypatch):
+    monkeypatch.setattr(owner, "TRIM_SECS", 0)
+    with take_over(shared_path) as queue:
+        blocks = [bytearray(64 * 1024) for _ in range(1024)]
+        del blocks[::2]  # 32 MiB of holes
+        before_kib = anonymous_rss_kib()
+        assert queue.start_reaper().wait_pass(0, TIMEOUT_SECS)
+        assert before_kib - anonymous_rss_kib() > 16 * 1024
