@@ -1,7 +1,7 @@
 """Describe the public Python API, the command line and the HTTP API as a set of one-line facts.
 
 `python -m tests.compat.public_api` adds the current facts to `public_api.txt`. Run it for each release. Never remove a
-line: the file is the API of 0.2.0 and of both releases of 0.1.0 (77ce2e4 and 99142fb).
+line: the file is the API of 0.3.0, of 0.2.0 and of both releases of 0.1.0 (77ce2e4 and 99142fb).
 """
 
 import enum
@@ -27,6 +27,7 @@ MODULES = (
     *(".postgres", ".schedules", ".search", ".server", ".testing", ".worker"),
 )
 OTHER_NAMES = {
+    "app": "AppTask BoundTask Handle InlineQueue Workflow WorkflowHandle",
     "arguments": "MAX_ATTEMPTS MAX_KINDS",
     "client.async_queue": "AsyncData AsyncKeeper AsyncTransaction Connecting",
     "config": """HARD_PAYLOAD_BYTES MAX_BATCH_BYTES MAX_BATCH_JOBS MAX_CONTINUATION_BYTES MAX_DETAIL_BYTES
@@ -53,12 +54,13 @@ OTHER_NAMES = {
     "worker.logs": "JsonFormatter KeyValueFormatter",
     "worker.metrics": "WorkerCollector exposition",
     "worker.slots": "Load",
+    "workflows": "ChildFailed InvalidStep StepMismatch",
 }
 # Programs receive instances of these classes but do not construct them.
 PRIVATE_CONSTRUCTORS = {
     *("AsyncData", "AsyncKeeper", "AsyncQueue", "AsyncTransaction", "BatchTask", "Bulk", "BytesBatchTask", "BytesTask"),
     *("Connecting", "Data", "Held", "Job", "JobRecord", "LeaseKeeper", "Queue", "Reaper", "Task", "TelhaBackend"),
-    "Transaction",
+    *("AppTask", "BoundTask", "Handle", "InlineQueue", "Transaction", "Workflow", "WorkflowHandle"),
 }
 PROTOCOLS = {f"__{name}__" for name in ("aenter", "aiter", "await", "bool", "call", "enter", "iter", "len")}
 # Members that only the library calls.
