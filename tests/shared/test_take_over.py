@@ -5,6 +5,7 @@ import platform
 import threading
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, contextmanager
+from pathlib import Path
 from unittest.mock import Mock
 
 import pytest
@@ -17,7 +18,6 @@ from telha_queue.shared.owner import borrow, take_over
 from telha_queue.shared.service import Service
 from tests.conftest import FAST_CONFIG, TIMEOUT_SECS
 from tests.owners import owner_pids
-from tests.torture.load.soak import anonymous_rss_kib
 
 SCOPE = Scope.named("acme")
 
@@ -125,10 +125,13 @@ def test_files_that_root_creates_belong_to_the_queues_user(shared_path, open_exc
 
 @pytest.mark.skipif(platform.libc_ver()[0] != "glibc", reason="only glibc keeps freed memory until it is trimmed")
 def test_reaper_of_an_owner_returns_freed_memory(shared_path, monkeypatch):
+    def resident_kib():
+        return int(Path("/proc/self/status").read_text().partition("RssAnon:")[2].split()[0])
+
     monkeypatch.setattr(owner, "TRIM_SECS", 0)
     with take_over(shared_path) as queue:
         blocks = [bytearray(64 * 1024) for _ in range(1024)]
         del blocks[::2]  # 32 MiB of holes
-        before_kib = anonymous_rss_kib()
+        before_kib = resident_kib()
         assert queue.start_reaper().wait_pass(0, TIMEOUT_SECS)
-        assert before_kib - anonymous_rss_kib() > 16 * 1024
+        assert before_kib - resident_kib() > 16 * 1024
