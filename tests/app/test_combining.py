@@ -195,7 +195,8 @@ def test_steps_share_a_write_and_a_lost_lease_fails_only_its_own(live_app, write
     assert (max(writes) > 1, runs[2].steps()) == (True, [])
 
 
-def test_closing_stores_the_jobs_of_callers_that_have_left(live_app):
+def test_closing_stores_the_jobs_of_callers_that_have_left(live_app, monkeypatch):
+    monkeypatch.setattr(combining, "_OVERDUE_SECS", 3600)  # a call that passes a slow write can still be cancelled
     task = live_app.task()(echo)
 
     async def main():

@@ -6,7 +6,7 @@ from telha_queue import AsyncFlow, Flow, JobSpec, JobState
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import InvalidArgument, JobFailed
 from telha_queue.worker import Permanent
-from telha_queue.workflows import replay, retention
+from telha_queue.workflows import control, replay, retention
 from telha_queue.workflows.rows import Rows
 from tests.output_events import surviving
 from tests.polling import TIMEOUT_SECS, wait_until
@@ -38,6 +38,8 @@ def check_every_call(app, monkeypatch, late_secs=0.05):
     run = loop.enqueue([])
     for number in 2, 4:
         run.signal("next", number, idempotency_key=str(number))
+    wait_until(lambda: all(job.ended_at for job in app.queue.list(app.scope, kinds="telha.signal")))
+    control.wake.enqueue(app.queue, app.scope, str(run.job_id))  # only a later control job purges a signal
     wait_until(lambda: not app.queue.list(app.scope, kinds="telha.signal"))
     run.signal("next", 2, idempotency_key="2")
     run.signal("next", 0)
