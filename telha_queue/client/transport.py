@@ -30,6 +30,7 @@ from telha_queue.errors import (
     StoreClosed,
     StoreForked,
     TooBusy,
+    Unauthenticated,
     UnsupportedByEngine,
 )
 from telha_queue.wire import headers, messages
@@ -41,6 +42,8 @@ _CLOSE_POLL_SECS = 0.05
 _HANDSHAKE_INTERVAL_NS = 300 * 10**9
 _CONNECTION_ERRORS = (grpc.StatusCode.UNAVAILABLE, grpc.StatusCode.CANCELLED)
 """A server that is shutting down reports CANCELLED for the calls it abandons."""
+_REFUSALS = (TooBusy, Unauthenticated)
+"""A server raises these before it looks for the reply to an earlier attempt."""
 _CALLS_WITHOUT_TIMEOUT = ("Fsck", "Reopen")
 """Calls whose duration grows with the size of the queue."""
 _BUSY_RETRY_US = 1_000_000
@@ -161,15 +164,14 @@ class Transport:
             while True:
                 reconnect_count = self.reconnect_count
                 try:
-                    return self._attempt(name, data, metadata + retry_headers, **options)
-                except grpc.RpcError as rpc_error:
                     try:
+                        return self._attempt(name, data, metadata + retry_headers, **options)
+                    except grpc.RpcError as rpc_error:
                         self.reconnect(reconnect_count, rpc_error, may_have_written=not call.is_idempotent)
-                    except TooBusy as error:
-                        if not retry_headers:
-                            raise
-                        text = f"the reply to a write was lost, and resending it failed: {error}"
-                        raise StorageError(text, outcome="unknown") from None
+                except _REFUSALS as error:
+                    if not retry_headers:
+                        raise
+                    raise _refused_resend(error) from None
                 if not call.is_idempotent:
                     # Another server may lack the call or have a lower size limit. Both imply that nothing changed.
                     if self.greeting.server_id != server_id:
@@ -326,6 +328,10 @@ class Transport:
         except StorageError as error:
             if may_have_written:
                 error.outcome = "unknown"
+            raise
+        except _REFUSALS as error:
+            if may_have_written:
+                raise _refused_resend(error) from None
             raise
 
     def await_server(self, reconnect_count: int, reason: str | None) -> None:
@@ -508,3 +514,7 @@ class GrpcStream:
             with suppress(grpc.RpcError):
                 for _ in self._replies:
                     pass
+
+
+def _refused_resend(error: Exception) -> StorageError:
+    return StorageError(f"the reply to a write was lost, and resending it failed: {error}", outcome="unknown")

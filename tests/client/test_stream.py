@@ -9,12 +9,14 @@ from contextlib import aclosing
 from itertools import islice
 from typing import Any
 
+import grpc
 import pytest
 
 import telha_queue
 from telha_queue import JobRecord, JobSpec, JobState, Queue, Scope
 from telha_queue.client import AsyncQueue, LeaseStream
-from telha_queue.errors import InvalidArgument, InvalidType, StoreClosed, Unauthenticated
+from telha_queue.client.local_transport import _ConnectionLost
+from telha_queue.errors import InvalidArgument, InvalidType, StorageError, StoreClosed, Unauthenticated
 from telha_queue.server.access import Permission
 from telha_queue.server.grpc.caller import Caller
 from telha_queue.server.grpc.lease_stream import lease_stream
@@ -206,3 +208,27 @@ def test_token_revoked_during_wait_receives_no_jobs(served: RestartableServer, m
     with telha_queue.connect(served.address, token=token) as queue, pytest.raises(Unauthenticated):
         next(iter(LeaseStream(queue, ACME, worker_id="w")))
     assert [job.lease_generation for job in served.queue.list(ACME)] == [0]
+
+
+@pytest.mark.parametrize("refused", ["handshake", "resend"])
+@pytest.mark.parametrize("address", ["unix:telha.sock", "127.0.0.1:0"])
+def test_token_revoked_after_a_lost_reply_leaves_the_outcome_unknown(served, address, monkeypatch, refused) -> None:
+    served.stop()
+    served.start(grpc=address)
+    tokens = Tokens(served.directory)
+    with telha_queue.connect(served.address, token=tokens.create("bob", [ACME], [Permission.ENQUEUE])) as queue:
+        transport = queue._engine.transport
+        attempt = transport._attempt
+
+        def lose_reply(*args, **options):
+            attempt(*args, **options)
+            tokens.revoke("bob")
+            transport.reconnect_count += refused == "resend"  # as if another thread had reconnected
+            raise _ConnectionLost(grpc.StatusCode.UNAVAILABLE, "injected")
+
+        monkeypatch.setattr(transport, "_attempt", lose_reply)
+        with pytest.raises(StorageError, match="revoked") as raised:
+            queue.enqueue(ACME, "mail")
+        with pytest.raises(Unauthenticated):
+            queue.enqueue(ACME, "mail")
+    assert (raised.value.outcome, len(served.queue.list())) == ("unknown", 1)
