@@ -80,6 +80,7 @@ struct OpenCheck {
     char text[64] = {};
     const int fd = pinned::open(directory + "/CURRENT", O_RDONLY);
     if (fd < 0) {
+      if (errno != ENOENT) error = errno;
       if (errno == ENOENT && mark.sequence > 0) damage.emplace_back("the file CURRENT is missing");
       return;
     }
@@ -95,6 +96,10 @@ struct OpenCheck {
     }
     const std::string manifest_path = directory + '/' + FileName::of(FileKind::kManifest, name->number);
     if (struct stat status{}; pinned::stat(manifest_path, &status) != 0) {
+      if (errno != ENOENT) {
+        error = errno;
+        return;
+      }
       damage.push_back("the file CURRENT names MANIFEST number " + std::to_string(name->number) + ", which is missing");
       return;
     }
