@@ -27,7 +27,9 @@ EXAMPLES = [
 def run_example(program: str, directory: Path) -> subprocess.CompletedProcess[str]:
     script = directory / "example.py"
     script.write_text(program)
-    env = {**os.environ, "PYTHONPATH": str(ROOT), "PYTHONWARNINGS": "error"}
+    # The oldest googleapis-common-protos uses pkg_resources.
+    warnings = "error,ignore:pkg_resources,ignore:Deprecated call to `pkg_resources"
+    env = {**os.environ, "PYTHONPATH": str(ROOT), "PYTHONWARNINGS": warnings}
     return subprocess.run(
         [sys.executable, script], capture_output=True, text=True, env=env, cwd=directory, timeout=60, check=False
     )
