@@ -13,6 +13,7 @@ from typing import Any
 from telha_queue._internal._pool import Connection, PoolBase
 from telha_queue._internal.green import green_library
 from telha_queue.client.local_transport import LocalTransport
+from telha_queue.client.transport import refusal_as_unknown
 from telha_queue.errors import JobError, PayloadTooLarge, StorageError
 from telha_queue.shared.older_releases import adapted
 from telha_queue.shared.protocol import CLOCK_SYNC_US, MAX_SENDS, METHODS, Channel, greet
@@ -66,7 +67,8 @@ class ChannelPool(PoolBase):
             raise _NotSent
         if sends == MAX_SENDS:
             raise StorageError(_OUTCOME_UNKNOWN)
-        self._transport.await_server(self._transport.reconnect_count, "the server closed the connection")
+        with refusal_as_unknown(may_have_written):
+            self._transport.await_server(self._transport.reconnect_count, "the server closed the connection")
 
     def _connect(self, connection: Connection, may_have_written: bool) -> Channel:
         transport = self._transport
@@ -77,7 +79,8 @@ class ChannelPool(PoolBase):
             if not transport.greeting.shared_socket or transport.is_closed or time.monotonic() >= deadline:
                 raise StorageError(_OUTCOME_UNKNOWN)
             transport.sleep(transport.wake_count, _RESEND_PAUSE_US)
-            transport.refresh_handshake(deadline)  # the last greeting may have come from a server that was stopping
+            with refusal_as_unknown(may_have_written):
+                transport.refresh_handshake(deadline)  # the last greeting may be from a server that was stopping
         channel = connection.channel = adapted(channel)
         return channel
 

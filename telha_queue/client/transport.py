@@ -168,10 +168,9 @@ class Transport:
                         return self._attempt(name, data, metadata + retry_headers, **options)
                     except grpc.RpcError as rpc_error:
                         self.reconnect(reconnect_count, rpc_error, may_have_written=not call.is_idempotent)
-                except _REFUSALS as error:
-                    if not retry_headers:
+                except _REFUSALS:
+                    with refusal_as_unknown(bool(retry_headers)):  # entered here, so that a success costs nothing
                         raise
-                    raise _refused_resend(error) from None
                 if not call.is_idempotent:
                     # Another server may lack the call or have a lower size limit. Both imply that nothing changed.
                     if self.greeting.server_id != server_id:
@@ -324,14 +323,11 @@ class Transport:
         """
         self._raise_unless_broken(rpc_error)
         try:
-            self.await_server(reconnect_count, rpc_error.details())
+            with refusal_as_unknown(may_have_written):
+                self.await_server(reconnect_count, rpc_error.details())
         except StorageError as error:
             if may_have_written:
                 error.outcome = "unknown"
-            raise
-        except _REFUSALS as error:
-            if may_have_written:
-                raise _refused_resend(error) from None
             raise
 
     def await_server(self, reconnect_count: int, reason: str | None) -> None:
@@ -516,5 +512,13 @@ class GrpcStream:
                     pass
 
 
-def _refused_resend(error: Exception) -> StorageError:
-    return StorageError(f"the reply to a write was lost, and resending it failed: {error}", outcome="unknown")
+@contextmanager
+def refusal_as_unknown(may_have_written: bool) -> Iterator[None]:
+    """Replace a refusal, which promises that nothing changed, if an earlier attempt may have been applied."""
+    try:
+        yield
+    except _REFUSALS as error:
+        if not may_have_written:
+            raise
+        text = f"the reply to a write was lost, and resending it failed: {error}"
+        raise StorageError(text, outcome="unknown") from None

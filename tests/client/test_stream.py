@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterator
 from contextlib import aclosing
 from itertools import islice
 from typing import Any
+from unittest.mock import Mock
 
 import grpc
 import pytest
@@ -15,6 +16,7 @@ import pytest
 import telha_queue
 from telha_queue import JobRecord, JobSpec, JobState, Queue, Scope
 from telha_queue.client import AsyncQueue, LeaseStream
+from telha_queue.client.channel_pool import ChannelPool
 from telha_queue.client.local_transport import _ConnectionLost
 from telha_queue.errors import InvalidArgument, InvalidType, StorageError, StoreClosed, Unauthenticated
 from telha_queue.server.access import Permission
@@ -232,3 +234,16 @@ def test_token_revoked_after_a_lost_reply_leaves_the_outcome_unknown(served, add
         with pytest.raises(Unauthenticated):
             queue.enqueue(ACME, "mail")
     assert (raised.value.outcome, len(served.queue.list())) == ("unknown", 1)
+
+
+def test_handshake_refused_before_a_resend_on_the_shared_socket_leaves_the_outcome_unknown(served, monkeypatch) -> None:
+    with telha_queue.connect(served.address) as queue, monkeypatch.context() as patch:
+        transport = queue._engine.transport
+        patch.setattr(transport, "_greet", Mock(side_effect=Unauthenticated("revoked")))
+        patch.setattr(ChannelPool, "_dial", lambda _: None)
+        pool = ChannelPool(transport, None)
+        with pytest.raises(StorageError, match="revoked") as first:
+            pool._prepare_resend(Mock(), "enqueue", 1, True)
+        with pytest.raises(StorageError, match="revoked") as later:
+            pool._connect(Mock(), True)
+    assert first.value.outcome == later.value.outcome == "unknown"
