@@ -90,7 +90,7 @@ test-part: ## Run all tests of one part (under 10 minutes): make test-part PART=
 .PHONY: test-matrix
 test-matrix: .venv/.browser ## Run every test with the oldest dependencies, newest RocksDB and PostgreSQL (needs micromamba)
 	@$(SYSTEM) $(TELHA_ROCKSDB) pgbouncer iproute2 uwsgi nginx promtool zsh fish
-	@PYTHON=$(PYTHON) scripts/test-versions.sh $(or $(ARGS),--numprocesses=2 --dist=worksteal)
+	@PYTHON=$(PYTHON) scripts/test-versions.sh $(ARGS)
 	@$(if $(ARGS),,$(MAKE) --no-print-directory test-django test-celery)
 
 .PHONY: test-django

@@ -41,10 +41,12 @@ tar -xf "$TELHA_KOMBU_SOURCE"/kombu-*.tar.gz -C "$TELHA_KOMBU_SOURCE" --strip-co
 export LD_LIBRARY_PATH=$TELHA_ROCKSDB_PREFIX/lib
 python -c 'import telha_queue; print(telha_queue.build_info())'
 "$TELHA_POSTGRES_BIN/postgres" --version
-python -m pytest "$@"
+if (($#)); then
+    python -m pytest "$@"
+else
+    python -m pytest --numprocesses=2 --dist=worksteal
 
-# On its own, the extra "server" allows an older pydantic than "typed" and "mcp" do.
-if (($# == 0)); then
+    # On its own, the extra "server" allows an older pydantic than "typed" and "mcp" do.
     pip install -qq --no-warn-conflicts "$(python scripts/lowest_versions.py server | grep '^pydantic==')"
     python -m pytest tests/server/test_http{,_enqueue,_bulk,_search}.py
 fi
