@@ -2,7 +2,9 @@
 
 import ast
 import inspect
+import pkgutil
 import re
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -71,12 +73,21 @@ def link_by_name(app: Sphinx, env: BuildEnvironment, node: Element, label: Eleme
     return env.domains["py"].resolve_xref(env, node.get("refdoc", ""), app.builder, "obj", name, node, label)
 
 
+def entry_names(path: str) -> Iterator[str]:
+    """Yield the names under which `module:name` may be documented. An inherited member needs no entry of its own."""
+    name = path.partition(":")[2]
+    yield name
+    if "." in name:
+        owner, _, member = path.rpartition(".")
+        yield from (f"{base.__name__}.{member}" for base in pkgutil.resolve_name(owner).__mro__)
+
+
 def check_complete(app: Sphinx, env: BuildEnvironment) -> None:
     """Report public names that have no entry. Modules are ignored, because a moved name keeps its old path."""
     documented = {".".join(name.split(".")[-parts:]) for name in env.domains["py"].objects for parts in (1, 2)}
     documented |= set(re.findall(r"\.([A-Z_]+)`", env.doc2path("docs/reference/configuration").read_text()))  # limits
     for path in sorted({re.split(r"[ (]", fact)[0] for fact in python_facts()}):
-        if path.partition(":")[2] not in documented:
+        if documented.isdisjoint(entry_names(path)):
             getLogger(__name__).warning("%s is public but not in the API reference; add it in docs/api/", path)
 
 
