@@ -47,6 +47,7 @@ else
     python -m pytest --numprocesses=2 --dist=worksteal
 
     # On its own, the extra "server" allows an older pydantic than "typed" and "mcp" do.
+    pip uninstall -qq --yes mcp mcp-types
     pip install -qq --no-warn-conflicts "$(python scripts/lowest_versions.py server | grep '^pydantic==')"
     python -m pytest tests/server/test_http{,_enqueue,_bulk,_search}.py
 fi
