@@ -23,7 +23,7 @@ from collections import deque
 from contextlib import suppress
 
 from telha_queue._internal.green import yielding_library
-from telha_queue.errors import InvalidPath, PayloadTooLarge, StorageError, StoreClosed, UnsupportedByEngine
+from telha_queue.errors import InvalidPath, PayloadTooLarge, StorageError, StoreClosed, TooBusy, UnsupportedByEngine
 
 cdef extern from "cache/clock.hpp" namespace "telha" nogil:
     int64_t wall_clock_us() noexcept
@@ -173,6 +173,11 @@ cdef object _call(PoolBase pool, str method, tuple args, bint writes, source, bi
     except StorageError as error:
         if may_have_run and writes:
             error.outcome = "unknown"
+        raise
+    except TooBusy as error:  # raised before the owner looks for the receipt of an earlier attempt
+        if may_have_run and writes:
+            text = f"the reply to {method} was lost, and resending it failed: {error}"
+            raise StorageError(text, outcome="unknown") from None
         raise
     finally:
         _release(pool, connection)

@@ -168,7 +168,7 @@ class Transport:
                         return self._attempt(name, data, metadata + retry_headers, **options)
                     except grpc.RpcError as rpc_error:
                         self.reconnect(reconnect_count, rpc_error, may_have_written=not call.is_idempotent)
-                except _REFUSALS:
+                except (StorageError, *_REFUSALS):
                     with refusal_as_unknown(bool(retry_headers)):  # entered here, so that a success costs nothing
                         raise
                 if not call.is_idempotent:
@@ -322,13 +322,8 @@ class Transport:
         `reconnect_count` is the value read before the failed call. Raises ServerUnreachable on timeout.
         """
         self._raise_unless_broken(rpc_error)
-        try:
-            with refusal_as_unknown(may_have_written):
-                self.await_server(reconnect_count, rpc_error.details())
-        except StorageError as error:
-            if may_have_written:
-                error.outcome = "unknown"
-            raise
+        with refusal_as_unknown(may_have_written):
+            self.await_server(reconnect_count, rpc_error.details())
 
     def await_server(self, reconnect_count: int, reason: str | None) -> None:
         """Log a broken connection and repeat the handshake, as described for `reconnect`."""
@@ -514,9 +509,13 @@ class GrpcStream:
 
 @contextmanager
 def refusal_as_unknown(may_have_written: bool) -> Iterator[None]:
-    """Replace a refusal, which promises that nothing changed, if an earlier attempt may have been applied."""
+    """Keep an error from promising that nothing changed, if an earlier attempt may have been applied."""
     try:
         yield
+    except StorageError as error:
+        if may_have_written:
+            error.outcome = "unknown"
+        raise
     except _REFUSALS as error:
         if not may_have_written:
             raise

@@ -247,3 +247,14 @@ def test_handshake_refused_before_a_resend_on_the_shared_socket_leaves_the_outco
         with pytest.raises(StorageError, match="revoked") as later:
             pool._connect(Mock(), True)
     assert first.value.outcome == later.value.outcome == "unknown"
+
+
+def test_storage_error_from_a_resend_leaves_the_outcome_unknown(served, monkeypatch) -> None:
+    token = Tokens(served.directory).create("bob", [ACME], [Permission.ENQUEUE])
+    errors = [_ConnectionLost(grpc.StatusCode.UNAVAILABLE, "injected"), StorageError("tokens"), StorageError("tokens")]
+    with telha_queue.connect(served.address, token=token) as queue, monkeypatch.context() as patch:
+        patch.setattr(queue._engine.transport, "_attempt", Mock(side_effect=errors))
+        for outcome in ("unknown", "none"):
+            with pytest.raises(StorageError, match="tokens") as raised:
+                queue.enqueue(ACME, "mail")
+            assert raised.value.outcome == outcome

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import threading
 from concurrent.futures import ThreadPoolExecutor
+from unittest.mock import Mock
 
 import pytest
 
 from telha_queue import JobState, Queue, Scope
-from telha_queue.errors import InvalidPath, ServerUnreachable, StorageFull
+from telha_queue.errors import InvalidPath, ServerUnreachable, StorageError, StorageFull, TooBusy
 from telha_queue.shared import pool
 from tests.conftest import FAST_CONFIG, TIMEOUT_SECS
 from tests.shared_engine import open_shared
@@ -84,6 +85,16 @@ def test_outcome_is_unknown_if_no_successor_starts(queue, cause, raised):
         queue.enqueue(ACME, "x")
     assert getattr(caught.value, "outcome", "none") == "none"
     del queue._engine.launcher.connect
+
+
+def test_outcome_is_unknown_if_the_owner_is_too_busy_for_the_resend(queue):
+    lose_replies(queue, "enqueue", 1)
+    before_reply(queue, "enqueue", Mock(side_effect=TooBusy("no thread")))
+    with pytest.raises(StorageError, match="no thread") as caught:
+        queue.enqueue(ACME, "x")
+    assert caught.value.outcome == "unknown"
+    with pytest.raises(TooBusy):
+        queue.enqueue(ACME, "x")
 
 
 def test_snapshot_succeeds_although_its_reply_is_lost(queue, tmpfs_path):
