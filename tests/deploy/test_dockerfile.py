@@ -45,7 +45,8 @@ def test_runtime_stage_installs_the_linked_libraries():
         pytest.skip("readelf is not installed")
     modules = (ROOT / "telha_queue/_internal").glob("*.so")
     needed = set(re.findall(r"NEEDED.*\[(.+)\]", subprocess.check_output(["readelf", "-d", *modules], text=True)))
-    packages = {PACKAGES[name] for name in needed if not re.match(r"ld-|lib(c|m|rocksdb|python3|[a-z]+san)\.", name)}
+    needs_no_package = re.compile(r"ld-|lib(c|m|dl|pthread|rt|rocksdb|python3|[a-z]+san)\.")
+    packages = {PACKAGES[name] for name in needed if not needs_no_package.match(name)}
     bundled = re.findall(r"\w+", re.search(r'"libraries": \[(.*?)\]', page("setup.py"))[1])
     packages |= {PACKAGES[f"lib{name}.so.1"] for name in bundled}  # this build may link the system's RocksDB instead
     assert packages <= set(RUNTIME.split())
