@@ -69,9 +69,10 @@ def test_child_exits_with_its_own_status(queue, run_jobs, fork, tmp_path, mode, 
     assert os.listdir(tmp_path) == [str(outer)] * (mode == "middleware")
 
 
-@pytest.mark.parametrize("ending", ["return", "exit"])
+@pytest.mark.parametrize("ending", ["return", "exit", "raise"])
 def test_child_of_an_asyncio_task_exits(queue, start_worker, fork, ending):
     async def subtask():
+        asyncio.get_running_loop().set_exception_handler(lambda loop, context: None)
         fork(ending)
 
     @task("fork")

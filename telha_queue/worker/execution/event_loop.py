@@ -16,8 +16,10 @@ from contextvars import Context, copy_context
 from functools import partial
 from traceback import FrameSummary
 from typing import Any, Generic, TypeVar
+from weakref import WeakSet
 
-from telha_queue.worker.execution.forks import ForkBoundary
+from telha_queue._internal.platform import after_fork
+from telha_queue.worker.execution.forks import ForkBoundary, exit_child
 from telha_queue.worker.execution.stacks import task_stack
 from telha_queue.worker.execution.thread_pool import ThreadPool
 from telha_queue.worker.processes.cpus import usable_cpus
@@ -89,6 +91,25 @@ class _Call(Future[Any]):
         if self.running():
             self._on_late_cancel(self)
         return is_cancelled
+
+
+_loops: WeakSet[asyncio.AbstractEventLoop] = WeakSet()
+
+
+def _guard_inherited_loops() -> None:
+    for loop in _loops:
+        if loop.is_running():
+            loop.set_exception_handler(_exit_with_task)
+
+
+def _exit_with_task(loop: asyncio.AbstractEventLoop, context: dict[str, Any]) -> None:
+    """End a child that an asyncio task has forked. Since Python 3.14, its loop reports an error and runs no task."""
+    step = getattr(context.get("handle"), "_callback", None)
+    if isinstance(task := getattr(step, "__self__", None), asyncio.Task):
+        exit_child(task.exception() if task.done() and not task.cancelled() else context["exception"])
+
+
+after_fork(_guard_inherited_loops)
 
 
 class LoopThread:
@@ -190,6 +211,7 @@ class LoopThread:
     def _open_loop(self) -> asyncio.AbstractEventLoop:
         loop = asyncio.new_event_loop()
         loop.set_default_executor(self._executor)  # closing the loop shuts it down
+        _loops.add(loop)
         return loop
 
     def _run(self, loop: asyncio.AbstractEventLoop) -> None:

@@ -30,7 +30,7 @@ class ForkBoundary(ContextDecorator):
     def check(self, error: BaseException | None = None) -> None:
         """In a forked child, exit with the status of a program that has returned or raised `error`."""
         if os.getpid() != self._pid:
-            _exit(error)
+            exit_child(error)
 
 
 def flush_output() -> None:
@@ -40,8 +40,8 @@ def flush_output() -> None:
             stream.flush()
 
 
-def _exit(error: BaseException | None) -> NoReturn:
-    """Skip the exit handlers, which belong to the parent."""
+def exit_child(error: BaseException | None) -> NoReturn:
+    """Exit like a program that has raised `error`, but skip the exit handlers, which belong to the parent."""
     reason = error.code if isinstance(error, SystemExit) else error
     code = reason & 0xFF if isinstance(reason, int) else int(reason is not None)
     try:
