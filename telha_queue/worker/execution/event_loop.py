@@ -107,6 +107,7 @@ def _exit_with_task(loop: asyncio.AbstractEventLoop, context: dict[str, Any]) ->
     step = getattr(context.get("handle"), "_callback", None)
     if isinstance(task := getattr(step, "__self__", None), asyncio.Task):
         exit_child(task.exception() if task.done() and not task.cancelled() else context["exception"])
+    loop.default_exception_handler(context)
 
 
 after_fork(_guard_inherited_loops)
