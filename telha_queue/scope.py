@@ -19,6 +19,7 @@ MAX_NAME_BYTES = 255
 _NAMESPACE = UUID("6f1d0c5e-7d5b-5c39-9a0e-3d1f4c3c7a51")
 _MAX_NAME_BYTES = MAX_NAME_BYTES  # the name that earlier releases documented
 UUID_TEXT = re.compile(r"[0-9a-f]{8}-?([0-9a-f]{4}-?){3}[0-9a-f]{12}", re.IGNORECASE)
+_TENANT_TEXT = re.compile(f"{UUID_TEXT.pattern}(/{UUID_TEXT.pattern})?", re.IGNORECASE)
 _LIKE_A_UUID = re.compile(r"[0-9a-f]{6,}(-[0-9a-f]*){3,}|[0-9a-f]{24,}", re.IGNORECASE)
 
 
@@ -187,12 +188,17 @@ def _key_of(name: str) -> bytes:
 Scope.SYSTEM = Scope(bytes(SCOPE_BYTES))
 
 
+def is_tenant_text(text: str) -> bool:
+    """Whether `scope_of` reads a string as a tenant UUID or as `tenant/space`."""
+    return _TENANT_TEXT.fullmatch(text) is not None
+
+
 def scope_of(text: str) -> Scope:
     """Parse `system`, a tenant UUID, `tenant/space` or a scope name. Raises InvalidScope."""
     if text == "system":
         return Scope.SYSTEM
     parts = text.split("/")
-    if len(parts) <= 2 and all(UUID_TEXT.fullmatch(part) for part in parts):
+    if is_tenant_text(text):
         return Scope.tenant(*map(UUID, parts))
     if any(UUID_TEXT.fullmatch(part) or _LIKE_A_UUID.fullmatch(part) for part in parts):
         # Treating a mistyped UUID as a name would silently select a different scope.

@@ -2,19 +2,20 @@
 
 from __future__ import annotations
 
-import inspect
 import logging
 import os
 import time
 from collections.abc import Callable, Coroutine, Generator, Iterable
 from contextlib import contextmanager, suppress
 from typing import Any, Concatenate, ParamSpec, Protocol, TypeVar, Unpack, overload
+from uuid import UUID
 
+from telha_queue.app.definitions import has_ambiguous_name, redefines
 from telha_queue.app.handlers import call_directly, task_handler, tolerate_removed_fields, workflow_handler
 from telha_queue.app.inline_queue import InlineQueue
 from telha_queue.app.location import Location
 from telha_queue.app.options import TaskOptions, WorkerOptions, WorkflowOptions
-from telha_queue.app.source import QueueSource, as_scope
+from telha_queue.app.source import QueueSource
 from telha_queue.app.tasks import AppTask, AsyncAppTask, AsyncWorkflow, BoundTask, Workflow
 from telha_queue.config import CONTROL_KINDS, WAKE_KIND, QueueConfig
 from telha_queue.data import STEPS_FAMILY
@@ -62,7 +63,8 @@ class App:
 
     location: a directory, which is opened in shared mode; a server address, "unix:PATH" or "HOST:PORT"; or a
         PostgreSQL URL. A relative path is resolved now, and the queue is opened, or created, on first use.
-    scope: the default scope, or its name. With None, every job needs `options(scope=...)` or a running job's scope.
+    scope: the default scope. Wherever an app takes a scope, a string means `Scope.named` and a UUID `Scope.tenant`.
+        With None, every job needs `options(scope=...)` or a running job's scope.
     token, tls: for a server; see `connect`.
     config: for a directory or PostgreSQL; see `Queue.open`.
 
@@ -79,12 +81,13 @@ class App:
         self,
         location: str | os.PathLike[str],
         *,
-        scope: Scope | str | None = "app",
+        scope: Scope | UUID | str | None = "app",
         token: str | None = None,
         tls: bool | str = False,
         config: QueueConfig | None = None,
     ) -> None:
-        self._source = QueueSource(Location.parse(location, token, tls, config), _optional_scope(scope))
+        self._source = QueueSource(Location.parse(location, token, tls, config))
+        self._source.scope = self._optional_scope(scope)
         self._declared: dict[str, BoundTask[..., Any, Any]] = {}
 
     @property
@@ -128,7 +131,9 @@ class App:
         `current_jobs` returns the jobs. Raises ConfigError for invalid options, and for a kind that is taken.
 
         The parentheses are optional. A function with the same module and qualified name replaces the earlier one, as
-        in a notebook or a reload. A worker that already exists keeps the earlier definition.
+        in a notebook or a reload. A worker that already exists keeps the earlier definition. The replaced task then
+        enqueues jobs for the new one, unless the two wrap differently named functions, as those from one factory or one
+        decorator without `functools.wraps` can. Its `enqueue` and `spec` raise ConfigError in that case.
 
         Put other decorators below this one, and use `functools.wraps`. A plain decorator over an `async def` is called
         in a thread, and its coroutine is then awaited. That happens on the worker's event loop if the wrapper's source
@@ -191,7 +196,7 @@ class App:
         """The tasks for a `Worker`: those declared so far, and the control tasks if there is a workflow."""
         return [*(each.task for each in self._declared.values()), *(CONTROL_TASKS if self._has_workflows else ())]
 
-    def worker(self, *, scope: Scope | str | None = None, **options: Unpack[WorkerOptions]) -> Worker:
+    def worker(self, *, scope: Scope | UUID | str | None = None, **options: Unpack[WorkerOptions]) -> Worker:
         """Create a worker for the app's queue, tasks and stored schedules. `options` are those of `Worker`.
 
         Without `scope` it serves all scopes, or the app's if its token is limited to some. `tasks` adds tasks that
@@ -200,7 +205,7 @@ class App:
         """
         if not self._declared and not options.get("tasks"):
             raise ConfigError("the app has no tasks; import the modules that declare them before starting a worker")
-        queue, scope = self.queue, _optional_scope(scope)
+        queue, scope = self.queue, self._optional_scope(scope)
         if self._source.location.is_server:
             scope = scope or scope_for_token(queue, self.scope)
             if "stored_schedules" not in options:
@@ -250,8 +255,14 @@ class App:
     def _has_workflows(self) -> bool:
         return any(isinstance(each, (Workflow, AsyncWorkflow)) for each in self._declared.values())
 
+    def _optional_scope(self, scope: Scope | UUID | str | None) -> Scope | None:
+        try:
+            return None if scope is None else self._source.as_scope(scope)
+        except InvalidArgument as error:
+            raise ConfigError(str(error)) from None
+
     def _worker_options(
-        self, scope: Scope | str | None = None, tasks: Iterable[AnyTask] = (), **options: Any
+        self, scope: Scope | UUID | str | None = None, tasks: Iterable[AnyTask] = (), **options: Any
     ) -> dict[str, Any]:
         """Add the app's tasks. Their copies tell child processes the location, and put ticks in the app's scope."""
         copies = [each.options() for each in self.tasks]
@@ -259,7 +270,7 @@ class App:
             each._process_state = self._source.location
             if (recurrence := each.recurrence) and not (recurrence.scope or scope):
                 each.recurrence = Recurrence(recurrence.schedule, recurrence.misfire, self.scope)
-        return {"stored_schedules": True, **options, "scope": _optional_scope(scope), "tasks": [*copies, *tasks]}
+        return {"stored_schedules": True, **options, "scope": self._optional_scope(scope), "tasks": [*copies, *tasks]}
 
     def _decorator(
         self,
@@ -285,11 +296,12 @@ class App:
             chosen = getattr(function, "__name__", None) if kind is None else kind
             if chosen is None:
                 raise ConfigError(f"{short_repr(function)} has no name; give it a kind, as in app.{name}('resize')")
-            if chosen in CONTROL_KINDS or (
-                chosen in self._declared and not _replaces(function, self._declared[chosen])
-            ):
-                holder = self._declared.get(chosen, "the queue itself")
+            earlier = self._declared.get(chosen)
+            if chosen in CONTROL_KINDS or (earlier and not redefines(function, earlier.__wrapped__)):
+                holder = earlier or "the queue itself"
                 raise ConfigError(f"kind {chosen!r} is used by {holder}; choose another with @app.{name}(kind=...)")
+            if earlier and has_ambiguous_name(function):
+                log.warning("%s was declared again and is replaced; to keep both, give each its own kind", earlier)
             declared = task(chosen, **options)(handler)
             declared.limits.backoff = backoff
             vars(declared.function)["__wrapped__"] = function  # for `task_path`, however many adapters there are
@@ -298,6 +310,7 @@ class App:
             elif adapt is workflow_handler:
                 tolerate_removed_fields(declared)
             self._source.quick_kinds.discard(chosen)  # a new definition may have other validators
+            self._source.functions[chosen] = function
             bound = self._declared[chosen] = classes[is_async_callable(function)](self._source, declared, function)
             return bound
 
@@ -312,20 +325,3 @@ def _has_wake_jobs(queue: Queue, scope: Scope | None) -> bool:
             require_feature(queue, scope, "workflows")
             return True
     return False
-
-
-def _replaces(function: Callable[..., Any], earlier: BoundTask[..., Any, Any]) -> bool:
-    """Whether a function is a new definition of a task, as after a reload."""
-    name = getattr(function, "__qualname__", "<lambda>")
-    if name.endswith("<lambda>") or (function.__module__, name) != (earlier.task.__module__, earlier.task.__qualname__):
-        return False
-    if "<locals>" in name or inspect.ismethod(function):  # closures and methods can differ under one name
-        log.warning("%s was declared again and is replaced; to keep both, give each its own kind", earlier)
-    return True
-
-
-def _optional_scope(scope: Scope | str | None) -> Scope | None:
-    try:
-        return None if scope is None else as_scope(scope)
-    except InvalidArgument as error:
-        raise ConfigError(str(error)) from None

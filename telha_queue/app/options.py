@@ -160,7 +160,7 @@ class WorkerOptions(TypedDict, total=False):
 class JobOptions(TypedDict, total=False):
     """The arguments of `Queue.enqueue` that `BoundTask.options` can set."""
 
-    scope: Scope | str
+    scope: Scope | UUID | str
     priority: int
     not_before: int | None
     delay_secs: float | None

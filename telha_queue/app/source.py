@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import logging
 import os
 import weakref
 from collections.abc import Callable
@@ -11,6 +12,7 @@ from contextlib import suppress
 from contextvars import copy_context
 from functools import partial
 from typing import Any, TypeVar
+from uuid import UUID
 
 from telha_queue.app.combining import Combiner
 from telha_queue.app.inline_queue import InlineQueue
@@ -19,13 +21,15 @@ from telha_queue.app.waiting import Waiters
 from telha_queue.errors import ConfigError, InvalidArgument, InvalidType
 from telha_queue.facade.queue_cache import QueueCache
 from telha_queue.queue import Queue
-from telha_queue.scope import Scope
+from telha_queue.scope import Scope, is_tenant_text, key_form
 from telha_queue.worker.codecs import JSON, MSGPACK
 from telha_queue.worker.logs import current_job as running_record
 from telha_queue.worker.task import Task
 from telha_queue.worker.typed import TypedCodec
 
 T = TypeVar("T")
+
+log = logging.getLogger("telha_queue")
 
 _CLOSE_SECS = 2
 
@@ -54,9 +58,12 @@ class Access:
 class QueueSource:
     """Opens a queue on first use in each process. Thread-safe."""
 
-    def __init__(self, location: Location, scope: Scope | None) -> None:
+    def __init__(self, location: Location) -> None:
         self.location = location
-        self.scope = scope
+        self.scope: Scope | None = None
+        self._has_warned_of_uuid = False
+        self.functions: dict[str, Callable[..., Any]] = {}
+        """The latest definition of each kind."""
         self.inline: InlineQueue | None = None
         """Replaces the queue during `App.testing`."""
         self.recent: Queue | None = None
@@ -135,9 +142,22 @@ class QueueSource:
             raise InvalidArgument(f"the app has no default scope, so task {kind!r} needs options(scope=...)")
         return scope
 
-
-def as_scope(scope: Scope | str) -> Scope:
-    """Convert a name to a scope. Raises InvalidArgument."""
-    if not isinstance(scope, (Scope, str)):
-        raise InvalidType(f"scope must be a name or a Scope, not {type(scope).__name__}")
-    return Scope.named(scope) if isinstance(scope, str) else scope
+    def as_scope(self, scope: Scope | UUID | str) -> Scope:
+        """Convert a name or a tenant's id to a scope. Raises InvalidArgument."""
+        if isinstance(scope, Scope):
+            return scope
+        if isinstance(scope, UUID):
+            return Scope.tenant(scope)
+        if not isinstance(scope, str):
+            raise InvalidType(f"scope must be a name, a UUID or a Scope, not {type(scope).__name__}")
+        named = Scope.named(scope)
+        if not self._has_warned_of_uuid and is_tenant_text(scope):
+            self._has_warned_of_uuid = True
+            log.warning(
+                "the scope name %r looks like a UUID, which commands and tokens read as a different scope; pass a "
+                "uuid.UUID or Scope.tenant(...) to use that one. To keep the jobs stored under the name, pass "
+                "Scope.named(...), and give commands --scope %s",
+                named.name,
+                key_form(named),
+            )
+        return named

@@ -8,11 +8,12 @@ from functools import cache, update_wrapper
 from typing import Any, Generic, ParamSpec, Self, TypeVar, Unpack, cast
 from uuid import UUID
 
+from telha_queue.app.definitions import differing_functions
 from telha_queue.app.handles import Handle, WorkflowHandle, may_return_none
 from telha_queue.app.location import Location
 from telha_queue.app.options import JobOptions
-from telha_queue.app.source import QueueSource, as_scope
-from telha_queue.errors import InvalidArgument, JobNotFound, short_repr
+from telha_queue.app.source import QueueSource
+from telha_queue.errors import ConfigError, InvalidArgument, JobNotFound, short_repr
 from telha_queue.job import JobRecord, JobSpec, Unique
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
@@ -140,6 +141,12 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
         return self._scope or self._source.default_scope(task.kind), task.kind, payload, options
 
     def _payload(self, args: tuple[Any, ...], kwargs: dict[str, Any]) -> bytes:
+        latest = self._source.functions[self.task.kind]
+        if latest is not self.__wrapped__ and (names := differing_functions(self.__wrapped__, latest)):
+            raise ConfigError(
+                f"task {self.kind!r} wraps {names[0]}, but was replaced by one that wraps {names[1]}; "
+                "use functools.wraps in their decorator, or give each task its own kind"
+            )
         try:
             arguments = self.task._binder.bind(args, kwargs)
         except TypeError as error:
@@ -161,7 +168,7 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
                 "half-finished run; use 'return', 'raise' or 'replace'"
             )
         if "scope" in overrides:
-            changed._scope = as_scope(overrides.pop("scope"))
+            changed._scope = self._source.as_scope(overrides.pop("scope"))
         if parents := overrides.get("depends_on"):
             overrides["depends_on"] = [each.job_id if isinstance(each, Handle) else each for each in parents]
         if overrides:

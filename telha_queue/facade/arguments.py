@@ -268,7 +268,8 @@ def requires_sync(durability: str) -> bool:
 def scope_key(scope: Scope) -> bytes:
     """Return the 32-byte key of a scope."""
     if type(scope) is not Scope:
-        hint = ", such as Scope.named('acme')" if isinstance(scope, str) else ""
+        example = "Scope.tenant(tenant_id)" if isinstance(scope, UUID) else "Scope.named('acme')"
+        hint = f", such as {example}" if isinstance(scope, (str, UUID)) else ""
         raise InvalidScope(f"scope must be a telha_queue.Scope{hint}, not {type(scope).__name__}")
     return scope.key
 
