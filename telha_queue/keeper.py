@@ -17,6 +17,7 @@ from telha_queue._internal._facade import tokens
 from telha_queue._internal._keeper import Keeper
 from telha_queue._internal.clock import Clock, monotonic_us
 from telha_queue._internal.green import OsCondition, OsThread, green_library, has_gevent_threads, poll, unpatched
+from telha_queue._internal.locks import Condition
 from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.engines.interface import Engine
 from telha_queue.errors import InvalidType, JobError, JobNotFound, LeaseConflict, StoreClosed, StoreForked
@@ -241,9 +242,9 @@ class ThreadKeeper:
         self._holds: dict[Held, Hold] = {}
         self._unreported: dict[Held, None] = {}
         self._lock = threading.RLock()
-        self._work_ready = threading.Condition(self._lock)
+        self._work_ready = Condition(self._lock)
         """Wakes the renewal thread."""
-        self._hold_stopped = threading.Condition(self._lock)
+        self._hold_stopped = Condition(self._lock)
         """Wakes the callers of `wait`."""
         self._thread: threading.Thread | OsThread | None = None
         self._sleeps_until_us = _NEVER_US

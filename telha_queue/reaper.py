@@ -7,6 +7,7 @@ import threading
 from collections.abc import Callable
 from typing import Protocol
 
+from telha_queue._internal.locks import Condition
 from telha_queue.errors import StoreClosed
 from telha_queue.job import ReapReport
 
@@ -55,7 +56,7 @@ class Reaper:
         self._idle_secs = idle_secs
         self._changed_in_scan = 0
         # Callers take this lock only if the thread is alive: a forked child may have inherited it locked.
-        self._condition = threading.Condition()
+        self._condition = Condition()
         self._passes = 0
         self._is_in_pass = False
         self._is_requested = False

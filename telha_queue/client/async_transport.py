@@ -6,6 +6,7 @@ Every method that blocks must be called under `greenlets.run`.
 from __future__ import annotations
 
 import asyncio
+import operator
 from collections.abc import AsyncIterator, Callable, Iterator
 from typing import Any
 
@@ -24,6 +25,7 @@ class AsyncTransport(Transport):
     _grpc = grpc.aio
     _queue = SimpleQueue
     _caller_id = staticmethod(getcurrent)
+    _run = _start = staticmethod(operator.call)  # under asyncio, Ctrl-C cancels the task instead of interrupting a call
 
     def _open_channel(self, options: list[tuple[str, int]]) -> Any:
         return _Channel(super()._open_channel(options))
@@ -31,10 +33,6 @@ class AsyncTransport(Transport):
     @staticmethod
     def _run_blocking(function: Callable[[], Any]) -> Any:
         return wait(asyncio.to_thread(function))
-
-    @staticmethod
-    def _start(call: Callable[[], Any]) -> Any:
-        return call()  # under asyncio, Ctrl-C cancels the task instead of interrupting the call
 
 
 class _Channel:

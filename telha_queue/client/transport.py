@@ -8,7 +8,6 @@ import re
 import threading
 import time
 from collections.abc import Callable, Iterator
-from concurrent.futures import Future
 from contextlib import AbstractContextManager, contextmanager, suppress
 from functools import partial
 from itertools import count
@@ -21,8 +20,10 @@ import grpc
 
 from telha_queue._internal.clock import monotonic_us
 from telha_queue._internal.green import grpc_blocks_green_threads, reject_green_threads
+from telha_queue._internal.locks import Condition
 from telha_queue._internal.unix_socket import ShortPath, grpc_target
 from telha_queue.client.address import UNIX, ServerAddress
+from telha_queue.client.shielding import ShieldedCall, shielded
 from telha_queue.errors import (
     PayloadTooLarge,
     ServerUnreachable,
@@ -80,11 +81,13 @@ class Transport:
     """A connection to a server that reconnects automatically. Thread-safe."""
 
     # AsyncTransport replaces these primitives with event loop equivalents.
-    _condition: Any = threading.Condition
+    _condition: Any = Condition
     _lock: Any = threading.Lock
     _grpc: Any = grpc
     _queue: Any = SimpleQueue
     _caller_id: Any = staticmethod(threading.get_ident)
+    _run: Any = staticmethod(shielded)
+    _start: Any = ShieldedCall
 
     def __init__(self, address: ServerAddress) -> None:
         self._address = address
@@ -180,7 +183,7 @@ class Transport:
     def _attempt(self, name: str, data: bytes, metadata: tuple[tuple[str, str], ...], **options: Any) -> Any:
         """Make one attempt. Raises grpc.RpcError if the call is rejected or the connection breaks."""
         self._resolve_socket_path()
-        return self._calls[name](data, metadata=metadata, **options)
+        return self._run(partial(self._calls[name], data, metadata=metadata, **options))
 
     def wait(self, name: str, request: Any, wake_count: int) -> None:
         """Make a blocking call. Returns early if `wake` or `close` is called after `wake_count` was read.
@@ -395,26 +398,6 @@ class Transport:
     def _run_blocking(function: Callable[[], Any]) -> Any:
         """Run a function that does blocking I/O. AsyncTransport moves it off the event loop."""
         return function()
-
-    @staticmethod
-    def _start(call: Callable[[], Any]) -> Any:
-        """Start a non-blocking call outside the main thread, where KeyboardInterrupt cannot interrupt it.
-
-        A half-started grpcio call never finishes, and closing the channel would wait for it forever. A fully started
-        call that is then abandoned is cancelled by grpcio.
-        """
-        if threading.current_thread() is not threading.main_thread():
-            return call()
-        future: Future[Any] = Future()
-
-        def start() -> None:
-            try:
-                future.set_result(call())
-            except BaseException as error:  # noqa: BLE001  # re-raised in the calling thread
-                future.set_exception(error)
-
-        threading.Thread(target=start, name="telha-call", daemon=True).start()
-        return future.result()
 
 
 class InFlightCalls:

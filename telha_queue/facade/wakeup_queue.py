@@ -18,6 +18,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
 from telha_queue._internal._facade import kind_filter
+from telha_queue._internal.locks import new_event
 from telha_queue.engines.rules.budgets import Level, level_of
 from telha_queue.facade.tickets import COUNTER_MASK, pack_ticket, unpack_time_us
 from telha_queue.facade.waiting import ticket_time_us
@@ -53,7 +54,7 @@ class Waiter:
         self.group: _WaitGroup | None = None
         self.is_cancelled = False
         self.is_connected = is_connected
-        self.wakeup = threading.Event()
+        self.wakeup = new_event()
         self.is_leader = False
         """Distinguishes a waiter that is woken to take over as leader from one that is woken to poll."""
 

@@ -10,6 +10,7 @@ from contextlib import contextmanager
 from signal import SIGINT
 from types import FrameType
 
+from telha_queue._internal.locks import Condition
 from telha_queue.errors import StoreClosed
 
 _SIGNAL_CHECK_SECS = 0.05
@@ -20,7 +21,7 @@ class Monitor:
     """A reentrant lock and the two counters that waiters watch. All scopes, kinds and jobs share them."""
 
     def __init__(self) -> None:
-        self._condition = threading.Condition()
+        self._condition = Condition()
         self._is_open = True
         self.ready_count = 0
         """Increases whenever a job becomes pending, even if it is delayed, or a limit may allow another lease."""

@@ -21,6 +21,7 @@ from contextlib import closing, suppress
 import psycopg
 
 from telha_queue._internal.green import wait_for_socket
+from telha_queue._internal.locks import new_event
 from telha_queue._internal.platform import IS_WINDOWS
 from telha_queue.engines.postgres.address import Address
 from telha_queue.engines.postgres.pool import Pool
@@ -109,8 +110,8 @@ class Notifications:
         self._channel = f"telha_{zlib.crc32(address.schema.encode()):08x}"  # the schema's name may be too long
         self._sender_id = os.urandom(8).hex()
         self._unsent: set[str] = set()
-        self._has_unsent = threading.Event()
-        self._closing = threading.Event()
+        self._has_unsent = new_event()
+        self._closing = new_event()
         self._threads: dict[str, threading.Thread] = {}
         self._listener: OwnedSession | None = None
         self._listener_lock = threading.RLock()

@@ -13,6 +13,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import TypeVar
 
+from telha_queue._internal.locks import new_event
 from telha_queue.engines.postgres.address import Address
 from telha_queue.engines.postgres.clock import TIME_QUERY, DatabaseClock
 from telha_queue.engines.postgres.session import SIGNAL_CHECK_SECS, OwnedSession
@@ -108,7 +109,7 @@ class Pool:
         return None
 
     def _wait(self, claim: threading.Lock, wait_secs: float, is_urgent: bool) -> _Slot:
-        deadline, turn = time.monotonic() + wait_secs, threading.Event()
+        deadline, turn = time.monotonic() + wait_secs, new_event()
         try:
             self._waiters.insert(0 if is_urgent else len(self._waiters), turn)
             while True:
