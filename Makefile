@@ -71,25 +71,37 @@ TEST_SETUP := $(if $(filter Darwin,$(shell uname -s)),export TMPDIR=/private/tmp
 TEST_BUDGET_SECS := 240
 
 # Three processes keep two cores busy, because tests spend about a quarter of their time waiting.
+PARALLEL := --numprocesses=3 --dist=worksteal
+
 # With ARGS, every matching test runs, in one process, which starts faster and gives more detailed output.
 test: build .venv/.browser ## Run the quick test suite: make test [ARGS="tests/unit -k keys"]
 	@$(SYSTEM) $(TELHA_ROCKSDB) postgresql || true # without it, the PostgreSQL tests are skipped
 	@$(SYSTEM) $(TELHA_ROCKSDB) promtool || true # likewise for the tests of the alert rules
-	@$(TEST_SETUP) $(PY) -m pytest $(or $(ARGS),--quick --numprocesses=3 --dist=worksteal); status=$$?; \
+	@$(TEST_SETUP) $(PY) -m pytest $(or $(ARGS),--quick $(PARALLEL)); status=$$?; \
 	echo "telha-queue: the tests took $$((SECONDS / 60)) min $$((SECONDS % 60)) s" >&2; \
 	if $(if $(ARGS),false,[ $$SECONDS -gt $(TEST_BUDGET_SECS) ]); then \
 		echo "telha-queue: warning: the quick suite should take at most $(TEST_BUDGET_SECS) s; see CONTRIBUTING.md" >&2; \
 	fi; \
 	exit $$status
 
-.PHONY: test-part
+# The programs that only the full suite uses.
+.PHONY: test-programs test-all test-part test-recent
+test-programs: .venv/.made
+	@$(SYSTEM) $(TELHA_ROCKSDB) pgbouncer iproute2 uwsgi nginx zsh fish || true # their tests report a missing one
+
+test-all: test-programs ## Run the full test suite (about 40 minutes)
+	@$(MAKE) --no-print-directory test ARGS="$(PARALLEL) $(ARGS)"
+
 test-part: ## Run all tests of one part (under 10 minutes): make test-part PART=worker
 	@$(if $(PART),,$(error set PART to one of the parts in tests/parts.py, as in make test-part PART=worker))
-	@$(MAKE) --no-print-directory test ARGS="--part=$(PART) --numprocesses=3 --dist=worksteal $(ARGS)"
+	@$(MAKE) --no-print-directory test-all ARGS="--part=$(PART) $(ARGS)"
+
+test-recent: ## Run recently changed test files in full, and a share of the others that rotates with the commit
+	@scripts/test-recent.sh $(ARGS)
 
 .PHONY: test-matrix
-test-matrix: .venv/.browser ## Run every test with the oldest dependencies, newest RocksDB and PostgreSQL (needs micromamba)
-	@$(SYSTEM) $(TELHA_ROCKSDB) pgbouncer iproute2 uwsgi nginx promtool zsh fish
+test-matrix: .venv/.browser test-programs ## Run every test with the oldest dependencies, newest RocksDB and PostgreSQL (needs micromamba)
+	@$(SYSTEM) $(TELHA_ROCKSDB) promtool
 	@PYTHON=$(PYTHON) scripts/test-versions.sh $(ARGS)
 	@$(if $(ARGS),,$(MAKE) --no-print-directory test-django test-celery)
 

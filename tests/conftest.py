@@ -10,6 +10,7 @@ import signal
 import sys
 import tempfile
 import threading
+import time
 from collections.abc import Callable, Generator, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AbstractContextManager, ExitStack, contextmanager
@@ -192,9 +193,11 @@ def tmpfs_path() -> Iterator[Path]:
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    """Add the options that `make test` and `make test-part` use."""
+    """Add the options that `make test`, `make test-part` and `make test-recent` use."""
     parser.addoption("--quick", action="store_true", help="omit long tests and repeated combinations")
     parser.addoption("--part", choices=parts.DIRECTORIES, help="run only the tests of one part of the project")
+    parser.addoption("--shard", type=int, nargs=2, metavar=("K", "N"), help="run only shard K, modulo N, of N shards")
+    parser.addoption("--stop-at", type=int, help="skip the tests that have not started by this Unix time")
 
 
 @pytest.hookimpl(tryfirst=True)
@@ -229,12 +232,14 @@ def pytest_itemcollected(item: pytest.Item) -> None:
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """Deselect the tests that `--quick` and `--part` omit."""
-    part = config.getoption("part")
-    candidates = selection.quick_tests(items) if selection.is_quick else items
-    selected = dict.fromkeys(item for item in candidates if not part or parts.part_of(item) == part)
+    """Deselect the tests that `--quick`, `--part` and `--shard` omit."""
+    selected = selection.quick_tests(items) if selection.is_quick else set(items)
+    if part := config.getoption("part"):
+        selected = {item for item in selected if parts.part_of(item) == part}
+    if shard := config.getoption("shard"):
+        selected = {item for item in selected if selection.is_in_shard(item, *shard)}
     config.hook.pytest_deselected(items=[item for item in items if item not in selected])
-    items[:] = selected
+    items[:] = [item for item in items if item in selected]
 
 
 @pytest.hookimpl(wrapper=True)
@@ -278,7 +283,13 @@ def pytest_runtest_call() -> Generator[None, None, None]:
         pytest.skip(str(error))
 
 
-pytest_runtest_setup = pytest_runtest_call
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_setup(item: pytest.Item) -> Generator[None, None, None]:
+    """Apply `--stop-at`. Fixtures may need PostgreSQL too."""
+    stop_at = item.config.getoption("stop_at")
+    if stop_at is not None and time.time() > stop_at:
+        item.add_marker(pytest.mark.skip(reason="the time of --stop-at has passed"))
+    return (yield from pytest_runtest_call())
 
 
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:

@@ -1,18 +1,22 @@
-"""Chooses what runs with `--quick`, as in `make test`. Without that option, every test runs at full length."""
+"""Chooses the tests for `--quick` and `--shard`. The choice depends on the names of tests, never on their order."""
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Iterable, Iterator
 from fnmatch import fnmatchcase
+from hashlib import sha256
 from math import inf
 from typing import NamedTuple
 
 import pytest
 
+from tests.checks.pages import page
+
 
 class Share(NamedTuple):
-    """How much of the tests with some costly resource is run: the first cases of the first tests in each file."""
+    """How much of the tests with some costly resource is run: a number of cases of each test, and in each file."""
 
     cases_per_test: float = inf
     cases_per_file: float = inf
@@ -38,6 +42,9 @@ FIXTURE_SHARES = {
 }
 """For a test without an engine, the first fixture that it uses applies."""
 QUICK_DIVISOR = 5
+SEED = 1
+"""Fixed, so that the quick suite is the same on every run."""
+TEST_REFERENCE = re.compile(r"`(tests/[\w/]+\.py)::(\w+)`")
 
 is_quick = False
 """Set before the test modules are imported."""
@@ -48,12 +55,29 @@ def scaled(count: int) -> int:
     return max(2, count // QUICK_DIVISOR) if is_quick else count
 
 
-def quick_tests(items: Iterable[pytest.Item]) -> Iterator[pytest.Item]:
-    """Yield the tests of the quick suite. A kept case is exempt from the shares, except from an engine's per file."""
+def quick_tests(items: Iterable[pytest.Item]) -> set[pytest.Item]:
+    """Return each file's share of tests, and at least one case of every test that a guarantee cites."""
+    shuffled = sorted(items, key=lambda item: (_digest(_function_id(item)), _digest(item.nodeid)))
+    chosen = set(_within_shares(shuffled))
+    missing = _cited_tests() - {_function_id(item) for item in chosen}
+    for item in sorted(shuffled, key=lambda item: _share_of(item)[0] != "rocks"):  # the cheapest durable engine
+        if _function_id(item) in missing:
+            missing.remove(_function_id(item))
+            chosen.add(item)
+    return chosen
+
+
+def is_in_shard(item: pytest.Item, number: int, count: int) -> bool:
+    """Whether a case is in one of `count` shards of about equal size. The number wraps around."""
+    return _digest(item.nodeid) % count == number % count
+
+
+def _within_shares(items: Iterable[pytest.Item]) -> Iterator[pytest.Item]:
+    """A case that its marker keeps is exempt from the shares, except from an engine's per file."""
     counts: Counter[object] = Counter()
     for item in items:
         resource, share = _share_of(item)
-        test, file = (item.nodeid.partition("[")[0], resource), (item.path, resource)
+        test, file = (_function_id(item), resource), (item.path, resource)
         if marker := item.get_closest_marker("matrix"):
             if not any(fnmatchcase(_case_id(item), pattern) for pattern in marker.kwargs.get("keep", ())):
                 continue
@@ -61,6 +85,19 @@ def quick_tests(items: Iterable[pytest.Item]) -> Iterator[pytest.Item]:
         if counts[test] < share.cases_per_test and counts[file] < share.cases_per_file:
             counts.update((test, file))
             yield item
+
+
+def _cited_tests() -> set[str]:
+    references = TEST_REFERENCE.findall(page("docs/reference/guarantees.md"))
+    return {f"{path}::{name}" for path, name in references if not path.startswith("tests/torture/")}
+
+
+def _digest(name: str) -> int:
+    return int.from_bytes(sha256(f"{SEED} {name}".encode()).digest())
+
+
+def _function_id(item: pytest.Item) -> str:
+    return item.nodeid.partition("[")[0]
 
 
 def _share_of(item: pytest.Item) -> tuple[str | None, Share]:

@@ -59,7 +59,7 @@ jobs:
       - run: apk add bash make g++ linux-headers cmake lz4-dev zstd-dev postgresql setpriv
         shell: sh
       - uses: actions/checkout@v5
-      - run: pip install --editable '.[postgres,server]' pytest pytest-timeout hypothesis
+      - run: pip install --editable '.[postgres,server]' pytest pytest-timeout hypothesis trustme
       - run: python -m scripts.platforms.with_postgres python tests/platforms/smoke.py --server /tmp/jobs
       - run: python -m pytest --quick tests/engine tests/rocks/test_{fork,exit}.py
 

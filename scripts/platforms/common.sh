@@ -74,7 +74,7 @@ cross_wheel() {
 install_wheel() {
     rm -rf "$work/site"
     pip_install "$work/site" "$@"
-    cp -R tests pyproject.toml "$work/site"
+    cp -R tests docs pyproject.toml "$work/site"
 }
 
 # Runs a command that imports the installed wheel instead of the checkout.

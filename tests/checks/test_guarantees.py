@@ -8,10 +8,10 @@ import re
 import pytest
 
 from tests.checks.pages import ROOT, page, table
+from tests.selection import TEST_REFERENCE
 
 GUARANTEES = page("docs/reference/guarantees.md")
 ALL_DOCS = "".join(path.read_text() for path in (ROOT / "docs").rglob("*.md"))
-TEST_REFERENCE = re.compile(r"`(tests/[\w/]+\.py)::(\w+)`")
 
 
 @pytest.mark.parametrize(("path", "name"), sorted(set(TEST_REFERENCE.findall(ALL_DOCS))))

@@ -1,0 +1,32 @@
+# Runs the linters and the full suite, one part per machine. This workflow passes actionlint, but has never run.
+name: Tests
+
+on: [push, pull_request]
+
+permissions:
+  contents: read
+
+env:
+  TELHA_NEEDS_POSTGRES: "1"
+  TELHA_ROCKSDB: system
+
+jobs:
+  lint:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+      - run: make lint
+
+  tests:
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [queue, directory, postgres, client, worker, server, commands, frameworks, torture, project]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # the compatibility tests build earlier releases
+      - run: make test-part PART=${{ matrix.part }}

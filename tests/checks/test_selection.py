@@ -1,0 +1,62 @@
+"""Every test runs somewhere, whatever its position in its file."""
+
+import os
+import subprocess
+import sys
+from types import SimpleNamespace
+
+from tests import parts, selection
+from tests.checks.pages import ROOT, page
+
+
+class Case:
+    """A collected test that starts a server."""
+
+    fixturenames = ("postgres",)
+
+    def __init__(self, nodeid, is_marked=False):
+        self.nodeid = nodeid
+        self.path = ROOT / nodeid.partition("::")[0]
+        self.get_closest_marker = lambda name: SimpleNamespace(kwargs={}) if is_marked else None
+
+
+CASES = [Case(f"tests/postgres/test_a.py::test_{number}[{case}]") for number in range(40) for case in "abc"]
+
+
+def test_quick_share_does_not_depend_on_position():
+    chosen = selection.quick_tests(CASES)
+    assert len(chosen) == 3
+    assert chosen == selection.quick_tests(reversed(CASES))
+
+
+def test_quick_suite_has_one_case_of_each_cited_test():
+    cited = {"::".join(each) for each in selection.TEST_REFERENCE.findall(page("docs/reference/guarantees.md"))}
+    chosen = selection.quick_tests(Case(f"{name}[{case}]", is_marked=True) for name in cited for case in "ab")
+    assert sorted(each.nodeid[:-3] for each in chosen) == sorted(name for name in cited if "/torture/" not in name)
+
+
+def test_consecutive_shards_run_every_case_once():
+    shards = [[each.nodeid for each in CASES if selection.is_in_shard(each, number, 5)] for number in range(998, 1003)]
+    assert all(shards)
+    assert sorted(name for shard in shards for name in shard) == sorted(each.nodeid for each in CASES)
+
+
+def test_late_test_is_reported_as_skipped():
+    command = [sys.executable, "-m", "pytest", "--stop-at=1", f"{__file__}::test_workflow_runs_every_part"]
+    output = subprocess.check_output(command, cwd=ROOT, text=True)
+    assert "the time of --stop-at has passed" in output
+
+
+def test_workflow_runs_every_part():
+    assert f"part: [{', '.join(parts.DIRECTORIES)}]" in page(".github/workflows/tests.yml")
+
+
+def test_recent_files_run_in_full_before_the_shard(tmp_path):
+    files = {"scripts/test-recent.sh": page("scripts/test-recent.sh"), "Makefile": "test-all:\n\t@echo $(ARGS)\n"}
+    for name in *files, "tests/a/test_kept.py", "tests/a/test_deleted.py", "tests/a/support.py":
+        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / name).write_text(files.get(name, ""))
+    commit = "git add . && git -c user.name=test -c user.email=test@example.org commit -qm change"
+    script = f"git init -q && {commit} && rm tests/a/test_deleted.py && {commit} && bash scripts/test-recent.sh -x"
+    output = subprocess.check_output(["bash", "-c", script], cwd=tmp_path, env={"PATH": os.environ["PATH"]}, text=True)
+    assert output.splitlines() == ["tests/a/test_kept.py -x", "--shard 2 12 --ignore=tests/a/test_kept.py -x"]
