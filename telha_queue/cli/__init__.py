@@ -24,10 +24,13 @@ def main() -> None:
         for package in _CLI_DEPENDENCIES:
             require_minimum(package)
         from telha_queue.cli.app import telha
+        from telha_queue.cli.exits import LastActions
 
         for stream in filter(None, (sys.stdout, sys.stderr)):
             stream.reconfigure(errors="backslashreplace")  # escape characters that the encoding lacks
-        telha(prog_name="telha", windows_expand_args=False)  # click would expand * and %NAME% in payloads
+        with LastActions() as last_actions:
+            # On Windows, click would expand * and %NAME% in payloads.
+            telha(prog_name="telha", obj=last_actions, windows_expand_args=False)
     except ModuleNotFoundError as missing:
         if (missing.name or "").partition(".")[0] not in _CLI_DEPENDENCIES:
             raise

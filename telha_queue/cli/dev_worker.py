@@ -15,6 +15,7 @@ import click
 
 from telha_queue._internal.platform import IS_WINDOWS
 from telha_queue.cli.app_setting import Target
+from telha_queue.cli.exits import before_exit
 from telha_queue.config import CONTROL_KINDS
 from telha_queue.errors import InvalidTransition, JobError, JobNotFound, UniqueConflict
 from telha_queue.job import JobRecord, JobState
@@ -39,8 +40,11 @@ def say(text: str, color: str | None = None) -> None:
 
 def configure_output() -> None:
     """Log in the format of `say`, except what the line of each attempt would repeat."""
-    logging.basicConfig(format="%(asctime)s %(message)s", datefmt="%X", level=logging.INFO)
-    logging.root.handlers[0].addFilter(lambda record: record.module != "failure_log")
+    from telha_queue.cli.logs import CommandHandler
+
+    handler = CommandHandler()
+    handler.addFilter(lambda record: record.module != "failure_log")
+    handler.install(logging.Formatter("%(asctime)s %(message)s", "%X"))
     logging.getLogger("telha_queue.worker").setLevel(logging.WARNING)
     logging.getLogger("telha_queue.cli").setLevel(logging.INFO)
 
@@ -72,7 +76,7 @@ def run_worker(target: Target, path: str | None, create: bool, link: Connection,
         except JobError as error:
             say(f"cannot retry failed jobs: {error}", "yellow")
         code = worker.run()
-        worker._prepare_exit()
+        before_exit(worker._prepare_exit(code).enforce)
     return code
 
 

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Callable
+from contextlib import ExitStack
 
 import click
 
@@ -71,3 +73,13 @@ def warn_empty_scope(scope: Scope) -> None:
 def code_of(error: JobError) -> int:
     """Return the exit code for a queue error."""
     return next((code for kind, code in _CODES if isinstance(error, kind)), REJECTED)
+
+
+def before_exit(action: Callable[[], None]) -> None:
+    """Have `main` call `action` last. It never runs in a program that invokes the click command itself."""
+    if (last_actions := click.get_current_context().find_object(LastActions)) is not None:
+        last_actions.callback(action)
+
+
+class LastActions(ExitStack):
+    """The click context's object when the command owns its process."""

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 import functools
 import getpass
-import io
-import sys
 from collections.abc import Callable
 from typing import Any, TypeVar, cast
 
@@ -193,16 +191,3 @@ def group_options(group: Command) -> Command:
     group = click.option("--app", **attributes)(group)
     group = click.option("--server", **attributes)(group)
     return click.option("--json", "as_json", is_flag=True, **attributes)(group)
-
-
-def configure_logging(log_format: str) -> None:
-    """Log to stderr in UTF-8 at INFO level, in the format chosen by --log-format."""
-    import logging
-
-    from telha_queue.worker.logs import JsonFormatter, KeyValueFormatter
-
-    if isinstance(sys.stderr, io.TextIOWrapper):
-        sys.stderr.reconfigure(encoding="utf-8", errors="backslashreplace")
-    handler = logging.StreamHandler()
-    handler.setFormatter(JsonFormatter() if log_format == "json" else KeyValueFormatter())
-    logging.basicConfig(level=logging.INFO, handlers=[handler])

@@ -20,7 +20,7 @@ from telha_queue.cli.connection import (
     server_at,
 )
 from telha_queue.cli.exits import LOCKED, CommandError, code_of, print_error
-from telha_queue.cli.options import configure_logging, create_option, log_option, storage_option
+from telha_queue.cli.options import create_option, log_option, storage_option
 from telha_queue.errors import InvalidPath, StoreLocked
 
 if TYPE_CHECKING:
@@ -73,6 +73,7 @@ def serve(path: str | None, create: bool, log_format: str, grpc_addresses: tuple
 
     An address reachable from other machines requires a token, and a TLS certificate or, for HTTP, --behind-proxy.
     """
+    from telha_queue.cli.logs import configure_logging
     from telha_queue.server.serve import Server, import_listeners
     from telha_queue.server.settings import DEFAULT_GRPC, ServerSettings
 

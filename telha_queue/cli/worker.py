@@ -15,15 +15,8 @@ from telha_queue._internal.platform import reject_on_windows
 from telha_queue.cli import arguments
 from telha_queue.cli.app_setting import require_target
 from telha_queue.cli.connection import open_and_log, require_path, required_server, worker_queue
-from telha_queue.cli.exits import LOCKED, CommandError
-from telha_queue.cli.options import (
-    Command,
-    EnvironmentOption,
-    configure_logging,
-    create_option,
-    log_option,
-    target_options,
-)
+from telha_queue.cli.exits import LOCKED, CommandError, before_exit
+from telha_queue.cli.options import Command, EnvironmentOption, create_option, log_option, target_options
 from telha_queue.cli.worker_imports import import_reference
 from telha_queue.config import ENV_PREFIX, QueueConfig
 from telha_queue.errors import ConfigError, StoreLocked
@@ -210,6 +203,11 @@ def _worker_arguments(options: Mapping[str, Any], module_name: str) -> dict[str,
 )
 @_policy_options
 @log_option
+@click.option(
+    "--log-level",
+    type=_choice("debug", "info", "warning", "error", "critical"),
+    help="Lowest level to log on standard error (default info). The application's other log handlers keep theirs.",
+)
 def worker(
     path: str | None,
     create: bool,
@@ -218,6 +216,7 @@ def worker(
     wait_for_limits: bool,
     max_tasks: int | None,
     log_format: str,
+    log_level: str | None,
     target: str | None,
     **options: Any,
 ) -> None:
@@ -230,11 +229,12 @@ def worker(
 
     A REF is MODULE:NAME, or a name in the tasks' module, or the name of a built-in exception.
     """
+    from telha_queue.cli.logs import configure_logging
     from telha_queue.worker.logs import enable_loggers
     from telha_queue.worker.processes.supervisor_link import SupervisorLink, current_link
 
     found = require_target(target, options.pop("app"))
-    configure_logging(log_format)
+    log_handler = configure_logging(log_format, log_level)
     QueueConfig.from_env()  # reject misspelled variables, which connecting to a server would not check
     if max_tasks is not None and max_tasks < 1:
         raise CommandError(f"--max-tasks must be at least 1, not {max_tasks}")
@@ -251,15 +251,17 @@ def worker(
     app, source = found.load()
     settings = _worker_arguments(options, found.name.partition(":")[0])
     enable_loggers()
+    log_handler.apply_level()
     with ExitStack() as stack:
         queue = _open(stack, app, path, create, found.name)
         instance = _build_worker(queue, app, source, settings, _explicit_flags(options))
         current_link.set(None)
+        log_handler.apply_level()  # a factory may have set up logging too
         if link is None:
             code = instance.run(until_idle=batch, max_jobs=max_tasks, wait_for_limits=wait_for_limits)
         else:
             code = _run_supervised(instance, link)
-        instance._prepare_exit()
+        before_exit(instance._prepare_exit(code).enforce)
     raise click.exceptions.Exit(code)
 
 

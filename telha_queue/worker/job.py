@@ -62,7 +62,7 @@ class Lost:
         "stopped"    the worker is shutting down
     """
 
-    __slots__ = ("_waiters", "reason")
+    __slots__ = ("__weakref__", "_waiters", "reason")
 
     def __init__(self) -> None:
         self.reason: str | None = None

@@ -22,10 +22,16 @@ current_job: ContextVar[JobRecord | None] = ContextVar("telha_job", default=None
 """The job whose handler is running in this thread or asyncio task."""
 
 
+def all_loggers() -> list[logging.Logger]:
+    """Return the loggers that exist, including the root."""
+    named = logging.root.manager.loggerDict.copy().values()
+    return [logging.root, *(logger for logger in named if isinstance(logger, logging.Logger))]
+
+
 def enable_loggers() -> None:
     """Re-enable this package's loggers. By default, `dictConfig` and `fileConfig` disable all that already exist."""
-    for name, logger in logging.root.manager.loggerDict.copy().items():
-        if name.partition(".")[0] == "telha_queue" and isinstance(logger, logging.Logger):
+    for logger in all_loggers():
+        if logger.name.partition(".")[0] == "telha_queue":
             logger.disabled = False
 
 

@@ -44,7 +44,7 @@ from telha_queue.job import JobRecord, JobState
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.worker.execution.executor import Executor
-from telha_queue.worker.execution.outcome import Failed, Requeued
+from telha_queue.worker.execution.outcome import Failed, Requeued, free_locals
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.execution.stop_deadline import StopDeadline
 from telha_queue.worker.hooks import Middleware, ResourceFactory, validate_hooks
@@ -67,6 +67,7 @@ from telha_queue.worker.periodic import PeriodicScheduler
 from telha_queue.worker.policy import DEFAULT_LATE, resolve_policy
 from telha_queue.worker.processes.cpus import usable_cpus
 from telha_queue.worker.processes.environment import check_green_threads
+from telha_queue.worker.processes.forced_exit import ExitPlan
 from telha_queue.worker.processes.memory_limit import MemoryLimit
 from telha_queue.worker.processes.signals import ShutdownSignals
 from telha_queue.worker.processes.supervisor_link import current_link
@@ -299,6 +300,9 @@ class Worker:
         self._is_recycling = False
         self._has_lost_queue = False
         self._is_drained = False
+        self._has_run_out = False
+        """Whether `run` has ended for lack of jobs, rather than on request."""
+        self._exit_at = 0.0
         self._has_stopped = threading.Event()
         self._health_address = health  # served by the supervisor, if there is one
         self._is_health_public = health_public
@@ -413,6 +417,7 @@ class Worker:
     def _stop(self, grace_secs: float) -> bool:
         deadline = self._deadline
         deadline.begin(grace_secs)
+        self._exit_at = time.monotonic() + grace_secs
         log.info("worker %s is stopping; waiting up to %g s for handlers", self.worker_id, grace_secs)
         self._poller.stop()
         for task in self._tasks:
@@ -494,9 +499,14 @@ class Worker:
             if self._health is not None:
                 self._health.stop()
 
-    def _prepare_exit(self) -> None:
-        """Apply the deadline of `stop` to closing the queue too. For a command that exits next."""
+    def _prepare_exit(self, code: int = EXIT_DRAINED) -> ExitPlan:
+        """Apply the deadline of `stop` to closing the queue too. For a command that exits next, with `code`."""
         self.queue._limit_close(self._deadline.remaining_secs())
+        if self.abandoned or code == EXIT_NOT_DRAINED:
+            return ExitPlan(code, time.monotonic(), has_abandoned_work=True)
+        # A cancelled coroutine may have left a hung call in a pool of its own.
+        may_wait = code == EXIT_DRAINED and self._has_run_out and not self._executor.has_cancelled
+        return ExitPlan(code, None if may_wait else self._exit_at, has_abandoned_work=False)
 
     def wait_idle(self, timeout_secs: float = 60, *, wait_for_limits: bool = False) -> bool:
         """Block until no job is running and a new poll finds no due job for this worker.
@@ -606,6 +616,7 @@ class Worker:
                 signals.drain()
                 is_done = is_idle.is_set() or (not self._slots.jobs_left and self._slots.wait_drained(0))
                 is_signalled = signals.is_received or link in readable
+                self._has_run_out = is_done and not is_signalled
                 is_requested = is_signalled or (is_done and self.is_healthy)
                 if not is_requested and self._slots.jobs_left and self._begin_recycling():
                     interval_secs = _DONE_CHECK_SECS
@@ -685,6 +696,7 @@ class Worker:
 
     def _on_batch_done(self, batch: Sequence[RunningJob]) -> None:
         self._monitor.unregister(batch)
+        errors = self._executor.telemetry.errors(batch) if self._executor.telemetry.open else ()
         if self._on_outcome is not None:
             for job in batch:
                 if isinstance(job.write_result, JobRecord):
@@ -707,6 +719,8 @@ class Worker:
         if self._executor.telemetry.open:
             for job in batch:
                 self._executor.telemetry.end(job, job.outcome)
+        for error in errors:
+            free_locals(error)
         if self._cooldowns.waiting:
             self._cooldowns.prune()
         if self._slots.throttled and self._slots.end_throttles(batch):

@@ -123,6 +123,38 @@ def test_coroutine_ignoring_cancellation_is_abandoned(queue, clock, start_worker
     assert worker.is_healthy
 
 
+@pytest.mark.parametrize("how", ["gather", "wait_for", "to_thread"])
+def test_exit_in_a_subtask_fails_only_its_attempt(queue, run_jobs, how):
+    async def tool() -> None:
+        raise SystemExit(2)
+
+    @task("x", max_attempts=1)
+    async def x(job: Job) -> None:
+        if not job.payload:
+            await asyncio.to_thread(int)
+        elif how == "to_thread":
+            await asyncio.to_thread(next, iter(()))
+        else:
+            await (asyncio.gather(tool()) if how == "gather" else asyncio.wait_for(tool(), 60))
+
+    queue.enqueue_many(ACME, [x.spec(), x.spec(b"exit"), x.spec()])
+    run_jobs(queue, x)
+    [dead] = queue.list(state=JobState.DEAD)
+    assert ("StopIteration" if how == "to_thread" else "SystemExit: 2") in dead.last_error
+    assert queue.counts()[JobState.COMPLETED] == 2
+
+
+def test_handler_cannot_stop_the_loop(queue, start_worker):
+    @task("x")
+    async def x(job: Job) -> None:
+        asyncio.get_running_loop().stop()
+        await next_iteration()
+
+    x.enqueue(queue, ACME)
+    assert start_worker(x).wait_idle()
+    assert queue.counts()[JobState.COMPLETED] == 1
+
+
 class AsyncCallable:
     async def __call__(self, job: Job) -> None:
         job.stats("called")

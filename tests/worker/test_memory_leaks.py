@@ -2,13 +2,18 @@
 
 from __future__ import annotations
 
+import asyncio
 import gc
+import traceback
+import weakref
 from collections import Counter
+from typing import ClassVar
 
 import pytest
 
-from telha_queue import Scope
+from telha_queue import App, AsyncFlow, Scope
 from telha_queue.worker import Job, task
+from telha_queue.worker.execution.outcome import free_locals
 
 ACME = Scope.named("acme")
 JOBS = 2000
@@ -37,3 +42,100 @@ def test_finished_jobs_are_not_retained(queue, start_worker, prefetch, limits):
         assert max((count_worker_objects() - before).values(), default=0) <= MAX_RETAINED
     assert not worker._monitor._jobs
     assert not worker._monitor._ended_early
+
+
+class Image:
+    alive: ClassVar[weakref.WeakSet[Image]] = weakref.WeakSet()
+
+    def __init__(self) -> None:
+        self.alive.add(self)
+
+
+def resize() -> None:
+    _image = Image()
+    raise ValueError("cannot resize")
+
+
+def raises_later(n: int) -> None:
+    try:
+        resize()
+    except ValueError as error:
+        last = error
+    raise last
+
+
+async def catches_from_thread(n: int) -> None:
+    try:
+        await asyncio.to_thread(resize)
+    except ValueError:
+        return
+
+
+async def exits_in_subtask(n: int) -> None:
+    async def tool() -> None:
+        _image = Image()
+        raise SystemExit
+
+    await asyncio.gather(tool())
+
+
+async def times_out(n: int) -> None:
+    _image = Image()
+    async with asyncio.TaskGroup() as group:
+        group.create_task(asyncio.Event().wait())
+
+
+def returns_errors(n: list[int]):
+    results = []
+    try:
+        resize()
+    except ValueError as error:
+        results.append(error)
+    return results
+
+
+async def fails_in_step(flow: AsyncFlow, n: int) -> None:
+    await flow.step("resize", resize)
+
+
+async def sleeps(flow: AsyncFlow, n: int) -> None:
+    _image = Image()
+    await flow.sleep("pause", 3600)
+
+
+async def passes_on(job: Job):
+    yield
+
+
+@pytest.mark.parametrize("middleware", [[], [passes_on]], ids=["direct", "middleware"])
+def test_locals_are_freed_without_the_cycle_collector(tmp_path, request, wait_until, middleware):
+    app = App(tmp_path / "jobs")
+    request.addfinalizer(app.close)
+    tasks = [
+        *map(app.task(max_attempts=1), (raises_later, catches_from_thread, exits_in_subtask)),
+        app.task(max_attempts=1, timeout_secs=0.05)(times_out),
+        app.task(max_attempts=1, batch=2, batch_wait_secs=0)(returns_errors),
+        *map(app.workflow(max_attempts=1), (fails_in_step, sleeps)),
+    ]
+    gc.disable()
+    request.addfinalizer(gc.enable)
+    with app.worker(middleware=middleware) as worker:
+        for each in tasks:
+            each.enqueue(1)
+            assert worker.wait_idle()
+            wait_until(lambda: not Image.alive)
+
+
+def test_freeing_locals_spares_a_suspended_caller_and_the_traceback():
+    def producer():
+        try:
+            resize()
+        except ValueError as error:
+            yield error
+        yield "resumed"
+
+    items = producer()
+    free_locals(error := next(items))
+    assert not Image.alive
+    assert "in resize" in traceback.format_tb(error.__traceback__)[-1]
+    assert next(items) == "resumed"

@@ -6,6 +6,7 @@ The worker never waits for the loop, so a handler that blocks it delays only oth
 from __future__ import annotations
 
 import asyncio
+import logging
 import threading
 import time
 from collections.abc import Callable, Coroutine, Iterator, Sequence
@@ -15,7 +16,7 @@ from contextlib import AbstractAsyncContextManager, contextmanager, suppress
 from contextvars import Context, copy_context
 from functools import partial
 from traceback import FrameSummary
-from typing import Any, Generic, TypeVar
+from typing import Any, Generic, TypeVar, cast
 from weakref import WeakSet
 
 from telha_queue._internal.platform import after_fork
@@ -23,6 +24,8 @@ from telha_queue.worker.execution.forks import ForkBoundary, exit_child
 from telha_queue.worker.execution.stacks import task_stack
 from telha_queue.worker.execution.thread_pool import ThreadPool
 from telha_queue.worker.processes.cpus import usable_cpus
+
+log = logging.getLogger("telha_queue.worker")
 
 T = TypeVar("T")
 R = TypeVar("R")
@@ -82,15 +85,26 @@ class _Call(Future[Any]):
                 with ForkBoundary():
                     result = self._function()
             except BaseException as error:  # noqa: BLE001  # raised again in the awaiting coroutine
-                self.set_exception(error)
+                self.set_exception(_deliverable(error))
             else:
                 self.set_result(result)
+                del result
+        del self  # the traceback of an exception that was raised or returned keeps this frame
 
     def cancel(self) -> bool:
         is_cancelled = super().cancel()
         if self.running():
             self._on_late_cancel(self)
         return is_cancelled
+
+
+def _deliverable(error: BaseException) -> BaseException:
+    """Wrap StopIteration, which before Python 3.12 would leave the awaiting coroutine suspended forever."""
+    if type(error) is not StopIteration:
+        return error
+    wrapper = RuntimeError("the function raised StopIteration")
+    wrapper.__cause__ = error
+    return wrapper
 
 
 _loops: WeakSet[asyncio.AbstractEventLoop] = WeakSet()
@@ -123,6 +137,7 @@ class LoopThread:
         self._loop: asyncio.AbstractEventLoop | None = None
         self._thread_id = 0
         self._is_stopped = False
+        self._has_ended = False
         self._entered: set[asyncio.Task[Any]] = set()
         """The tasks that hold a context manager for `enter`."""
 
@@ -150,7 +165,7 @@ class LoopThread:
         left: Future[BaseException | None] = Future()
         left.set_running_or_notify_cancel()  # cancelling the task must not cancel this future
 
-        async def hold() -> BaseException | None:
+        async def hold(left: Future[BaseException | None]) -> BaseException | None:
             task = asyncio.current_task()
             assert task is not None
             self._entered.add(task)
@@ -158,15 +173,17 @@ class LoopThread:
             try:
                 async with create() as value:
                     entered.set_result((value, copy_context()))
-                    if (error := await asyncio.wrap_future(left)) is not None:
-                        raise error
+                    if await asyncio.wrap_future(left) is not None:
+                        raise cast("BaseException", left.result())  # in no variable, which would form a cycle
             except BaseException as error:  # noqa: BLE001  # SystemExit would end the loop
                 if on_early_exit is not None and entered.done() and not left.done():
                     on_early_exit(error)
                 return error
+            finally:
+                del left  # it holds the exception, whose traceback keeps this frame
             return None
 
-        exited = self.schedule(hold())
+        exited = self.schedule(hold(left))
         either: list[Future[Any]] = [entered, exited]
         futures.wait(either, return_when=futures.FIRST_COMPLETED)
         if entered.done():
@@ -181,8 +198,12 @@ class LoopThread:
                 left.set_result(None)
         if not futures.wait([exited], exit_timeout_secs).done:
             raise TimeoutError(f"it did not exit within {exit_timeout_secs:g} s")
-        if (remaining := exited.result()) is not None:
-            raise remaining
+        try:
+            if (remaining := exited.result()) is not None:
+                raise remaining
+        finally:
+            remaining = None
+            del left, exited, either  # they hold the exception, whose traceback keeps this frame
 
     def stop(self) -> None:
         """Cancel all handlers and stop the loop. Does not wait, because a handler may be blocking the loop."""
@@ -198,7 +219,11 @@ class LoopThread:
         tasks = self._live_tasks()
         for task in tasks:
             task.cancel()
-        loop.call_later(CANCEL_TIMEOUT_SECS if tasks else 0, loop.stop)
+        loop.call_later(CANCEL_TIMEOUT_SECS if tasks else 0, self._end, loop)
+
+    def _end(self, loop: asyncio.AbstractEventLoop) -> None:
+        self._has_ended = True
+        loop.stop()
 
     def _ensure_started(self) -> asyncio.AbstractEventLoop:
         with self._lock:
@@ -219,8 +244,12 @@ class LoopThread:
         self._thread_id = threading.get_ident()
         asyncio.set_event_loop(loop)
         try:
-            with self._boundary:  # closing the loop in a child would unregister the parent's descriptors
-                loop.run_forever()
+            while not self._has_ended:  # a handler may stop the loop that all others need
+                try:
+                    with self._boundary:  # closing the loop in a child would unregister the parent's descriptors
+                        loop.run_forever()
+                except (SystemExit, KeyboardInterrupt) as error:  # asyncio also raises it in what awaits the task
+                    log.warning("an asyncio task or callback raised %s; the event loop continues", repr(error))
         finally:
             loop.close()
 
@@ -320,7 +349,8 @@ class EventLoop(LoopThread, Generic[T, R]):
     def _cancel(self, item: T) -> None:
         task = self._tasks.get(item)
         if task is not None and task.cancel():
-            task.get_loop().call_later(CANCEL_TIMEOUT_SECS, self._check_hung, item, task)
+            timer = task.get_loop().call_later(CANCEL_TIMEOUT_SECS, self._check_hung, item, task)
+            task.add_done_callback(lambda _: timer.cancel())  # frees the item
 
     def _check_hung(self, item: T, task: asyncio.Task[R]) -> None:
         if not task.done():

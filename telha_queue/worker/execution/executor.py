@@ -95,6 +95,8 @@ class Executor:
             concurrency, self._call_async, self._finish_on_loop, self._abandon_coroutine, self._after_coroutines
         )
         self._hung_coroutines = 0
+        self.has_cancelled = False
+        """Whether any async handler has been cancelled."""
         self._invoker = Invoker(hooks, rules, worker_id, self._loop)
         self.telemetry = self._invoker.telemetry
         self._processes = ProcessPool(tasks, rules, hooks, self.telemetry.receive)
@@ -230,6 +232,7 @@ class Executor:
     def _stop_handler(self, job: RunningJob) -> bool:
         """Cancel the coroutine or kill the process of a job that has an outcome. Returns False if it has neither."""
         if job.task.limits.is_async:
+            self.has_cancelled = True
             self._loop.cancel(job)  # if it is not submitted yet, `_call_async` will skip the handler
         elif job.kill_process is not None:
             job.kill_process()

@@ -6,10 +6,12 @@ import asyncio
 import threading
 from collections.abc import Coroutine
 from concurrent.futures import Future
+from contextlib import suppress
 from contextvars import copy_context
 from typing import Any, TypeVar
 
 from telha_queue.worker.execution.event_loop import LoopThread
+from telha_queue.worker.execution.forks import ForkBoundary
 
 T = TypeVar("T")
 
@@ -59,7 +61,12 @@ class InlineLoop(LoopThread):
 
     def _run_here(self, coroutine: Coroutine[Any, Any, T]) -> T:
         try:
-            result = self._runner.run(_interruptibly(coroutine), context=copy_context())
+            task, boundary = self._open_loop().create_task(coroutine, context=copy_context()), ForkBoundary()
+            while not task.done():
+                # A subtask's SystemExit leaves the loop, which must go on to raise it in the handler.
+                with suppress(SystemExit), boundary:
+                    self._runner.run(_interruptibly(task))
+            result = task.result()
             while guest := self._next_guest():
                 self._runner.run(asyncio.wait([asyncio.wrap_future(guest, loop=self._open_loop())]))
         except BaseException:
@@ -80,12 +87,11 @@ class InlineLoop(LoopThread):
         return self._runner.get_loop()
 
 
-async def _interruptibly(coroutine: Coroutine[Any, Any, T]) -> T:
+async def _interruptibly(task: asyncio.Task[Any]) -> None:
     """The runner delivers Ctrl-C as a cancellation, which must end the run rather than only the attempt.
 
     The handler gets a task of its own, because a failed `TaskGroup` can leave its task marked as cancelling.
     """
-    result = await asyncio.create_task(coroutine)
+    await task
     if (current := asyncio.current_task()) is not None and current.cancelling():
         raise asyncio.CancelledError
-    return result

@@ -118,7 +118,7 @@ class Invoker:
                 value = task.run(job)
         except BaseException as error:  # noqa: BLE001  # even SystemExit must end only the attempt, not the thread
             self._boundary.check(error)
-            self.telemetry.of(job).error = error
+            self.telemetry.set_error(job, error)
             return classify_exception(error, self._rules)
         self._boundary.check()
         return _outcome_of_return(task, job, value)
@@ -191,7 +191,7 @@ class Invoker:
             del error
 
     def _classify(self, job: Job, error: BaseException) -> Outcome:
-        self.telemetry.of(job).error = error
+        self.telemetry.set_error(job, error)
         is_cancelled = isinstance(error, asyncio.CancelledError)
         return CANCELLED if is_cancelled else classify_exception(error, self._rules)
 

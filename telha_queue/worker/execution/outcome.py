@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+import gc
 import os
 import re
 import traceback
 from pathlib import Path
-from types import TracebackType
+from types import FrameType, TracebackType
 from typing import NamedTuple
 
 from telha_queue.errors import InvalidArgument, JobError, PermissionDenied, UnsupportedByEngine
@@ -96,6 +97,23 @@ def parse_error(text: str) -> list[tuple[str, str, list[tuple[str, ...]]]]:
         frames = re.findall(r'\n  File "(.*)", line (\d+), in (.*)(?:\n    (.*))?', section)
         errors.append(("", summary, frames) if " " in name else (name, message, frames))
     return errors
+
+
+def free_locals(error: BaseException) -> None:
+    """Drop the variables of the finished calls that a reported exception keeps alive. Its traceback stays printable.
+
+    Any such variable that refers to the exception forms a cycle, and the collector counts objects rather than bytes.
+    """
+    cleared: set[FrameType] = set()
+    for _, member in _related_errors(error):
+        frame: FrameType | None
+        for frame, _ in traceback.walk_tb(member.__traceback__):
+            # CPython tracks a frame once its call has ended. `traceback.clear_frames` would also close suspended
+            # coroutines, which may belong to other jobs.
+            while frame is not None and frame not in cleared and gc.is_tracked(frame):
+                cleared.add(frame)
+                frame.clear()
+                frame = frame.f_back
 
 
 def _related_errors(error: BaseException) -> list[tuple[str, BaseException]]:

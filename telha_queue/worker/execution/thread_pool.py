@@ -159,6 +159,7 @@ class ThreadPool(Generic[T]):
             if items and not self.has_standby:
                 self._wake_one()
             self._run(item)
+            del item  # it may hold an exception, whose traceback keeps this frame
             count += 1
         if count:
             now = time.monotonic()

@@ -81,14 +81,17 @@ class LeaseMonitor:
             except StoreClosed:
                 return
             for held in ended_leases:
-                with self._lock:
-                    job = self._jobs.pop(held, None)
-                    if job is None:
-                        self._ended_early.add(held)
-                    else:
-                        self._keep_timeout(job, held)
-                if job is not None and held.over is not None:
-                    self._on_lease_ended(job, held.over)
+                self._report(held)
+
+    def _report(self, held: Held) -> None:
+        with self._lock:
+            job = self._jobs.pop(held, None)
+            if job is None:
+                self._ended_early.add(held)
+            else:
+                self._keep_timeout(job, held)
+        if job is not None and held.over is not None:
+            self._on_lease_ended(job, held.over)
 
     def _keep_timeout(self, job: RunningJob, held: Held) -> None:
         """Requires the lock."""

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass
 from importlib import import_module
 from sys import modules
 from typing import Any
 
-from telha_queue.worker.execution.outcome import Failed, Outcome
+from telha_queue.worker.execution.outcome import Failed, Outcome, free_locals
 from telha_queue.worker.job import Job
 from telha_queue.worker.monitoring import sentry, tracing
 
@@ -61,6 +61,16 @@ class Telemetry:
         if seen is new and getattr(job, "outcome", None) is not None:
             self.open.pop(job, None)
         return seen
+
+    def set_error(self, job: Job, error: BaseException) -> None:
+        """Keep a handler's exception for the report of its attempt, unless that has ended."""
+        self.of(job).error = error
+        if job not in self.open:
+            free_locals(error)
+
+    def errors(self, jobs: Iterable[Job]) -> list[BaseException]:
+        """Return the jobs' exceptions, for `free_locals` once all are reported: those of a batch share frames."""
+        return [seen.error for seen in map(self.open.get, jobs) if seen is not None and seen.error is not None]
 
     def end(self, job: Job, outcome: Outcome) -> None:
         """End an attempt that needs no log record."""

@@ -7,7 +7,6 @@ dies with its descendants. It survives SIGNALS from a terminal or systemd, becau
 from __future__ import annotations
 
 import errno
-import logging
 import os
 import signal
 import sys
@@ -26,7 +25,7 @@ from telha_queue.queue import Queue
 from telha_queue.worker.execution.event_loop import LoopThread
 from telha_queue.worker.execution.forks import ForkBoundary, flush_output
 from telha_queue.worker.execution.invoker import Invoker
-from telha_queue.worker.execution.outcome import Failed, Outcome, format_error
+from telha_queue.worker.execution.outcome import Failed, Outcome, format_error, free_locals
 from telha_queue.worker.execution.stacks import serve_stacks
 from telha_queue.worker.hooks import Hooks
 from telha_queue.worker.job import Job
@@ -34,6 +33,7 @@ from telha_queue.worker.logs import current_job
 from telha_queue.worker.monitoring.telemetry import flush_telemetry, is_observed
 from telha_queue.worker.processes import pipe
 from telha_queue.worker.processes.descendants import kill_group_on_close, kill_with_descendants, track_descendants
+from telha_queue.worker.processes.log_forwarding import LogSetup
 from telha_queue.worker.retry_classification import ErrorRules, classify_exception
 from telha_queue.worker.task import AnyTask
 
@@ -174,10 +174,15 @@ class _Channel:
         with self._send_lock:
             self._connection.send_bytes(message)
 
-    def current_job_number(self) -> int:
-        """Return the current job's number if called from its handler's context, otherwise NO_JOB."""
+    def end_call(self) -> None:
+        """Forget the current jobs. Must precede their outcomes, after which the next jobs may arrive."""
+        self._active = {}
+
+    def send_log(self, body: bytes) -> None:
+        """Send a log record, with the current job's number if called from its handler's context."""
         record = current_job.get()
-        return next((number for number, job in self._active.items() if job.record is record), pipe.NO_JOB)
+        number = next((number for number, job in self._active.items() if job.record is record), pipe.NO_JOB)
+        self.send(pipe.encode_message(pipe.LOG, number, body))
 
     def _read(self) -> None:
         try:
@@ -200,39 +205,22 @@ class _Channel:
             self._contexts[number] = body
         elif tag == pipe.CLOSE:
             self.calls.put([])
-        elif number in self._active:  # ignore messages about earlier jobs
-            job = self._active[number]
+        elif (job := self._active.get(number)) is not None:  # ignore messages about earlier jobs
             if tag == pipe.REPLY:
                 job.deliver_reply(pipe.decode_error(body) if body else None)
             else:
                 job.lost.set(body.decode())
 
 
-class _PipeLogHandler(logging.Handler):
-    """Forwards log records to the worker, which adds the job context and passes them to its own handlers."""
-
-    def __init__(self, channel: _Channel) -> None:
-        super().__init__()
-        self._channel = channel
-
-    def emit(self, record: logging.LogRecord) -> None:
-        try:
-            self._channel.send(
-                pipe.encode_message(pipe.LOG, self._channel.current_job_number(), pipe.encode_log(record))
-            )
-        except Exception:  # noqa: BLE001  # a logging error must not fail the job
-            self.handleError(record)
-
-
-def serve(connection: Connection, dumps: Connection, settings: ChildSettings, log_level: int) -> None:
+def serve(connection: Connection, dumps: Connection, settings: ChildSettings, logs: LogSetup) -> None:
     """Run jobs until the pipe closes or the worker sends CLOSE."""
     _install_signal_handlers()
     serve_stacks(dumps)
     try:
         channel = _Channel(connection, track_descendants())
         channel.send(pipe.encode_message(pipe.HELLO, pipe.NO_JOB, b"%d" % channel.group))
-        logging.basicConfig(level=log_level, handlers=[_PipeLogHandler(channel)], force=True)
-        _Runner(channel, settings).run()
+        logs.start(channel.send_log)
+        _Runner(channel, settings, logs).run()
     except BaseException:  # noqa: BLE001  # exit immediately: leftover handler threads would keep the pipe open
         _die()
     os._exit(0)
@@ -241,7 +229,9 @@ def serve(connection: Connection, dumps: Connection, settings: ChildSettings, lo
 class _Runner:
     """Calls handlers in the child's main thread."""
 
-    def __init__(self, channel: _Channel, settings: ChildSettings) -> None:
+    def __init__(self, channel: _Channel, settings: ChildSettings, logs: LogSetup) -> None:
+        self._logs = logs
+        self._started_kinds: set[str] = set()
         self._channel = channel
         self._settings = settings
         self._invoker = Invoker(settings.hooks, settings.rules, None, LoopThread())
@@ -253,19 +243,29 @@ class _Runner:
         if self._channel.group and (worker := parent_process()):  # only now has it finished writing to the sentinel
             kill_group_on_close(self._channel.group, worker.sentinel)
         while call:
-            with boundary:
-                outcomes = self._call(call)
-            flush_output()
-            for job, outcome in zip(call, outcomes, strict=True):
-                job.close()
-                if job._context and isinstance(outcome, Failed):
-                    self._channel.send(pipe.encode_message(pipe.CONTEXT, job.number, self._telemetry.export(job)))
-                self._telemetry.end(job, outcome)
-                self._channel.send(pipe.encode_outcome(job.number, outcome))
+            self._serve(call, boundary)
+            del call  # an idle process must not keep the payloads
             call = self._channel.calls.get()
         self._invoker.lifespan.close()
         flush_telemetry()
         flush_output()
+
+    def _serve(self, jobs: list[_ChildJob], boundary: ForkBoundary) -> None:
+        with boundary:
+            outcomes = self._call(jobs)
+        flush_output()
+        self._channel.end_call()
+        self._report(jobs, outcomes)
+
+    def _report(self, jobs: list[_ChildJob], outcomes: list[Outcome]) -> None:
+        for error in self._telemetry.errors(jobs):
+            free_locals(error)
+        for job, outcome in zip(jobs, outcomes, strict=True):
+            job.close()
+            if job._context and isinstance(outcome, Failed):
+                self._channel.send(pipe.encode_message(pipe.CONTEXT, job.number, self._telemetry.export(job)))
+            self._telemetry.end(job, outcome)
+            self._channel.send(pipe.encode_outcome(job.number, outcome))
 
     def _call(self, jobs: list[_ChildJob]) -> list[Outcome]:
         kind, rules = jobs[0].kind, self._settings.rules
@@ -279,6 +279,9 @@ class _Runner:
             self._invoker.lifespan.open()
         except ConfigError as error:  # the jobs are not at fault, so the rules do not apply
             return [Failed(f"the process could not start: {format_error(error)}")] * len(jobs)
+        if kind not in self._started_kinds:  # its import, or a resource, may have set up logging
+            self._started_kinds.add(kind)
+            self._logs.apply(self._channel.send_log)
         if is_observed() or jobs[0]._context:
             self._telemetry.capture_base()  # importing the task may have added to it
             for job in jobs:

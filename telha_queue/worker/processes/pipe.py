@@ -7,7 +7,6 @@ Jobs are sent in their stored form (key, value, payload) and failures as JSON. N
 from __future__ import annotations
 
 import json
-import logging
 import struct
 import sys
 from importlib import import_module
@@ -149,22 +148,6 @@ def decode_error(body: bytes) -> JobError:
     if "job_id" in fields:
         error.__dict__["job_id"] = UUID(fields["job_id"])
     return error
-
-
-def encode_log(record: logging.LogRecord) -> bytes:
-    """Encode a log record with its message and traceback already formatted."""
-    fields = {"name": record.name, "levelno": record.levelno, "levelname": record.levelname, "msg": record.getMessage()}
-    fields |= {
-        name: getattr(record, name) for name in ("created", "msecs", "pathname", "lineno", "funcName", "process")
-    }
-    if record.exc_info:
-        fields["exc_text"] = logging.Formatter().formatException(record.exc_info)
-    return json.dumps(fields).encode()
-
-
-def decode_log(body: bytes) -> logging.LogRecord:
-    """Decode the body of a LOG message."""
-    return logging.makeLogRecord(json.loads(body))
 
 
 def task_path(task: AnyTask) -> tuple[str, str]:

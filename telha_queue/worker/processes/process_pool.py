@@ -25,7 +25,7 @@ from multiprocessing.process import BaseProcess
 from multiprocessing.reduction import ForkingPickler
 from queue import SimpleQueue
 from traceback import FrameSummary
-from weakref import WeakSet
+from weakref import WeakSet, ref
 
 from telha_queue._internal.platform import IS_LINUX, IS_WINDOWS
 from telha_queue._internal.process import describe_exit, pidfd_open, reserve_standard_descriptors
@@ -35,6 +35,7 @@ from telha_queue.worker.execution.outcome import Failed, Outcome, Requeued, form
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.execution.stacks import process_stack
 from telha_queue.worker.hooks import CLOSE_TIMEOUT_SECS, NO_HOOKS, Hooks
+from telha_queue.worker.job import Lost
 from telha_queue.worker.logs import current_job
 from telha_queue.worker.monitoring.telemetry import is_observed
 from telha_queue.worker.output_writer import OutputWriter
@@ -42,6 +43,7 @@ from telha_queue.worker.processes import pipe
 from telha_queue.worker.processes.child_process import SIGNALS, ChildSettings, serve
 from telha_queue.worker.processes.descendants import kill_with_descendants, process_exists
 from telha_queue.worker.processes.environment import protect_standard_modules, require_importable
+from telha_queue.worker.processes.log_forwarding import LogSetup, deliver
 from telha_queue.worker.retry_classification import ErrorRules, classify_exception
 from telha_queue.worker.task import AnyTask
 
@@ -220,7 +222,7 @@ class _Child:
         self._dumps, dump_end = context.Pipe(duplex=IS_WINDOWS)
         self._process = context.Process(
             target=serve,
-            args=(child_end, dump_end, settings, logging.getLogger().getEffectiveLevel()),
+            args=(child_end, dump_end, settings, LogSetup.capture()),
             daemon=False,  # daemonic processes cannot have children
             name="telha-task",
         )
@@ -273,6 +275,7 @@ class _Child:
         finally:
             with self._lock:
                 self._job = None
+            holder.kill_process = lambda: None  # the closure above forms a cycle with the job
             for job in bodies:
                 if job._output is not None and job not in outcomes and not job.lost:  # the child has died
                     with suppress(JobError):
@@ -369,7 +372,7 @@ class _Child:
             tag = pipe.JOB if number == self._job_number else pipe.BATCHED_JOB
             self._outbox.put(pipe.encode_message(tag, number, bodies[job]))
         for number, job in jobs.items():
-            job.lost.on_set(partial(self._send_lost, job, number))
+            job.lost.on_set(partial(self._send_lost, ref(job.lost), number))
         return jobs
 
     def _receive(
@@ -430,8 +433,10 @@ class _Child:
             error = pipe.encode_error(rejection)
         self._outbox.put(pipe.encode_message(pipe.REPLY, number, error))
 
-    def _send_lost(self, job: RunningJob, number: int) -> None:
-        self._outbox.put(pipe.encode_message(pipe.LOST, number, (job.lost.reason or "lost").encode()))
+    def _send_lost(self, lost: ref[Lost], number: int) -> None:
+        """The flag holds this callback, so a strong reference to it or its job would form a cycle."""
+        if (flag := lost()) is not None:
+            self._outbox.put(pipe.encode_message(pipe.LOST, number, (flag.reason or "lost").encode()))
 
     def _write(self) -> None:
         while (message := self._outbox.get()) is not None:
@@ -485,10 +490,8 @@ def _shutdown(connection: Connection) -> None:
 
 
 def _log(job: RunningJob | None, content: bytes) -> None:
-    record = pipe.decode_log(content)
     token = current_job.set(None if job is None else job.record)
     try:
-        with suppress(Exception):  # an error in an application's log filter is not a failure of the child
-            logging.getLogger(record.name).handle(record)
+        deliver(content)
     finally:
         current_job.reset(token)

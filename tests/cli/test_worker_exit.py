@@ -1,0 +1,46 @@
+"""`telha worker` exits although its handlers have left threads or processes behind."""
+
+from __future__ import annotations
+
+import pytest
+
+from telha_queue import Queue, Scope
+
+MODULE = """
+import asyncio, atexit, multiprocessing, os, signal, threading, time
+from concurrent.futures import ProcessPoolExecutor, ThreadPoolExecutor
+from telha_queue.worker import task
+
+atexit.register(lambda: print("atexit in", threading.current_thread().name))
+pool = ThreadPoolExecutor()
+
+@task("hung", timeout_secs=0.2)
+def hung(job):
+    pool.submit(time.sleep, 100).result()
+
+@task("cancelled", timeout_secs=0.2, max_attempts=1)
+async def cancelled(job):
+    await asyncio.wrap_future(pool.submit(time.sleep, 100))
+
+@task("released")
+def released(job):
+    with ProcessPoolExecutor(1, multiprocessing.get_context("spawn")) as processes:
+        processes.submit(time.sleep, 100)
+        os.kill(os.getpid(), signal.SIGTERM)
+
+@task("finished")
+def finished(job):
+    threading.Thread(target=lambda: (threading.main_thread().join(), print("sent")), daemon=False).start()
+"""
+
+
+@pytest.mark.parametrize(("kind", "code"), [("hung", 7), ("cancelled", 0), ("released", 6), ("finished", 0)])
+def test_exits_after_the_atexit_functions(telha_process, path, tmp_path, kind, code):
+    (tmp_path / "tasks.py").write_text(MODULE)
+    with Queue.open(path) as queue:
+        queue.enqueue(Scope.SYSTEM, kind)
+    flags = [] if code else ["--batch"]
+    process = telha_process("worker", "tasks", "--concurrency", 1, "--grace-secs", 0, *flags, cwd=tmp_path)
+    output, errors = process.communicate(timeout=60)
+    assert process.returncode == code, errors
+    assert output == ("sent\n" if kind == "finished" else "") + "atexit in MainThread\n"

@@ -1,0 +1,82 @@
+"""`telha worker` beside the application's own logging set-up."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+
+from telha_queue import Queue, Scope
+from tests.polling import wait_until
+
+MODULE = """
+import logging, logging.config, logging.handlers, threading
+from decimal import Decimal
+from telha_queue.worker import task
+
+log = logging.getLogger("shop")
+
+def file(kind=logging.FileHandler):
+    handler = kind("shop.log")
+    handler.setFormatter(logging.Formatter("%(message)s %(price).2f", defaults=dict(price=0)))
+    return handler
+
+def replace_root(level):
+    root, handlers = dict(level=level, handlers=["file"]), dict(file={"()": file})
+    logging.config.dictConfig(dict(version=1, disable_existing_loggers=False, handlers=handlers, root=root))
+
+SETUP
+logging.info("imported")
+
+def charge(job):
+    for level in "debug", "info", "warning":
+        getattr(log, level)("charge %s %s", job.kind, level, extra=dict(price=Decimal(3), lock=threading.Lock()))
+
+thread = task("thread")(charge)
+process = task("process", process=True)(charge)
+"""
+KINDS = "thread", "process"
+DEBUG, INFO, WARNING = ["debug", "info", "warning"], ["info", "warning"], ["warning"]
+CASES = {  # the set-up, --log-level, the levels in the file, and those on standard error
+    "basic": ("logging.basicConfig(handlers=[file(), logging.StreamHandler()], level='DEBUG')", None, DEBUG, INFO),
+    "quiet": ("logging.basicConfig(handlers=[file()], level='WARNING')", None, WARNING, INFO),
+    "stray": ("logging.basicConfig(level='DEBUG')", None, [], INFO),
+    "root-level": ("logging.basicConfig(level='DEBUG'); logging.root.setLevel('DEBUG')", None, [], DEBUG),
+    "named": ("log.addHandler(file()); log.setLevel('DEBUG')", None, DEBUG, DEBUG),
+    "rotating": ("logging.root.addHandler(file(logging.handlers.RotatingFileHandler))", "warning", INFO, WARNING),
+    "buffer": ("log.addHandler(logging.handlers.MemoryHandler(99, target=file())); log.propagate = 0", None, INFO, []),
+    "replaced": ("replace_root('DEBUG')", None, DEBUG, []),
+    "replaced-flag": ("replace_root('WARNING')", "DEBUG", WARNING, DEBUG),
+}
+
+
+@pytest.mark.parametrize("case", CASES)
+def test_each_record_reaches_each_handler_once(telha_process, path, tmp_path, case):
+    setup, flag, in_file, on_stderr = CASES[case]
+    (tmp_path / "tasks.py").write_text(MODULE.replace("SETUP", setup))
+    (tmp_path / "shop.log").touch()
+    with Queue.open(path) as queue:
+        for kind in KINDS:
+            queue.enqueue(Scope.SYSTEM, kind)
+    flags = ["--log-level", flag] if flag else []
+    process = telha_process("worker", "tasks", "--batch", "--log-format", "json", *flags, cwd=tmp_path)
+    printed = [json.loads(line) for line in process.communicate(timeout=120)[1].splitlines()]
+    written = (tmp_path / "shop.log").read_text().splitlines()
+    for kind in KINDS:
+        assert [line["level"] for line in printed if line.get("kind") == kind] == on_stderr
+        prefix = f"charge {kind}"
+        assert [line for line in written if line.startswith(prefix)] == [f"{prefix} {each} 3.00" for each in in_file]
+
+
+@pytest.mark.parametrize("command", ["worker --processes 2", "dev --http none"])
+def test_basic_config_applies_under_a_parent_process(telha_process, path, tmp_path, command):
+    setup = f"from telha_queue import App; app = App({str(path)!r}); {CASES['basic'][0]}"
+    (tmp_path / "tasks.py").write_text(MODULE.replace("SETUP", setup))
+    (file := tmp_path / "shop.log").touch()
+    with Queue.open(path) as queue:
+        queue.enqueue(Scope.SYSTEM, "process")
+    process = telha_process(*command.split(), "tasks", cwd=tmp_path)
+    wait_until(lambda: "charge process warning" in file.read_text())
+    process.terminate()
+    assert process.communicate(timeout=120)[1].count("charge process") == len(INFO)
+    assert file.read_text().count("charge process") == len(DEBUG)
