@@ -18,7 +18,7 @@ from telha_queue.worker.decorated import awaiting
 from telha_queue.worker.job import Job
 from telha_queue.worker.task import Task
 from telha_queue.worker.typed import TypedCodec
-from telha_queue.workflows import AsyncFlow, Flow, read_steps, run_workflow, run_workflow_async
+from telha_queue.workflows import AsyncFlow, Flow, parent_id, read_steps, run_workflow, run_workflow_async
 from telha_queue.workflows.restarts import decode_arguments
 from telha_queue.workflows.rows import Rows
 from telha_queue.workflows.steps import read_restart
@@ -77,7 +77,11 @@ def call_directly(task: Task[..., Any], function: Callable[..., Any]) -> None:
 
     def run(job: Job) -> Any:
         _running.set(job)
-        return function(**arguments(job))
+        try:
+            given = arguments(job)
+        except BadPayload as error:
+            given = _child_arguments(task, job, error)
+        return function(**given)
 
     vars(task)["run"] = run
 
@@ -122,15 +126,25 @@ def tolerate_removed_fields(task: Task[..., Any]) -> None:
     def arguments(job: Job) -> dict[str, Any]:
         try:
             return strict(job)
-        except BadPayload:
+        except BadPayload as error:
             if read_restart(Rows(job.queue, job.scope, job.job_id)):
                 return {}  # the run takes its arguments from that step
             if isinstance(task.codec, TypedCodec) and any(read_steps(job.queue, job.scope, job.job_id)):
                 with suppress(ValueError, TypeError):
                     return decode_arguments(task, job.payload)
-            raise
+            return _child_arguments(task, job, error)
 
     vars(task)["_arguments"] = arguments
+
+
+def _child_arguments(task: Task[..., Any], job: Job, error: BadPayload) -> dict[str, Any]:
+    """Decode a payload that a workflow stored, without what a deploy has removed. Otherwise raise `error`."""
+    if parent_id(job.record) is not None:
+        with suppress(ValueError, TypeError):
+            arguments = decode_arguments(task, job.payload)
+            log.warning("job %s (%s) ignores part of the payload from its workflow: %s", job.job_id, job.kind, error)
+            return arguments
+    raise error
 
 
 def _admits_flow(hint: Any) -> bool:

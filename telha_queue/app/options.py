@@ -40,20 +40,26 @@ class WorkflowOptions(HandlerOptions, total=False):
     are URL-safe base64, and model fields use their validation aliases. A task can move from `JSON` to `TYPED` with jobs
     in the queue.
 
-    Each argument must match its annotation in pydantic's strict mode, and decode to an equal value; otherwise
-    enqueueing raises InvalidType. A result that fails the same check makes the job dead (`not_retryable`). This
-    rejects:
+    Each argument must match its annotation, or convert to an equal value that does, and must decode to an equal value;
+    otherwise enqueueing raises InvalidType. A result that fails the same check makes the job dead (`not_retryable`).
+    This rejects:
     - a `datetime` or a dataclass that is unannotated or `Any`, and a subclass of the annotated type;
     - a member of a union that JSON cannot tell from another; give such members a `Literal` field;
     - a `SecretStr`, or an excluded field or private attribute that validation does not restore;
     - a value that a serializer changes, or that a validator changes each time it runs.
 
-    Dataclass fields with `init=False` are not supported. Three conversions are accepted. An int annotated as `float`
-    arrives as a float, a tuple annotated as `Sequence` or `Any` as a list, and a named time zone as its UTC offset.
+    Dataclass fields with `init=False` are not supported. These values change their type:
+    - NumPy's scalars and arrays arrive as built-in values, also with `JSON` and `MSGPACK`. Masked and structured
+      arrays are rejected.
+    - A number annotated as `float` arrives as the nearest float, a tuple annotated as `list`, `Sequence` or `Any` as a
+      list, and a named time zone as its UTC offset.
+    - An `Iterable` is read once, and arrives as a list that can be read repeatedly; a `Generator` arrives as an
+      iterator. If a union of its items has the same data as a dict and as a model, a model may arrive as the dict.
 
     The worker applies pydantic's usual conversions, such as "3" to 3, and the handler's defaults. A mismatch, an
     unknown argument or an unknown dataclass field makes the job dead with BadPayload. A pydantic model follows its own
-    configuration.
+    configuration. A job that a workflow enqueued ignores unknown arguments and fields with a warning, because a deploy
+    may have removed them, unless `flow.start` gave it your own idempotency key.
 
     A model keeps its `model_fields_set`, so a handler can apply a partial update with `exclude_unset=True`. Unset
     fields are not stored, and take the worker's defaults. A field is stored anyway, and arrives as set, if it comes

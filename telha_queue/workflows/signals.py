@@ -25,6 +25,7 @@ from telha_queue.facade import arguments as check
 from telha_queue.job import JobRecord, JobSpec, JobState
 from telha_queue.scope import Scope
 from telha_queue.worker import JSON
+from telha_queue.worker.codecs.numpy_values import from_numpy
 from telha_queue.worker.typed import explain, format_of
 from telha_queue.workflows.control import deliver
 from telha_queue.workflows.ordered_sets import sort_key
@@ -93,6 +94,7 @@ def _sent_by_0_2(queue: Source, scope: Scope, job_id: UUID, spec: JobSpec) -> Jo
 
 
 def _as_json_data(value: Any) -> Any:
+    value = from_numpy(value)
     with suppress(InvalidArgument):  # JSON data needs no pydantic
         JSON.encode_result(value)
         return value
@@ -101,7 +103,10 @@ def _as_json_data(value: Any) -> Any:
             return json.loads(format_of(type(value)).encode(value))
         value = fields_of(value)  # a generic class omits the types of its fields
     if isinstance(value, Mapping):
-        return {_as_json_data(key): _as_json_data(member) for key, member in value.items()}
+        members = {_as_json_data(key): _as_json_data(member) for key, member in value.items()}
+        if len(members) < len(value):
+            raise TypeError("two keys of one map would become equal in JSON; rename one")
+        return members
     if isinstance(value, (set, frozenset)):  # a repeated send must have the same payload
         value = sorted(value, key=sort_key)
     if isinstance(value, (list, tuple, deque)):

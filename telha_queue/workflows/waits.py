@@ -14,7 +14,7 @@ from telha_queue.worker import BadPayload, Job
 from telha_queue.worker.typed import explain, format_of
 from telha_queue.workflows.control import RECHECK_SECS, oldest_signal, wake_after
 from telha_queue.workflows.inputs import value_digest
-from telha_queue.workflows.replay import InvalidStep, Replay
+from telha_queue.workflows.replay import InvalidStep, Replay, log
 from telha_queue.workflows.rows import MAX_NAME_BYTES
 from telha_queue.workflows.signal_keys import recipient
 from telha_queue.workflows.steps import Step
@@ -74,7 +74,11 @@ def wait(replay: Replay, name: str, signals: Sequence[str], value_type: Any, tim
 
 def _with_defaults(replay: Replay, step: Step, value_format: TypedFormat) -> Step:
     """Validate a signal, and add the defaults that could differ between runs. Raises ValueError."""
-    value = value_format.decode(step.value)
+    try:
+        value = value_format.decode(step.value)
+    except ValueError as error:  # a deploy may have removed a field since the signal was stored
+        value = value_format.decode_stored(step.value)
+        log.warning("workflow %s ignores part of signal %r: %s", replay.job.job_id, step.received, explain(error))
     with suppress(Exception):  # serializers are user code
         if replay.fits(completed := step._replace(value=value_format.with_defaults(step.value, value))):
             return completed

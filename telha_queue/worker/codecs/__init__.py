@@ -16,6 +16,7 @@ from typing import Any, Protocol, runtime_checkable
 from telha_queue._internal.extras import import_extra
 from telha_queue._internal.json_objects import DuplicateName, decode_without_duplicates
 from telha_queue.errors import InvalidArgument, InvalidType, short_repr
+from telha_queue.worker.codecs.numpy_values import from_numpy
 from telha_queue.worker.retry_classification import Permanent
 
 _scan_json: Callable[[str, int], tuple[Any, int]] = json.JSONDecoder().scan_once  # type: ignore[attr-defined]
@@ -113,7 +114,7 @@ class MsgpackCodec:
 
     def encode_result(self, value: Any) -> bytes:
         try:
-            packed: bytes = _msgpack().packb(value)
+            packed: bytes = _msgpack().packb(value, default=from_numpy)
         except _ENCODING_ERRORS as error:
             raise _unencodable(self.name, error) from None
         return packed
@@ -136,7 +137,7 @@ def _new_json_encoder() -> Callable[[Any, int], Sequence[str]]:
     """Build the C encoder that `JSONEncoder.encode` would build on every call."""
     return json.encoder.c_make_encoder(  # type: ignore[attr-defined, no-any-return]
         {},  # markers
-        json.JSONEncoder().default,
+        _json_default,
         json.encoder.encode_basestring,
         None,  # indent
         ":",
@@ -145,6 +146,10 @@ def _new_json_encoder() -> Callable[[Any, int], Sequence[str]]:
         False,  # skipkeys
         False,  # allow_nan
     )
+
+
+def _json_default(value: Any) -> Any:
+    return json.JSONEncoder().default(value) if (built_in := from_numpy(value)) is value else built_in
 
 
 @cache

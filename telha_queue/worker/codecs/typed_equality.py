@@ -9,9 +9,13 @@ from collections.abc import Callable, Iterable, Mapping
 from datetime import datetime
 from decimal import Decimal
 from enum import Enum
+from types import GeneratorType
 from typing import Any
 
 from pydantic import BaseModel, Secret, SecretBytes, SecretStr
+
+from telha_queue.worker.codecs.numpy_values import from_numpy
+from telha_queue.worker.codecs.typed_items import Items, UnionItems, ValidatorIterator, items_of, was_read
 
 SECRETS = (Secret, SecretBytes, SecretStr)
 MASKED = "a secret is masked when it is serialized; pass a reference to it, or give it a serializer that reveals it"
@@ -19,8 +23,9 @@ EXCLUDED = "the field is excluded from serialization; pass it as a separate argu
 
 _PRIVATE = "a private attribute is not serialized; make it a field, or define an __eq__ that ignores it"
 _ALTERED = "a validator or serializer changes the value; validating the serialized value must give the same value"
-_SCALARS = frozenset([str, int, bool, bytes, type(None)])
-_BUILT_IN = _SCALARS | {float, list, dict}
+_SCALARS = frozenset([str, int, float, bool, bytes, type(None)])
+_BUILT_IN = _SCALARS | {list, dict}
+_ITERABLES = frozenset([Items, UnionItems, GeneratorType, ValidatorIterator])
 _ABSENT: Any = object()
 
 
@@ -38,6 +43,8 @@ def find_difference(sent: Any, received: Any) -> Difference | None:
     """Compare like ==, except that a tuple may become a list, a time zone an offset, and NaN equals itself."""
     if sent is received or (type(sent) is type(received) and type(sent) in _SCALARS and sent == received):
         return None
+    if type(received) in _ITERABLES and (was_read(sent) or isinstance(sent, (list, tuple))):
+        return _in_iterable(items_of(sent), received)
     if (fields := fields_of(sent)) is not None:
         if _class_of(sent) is not _class_of(received):
             return _describe(sent, received)
@@ -48,6 +55,8 @@ def find_difference(sent: Any, received: Any) -> Difference | None:
         return _in_sequence(sent, received)
     if isinstance(sent, dict) and isinstance(received, dict):
         return _in_mapping(sent, received)
+    if (built_in := from_numpy(sent)) is not sent:  # NumPy's == rounds its operands, and returns no bool
+        return find_difference(built_in, from_numpy(received))
     if _is_equal(sent, received):
         return None
     if isinstance(sent, (set, frozenset)) and isinstance(received, (set, frozenset)):
@@ -87,6 +96,26 @@ def _in_object(sent: Any, received: Any, fields: dict[str, Any]) -> Difference |
     if found and (type(sent).__eq__ is BaseModel.__eq__ or sent != received):
         return Difference(_PRIVATE, found.path[:1], is_hidden_state=True)
     return None
+
+
+def _in_iterable(sent: list[Any], received: Any) -> Difference | None:
+    if type(received) is UnionItems:
+        sent = _as_dicts(sent, received)
+    return _in_sequence(sent, items_of(received))
+
+
+def _as_dicts(sent: Any, received: Any) -> Any:
+    """Replace each model that has arrived as a dict with the fields that the dict must have."""
+    if isinstance(sent, list) and isinstance(received, list) and len(sent) == len(received):
+        return [*map(_as_dicts, sent, received)]
+    if not (isinstance(sent, BaseModel) and type(received) is dict):
+        return sent
+    keys = {name: field.alias or name for name, field in type(sent).model_fields.items()}
+    return {
+        key: _as_dicts(member, received.get(key))
+        for name, member in sent
+        if (key := keys.get(name, name)) in received or name in sent.model_fields_set
+    }
 
 
 def _in_sequence(sent: Any, received: Any) -> Difference | None:

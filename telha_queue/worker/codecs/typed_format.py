@@ -2,20 +2,33 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterator, Mapping
+import sys
+from collections.abc import Callable, Collection, Mapping
 from contextlib import suppress
 from functools import cached_property, partial
 from types import NoneType, UnionType
 from typing import Any, Literal, Union, get_args, get_origin
 
 from pydantic import BaseModel, ConfigDict, TypeAdapter, ValidationError
-from pydantic_core import from_json, to_json
+from pydantic_core import CoreConfig, SchemaSerializer, from_json, to_json
 from typing_extensions import TypeAliasType, TypedDict
 
+from telha_queue.worker.codecs.typed_conversions import read_model_iterators, to_built_in
 from telha_queue.worker.codecs.typed_equality import SECRETS, Difference, find_difference
+from telha_queue.worker.codecs.typed_items import reading_once
 from telha_queue.worker.codecs.typed_models import encode_models, find_withheld
+from telha_queue.worker.codecs.typed_schemas import (
+    UNIONS,
+    EagerSchema,
+    build_validator,
+    ignoring_unknown_fields,
+    schema_nodes,
+)
 
 _CONFIG = ConfigDict(extra="forbid", ser_json_bytes="base64", val_json_bytes="base64", ser_json_inf_nan="strings")
+_CORE_CONFIG = CoreConfig(val_json_bytes="base64", ser_json_inf_nan="strings")
+"""The settings of `_CONFIG` that a rewritten schema does not carry."""
+_CONVERSION_ERRORS = (ValueError, TypeError, RecursionError)
 _MAX_REPORTED_ERRORS = 3
 _MASK = "**********"
 """What pydantic writes for a secret."""
@@ -49,15 +62,23 @@ class TypedFormat:
         self.annotation = annotation
         adapter: TypeAdapter[Any] = TypeAdapter(alias, config=_CONFIG)
         adapter.rebuild()  # raises for an undefined name in a field's annotation
-        self.decode: Callable[..., Any] = adapter.validator.validate_json
-        self._validate = adapter.validator.validate_python
-        self._dump = adapter.serializer.to_json
+        nodes = list(schema_nodes(adapter.core_schema, set()))
+        self._has_iterables = any(node.get("type") == "generator" for node in nodes)
+        self._has_lazy_models = False
+        self._schema, validator = adapter.core_schema, adapter.validator
+        if self._has_iterables:
+            eager = EagerSchema(self._schema, annotation, "validator")
+            self._schema, self._has_lazy_models = eager.schema, eager.has_lazy_models
+            validator = build_validator(self._schema, _CORE_CONFIG)
+        self.decode = self._decoder_of(validator.validate_json)
+        self._validate = validator.validate_python
+        self._dump = self._dumper_of(adapter, "base64")
         self._always_survives = always_survives
         self._plain_names = plain_names
         """The arguments that always survive, and so are not compared when others are."""
-        nodes = list(_schema_nodes(adapter.core_schema, set()))
         self._has_models = any(hasattr(node.get("cls"), "__pydantic_fields__") for node in nodes)
-        self._has_unions = any(node.get("type") in ("union", "tagged-union") for node in nodes)
+        self._has_unions = any(node.get("type") in UNIONS for node in nodes)
+        self._has_float_unions = any(_is_float_union(node) for node in nodes)
         self._copies_models = any("revalidate_instances" in node or "generic_origin" in node for node in nodes)
         self.calls_functions = any(_calls_function(node) for node in nodes)
         """Whether encoding or decoding may run the application's code, which may block."""
@@ -76,20 +97,71 @@ class TypedFormat:
         plain_names = {name for name, annotation in annotations.items() if _always_survives(annotation)}
         return cls(arguments, always_survives=len(plain_names) == len(annotations), plain_names=plain_names)
 
+    def _decoder_of(self, validate_json: Callable[..., Any]) -> Callable[..., Any]:
+        if not self._has_lazy_models:
+            return validate_json
+        return lambda encoded, **options: read_model_iterators(validate_json(encoded, **options))
+
+    def _dumper_of(self, adapter: TypeAdapter[Any], bytes_as: Literal["base64", "utf8"]) -> Callable[..., bytes]:
+        if not self._has_iterables:
+            return adapter.serializer.to_json
+        schema = EagerSchema(adapter.core_schema, self.annotation, "serializer").schema
+        return SchemaSerializer(schema, _CORE_CONFIG | {"ser_json_bytes": bytes_as}).to_json
+
     def decode_stored(self, encoded: bytes) -> Any:
         """Like `decode`, for a value that was once valid: ignore the fields that have since been removed."""
         try:
             return self.decode(encoded)
         except ValidationError:
-            return self.decode(encoded, extra="ignore")
+            with suppress(ValidationError):
+                return self._decode_known_fields(encoded)
+            return self.decode(encoded, extra="ignore")  # for a model that has kept its own validator
+
+    @cached_property
+    def _decode_known_fields(self) -> Callable[..., Any]:
+        """Unlike `decode` with `extra="ignore"`, this keeps the extra fields of a model that allows them."""
+        return self._decoder_of(build_validator(ignoring_unknown_fields(self._schema), _CORE_CONFIG).validate_json)
 
     def encode(self, value: Any) -> bytes:
-        """Validate and encode a value. Raises Changed if `decode` would not return it."""
-        valid = self._validate(value, strict=True)
+        """Validate and encode a value, or its lossless conversion. Raises Changed if `decode` would not return it."""
         if self._always_survives:
-            encoded = self._dump(valid)
-            if _is_intact(encoded):
-                return encoded
+            try:
+                if _is_intact(encoded := self._dump(self._validate(value, strict=True))):
+                    return encoded
+            except ValidationError:
+                pass
+        if not self._has_iterables:
+            return self._encode_or_convert(value)
+        with reading_once():
+            return self._encode_or_convert(read_model_iterators(value) if self._has_lazy_models else value)
+
+    def _encode_or_convert(self, value: Any) -> bytes:
+        if self._has_float_unions and "numpy" in sys.modules:  # the union would take a NumPy integer for a float
+            with suppress(*_CONVERSION_ERRORS):
+                return self._encode_strict(to_built_in(value, arrays=False))
+        try:
+            return self._encode_strict(value)
+        except ValueError:
+            with suppress(*_CONVERSION_ERRORS):  # the first error describes what the caller passed
+                return self._encode_converted(value)
+            raise
+
+    def _encode_converted(self, value: Any) -> bytes:
+        """Encode a value that does not match the annotation, but equals one that does."""
+        for arrays in False, True:  # the annotation may have its own serializer for an array
+            if (converted := to_built_in(value, arrays=arrays)) is not value:
+                value = converted
+                with suppress(ValueError):
+                    return self._encode_strict(value)
+        valid = self._validate(value)
+        if difference := find_difference(value, valid):
+            raise Changed(difference)
+        return self._encode_strict(valid)
+
+    def _encode_strict(self, value: Any) -> bytes:
+        valid = self._validate(value, strict=True)
+        if self._always_survives and _is_intact(encoded := self._dump(valid)):
+            return encoded
         if self._copies_models and (difference := find_difference(value, valid)) and difference.is_hidden_state:
             raise Changed(difference)
         try:
@@ -100,6 +172,7 @@ class TypedFormat:
                     return self._encode_verified(valid, self._dump_text_bytes)
             raise
 
+    @reading_once()
     def with_defaults(self, encoded: bytes, value: Any) -> bytes:
         """Given JSON and its decoded value, return JSON that has the same value without calling a default factory."""
         try:
@@ -112,7 +185,7 @@ class TypedFormat:
     @cached_property
     def _dump_text_bytes(self) -> Callable[..., bytes]:
         """Pydantic applies the outermost `ser_json_bytes` to what a serializer returns, as for `Base64Bytes`."""
-        return TypeAdapter(self._alias, config=_CONFIG | ConfigDict(ser_json_bytes="utf8")).serializer.to_json
+        return self._dumper_of(TypeAdapter(self._alias, config=_CONFIG | ConfigDict(ser_json_bytes="utf8")), "utf8")
 
     def _encode_verified(self, valid: Any, dump: Callable[..., bytes]) -> bytes:
         encoded = dump(valid, by_alias=True, round_trip=True, warnings=False)  # _verify reports mismatches
@@ -202,11 +275,5 @@ def _is_intact(encoded: bytes) -> bool:
     )
 
 
-def _schema_nodes(node: Any, seen: set[int]) -> Iterator[dict[Any, Any]]:
-    """Yield every dict in a core schema."""
-    if isinstance(node, (dict, list, tuple)) and id(node) not in seen:
-        seen.add(id(node))
-        if isinstance(node, dict):
-            yield node
-        for child in node.values() if isinstance(node, dict) else node:
-            yield from _schema_nodes(child, seen)
+def _is_float_union(node: dict[Any, Any]) -> bool:
+    return node.get("type") == "union" and any(each.get("type") == "float" for each in schema_nodes(node, set()))

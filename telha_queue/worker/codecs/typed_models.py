@@ -17,6 +17,7 @@ from pydantic.fields import FieldInfo
 from pydantic_core import from_json, to_json
 
 from telha_queue.worker.codecs.typed_equality import EXCLUDED, MASKED, SECRETS, Difference, fields_of, find_difference
+from telha_queue.worker.codecs.typed_items import items_of, was_read
 
 _Field = tuple[type, str]
 _Path = list[str | int]
@@ -87,6 +88,8 @@ class _Adjuster:
         """Return an adjusted copy of `document`."""
         if isinstance(value, RootModel):
             return self.adjust(value.root, document)
+        if type(document) is list and was_read(value):
+            value = items_of(value)
         if type(document) is list and isinstance(value, _COLLECTIONS) and len(value) == len(document):
             return list(map(self.adjust, value, document))
         if type(document) is dict and (fields := fields_of(value)) is not None:

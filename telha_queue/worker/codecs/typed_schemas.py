@@ -1,0 +1,153 @@
+"""Inspects and rewrites pydantic's core schemas for the TYPED codec.
+
+Pydantic validates an `Iterable` lazily, as a single-use iterator. A union therefore picks a member without seeing the
+items, and the serializer of one member consumes them before the next is tried. The rewritten schemas use lists.
+"""
+
+from __future__ import annotations
+
+from abc import ABCMeta
+from collections.abc import Generator, Iterable, Iterator, Mapping
+from contextlib import suppress
+from typing import Any, Literal, get_args, get_origin, get_type_hints
+
+from pydantic import BaseModel
+from pydantic_core import CoreConfig, SchemaValidator, core_schema
+
+from telha_queue.worker.codecs.signatures import resolve_alias
+from telha_queue.worker.codecs.typed_items import Items, UnionItems, items_of
+
+UNIONS = ("union", "tagged-union")
+_STRINGS = {"str", "bytes", "literal"}
+_NOT_ITERABLE = {"int", "float", "bool", "none"}
+_DATA_KEYS = ("default", "metadata", "expected", "members", "config")
+"""The entries of a schema that hold the application's values."""
+
+
+def schema_nodes(node: Any, seen: set[int], definitions: Mapping[str, Any] | None = None) -> Iterator[dict[Any, Any]]:
+    """Yield every dict in a core schema, and in those `definitions` to which it refers."""
+    if isinstance(node, (dict, list, tuple)) and id(node) not in seen:
+        seen.add(id(node))
+        if isinstance(node, dict):
+            yield node
+            if definitions and node.get("type") == "definition-ref":
+                yield from schema_nodes(definitions.get(node["schema_ref"]), seen, definitions)
+        for child in node.values() if isinstance(node, dict) else node:
+            yield from schema_nodes(child, seen, definitions)
+
+
+def names_generator(hint: Any, outer: tuple[Any, ...] = ()) -> bool:
+    """Whether an annotation asks for a `Generator`, whose schema is the same as that of an `Iterable`."""
+    if hint in outer:  # a recursive alias
+        return False
+    resolved = resolve_alias(hint)
+    is_generator = (get_origin(resolved) or resolved) is Generator
+    return is_generator or any(names_generator(each, (*outer, hint)) for each in get_args(resolved))
+
+
+def ignoring_unknown_fields(node: Any) -> Any:
+    """Copy a schema, so that it ignores the fields that it would forbid. Those that it allows are still kept."""
+    if type(node) in (list, tuple):
+        return type(node)(map(ignoring_unknown_fields, node))
+    if type(node) is not dict:
+        return node
+    copied = {key: ignoring_unknown_fields(each) for key, each in node.items()}
+    for key in "extra_behavior", "extra_fields_behavior":
+        if node.get(key) == "forbid":
+            copied[key] = "ignore"
+    return copied
+
+
+def build_validator(schema: Any, config: CoreConfig) -> SchemaValidator:
+    """Build the validator of a rewritten schema, including its models."""
+    try:
+        return SchemaValidator(schema, config, _use_prebuilt=False)
+    except TypeError:  # pydantic 2.12 always reuses a model's own validator
+        return SchemaValidator(schema, config)
+
+
+class EagerSchema:
+    """Copies a schema, so that it reads each iterable in full."""
+
+    def __init__(self, schema: Any, annotation: Any, purpose: Literal["validator", "serializer"]) -> None:
+        self._definitions = {each["ref"]: each for each in schema.get("definitions", ())}
+        self._purpose = purpose
+        self.has_lazy_models = False
+        """Whether a pydantic class has an iterable. Its own validator stays lazy; see `read_model_iterators`."""
+        self.schema = self._copy(schema, annotation, ())
+
+    def _copy(self, node: Any, hint: Any, kept: tuple[type, ...]) -> Any:
+        """`hint` annotates the enclosing field. Instances of `kept` are left to the other members of a union."""
+        if type(node) in (list, tuple):
+            return type(node)(self._copy(each, hint, kept) for each in node)
+        if type(node) is not dict:
+            return node
+        if not isinstance(kind := node.get("type"), str):  # a map of fields, or of a tagged union's members
+            return {name: self._copy(each, _field_hint(hint, name), ()) for name, each in node.items()}
+        if kind == "definition-ref" and (target := self._resolve(node))["type"] == "generator" and kept:
+            return self._copy({key: each for key, each in target.items() if key != "ref"}, hint, kept)
+        if kind == "union":
+            kept = self._kept_by(node)
+        if "cls" in node:
+            with suppress(NameError, TypeError, AttributeError):  # pydantic can also resolve local names
+                hint = get_type_hints(node["cls"])
+        elif "name" in node:
+            hint = _field_hint(hint, node["name"])
+        copied = {
+            key: each if key in _DATA_KEYS else self._copy(each, hint, kept if key in ("choices", "schema") else ())
+            for key, each in node.items()
+        }
+        if kind == "generator":
+            return self._as_list(copied, hint, kept)
+        if kind == "union":  # without a label, errors would name a member by all the functions in its validator
+            copied["choices"] = [
+                (new, "iterable") if isinstance(old, dict) and old["type"] == "generator" else new
+                for old, new in zip(node["choices"], copied["choices"], strict=True)
+            ]
+        if hasattr(node.get("cls"), "__pydantic_fields__") and self._has_iterable(node):
+            self.has_lazy_models = True
+            if self._purpose == "serializer":  # given the class itself, pydantic would reuse its lazy serializer
+                copied["cls"] = ABCMeta(node["cls"].__name__, (), {})
+                copied["cls"].register(node["cls"])
+        return copied
+
+    def _as_list(self, node: dict[str, Any], hint: Any, kept: tuple[type, ...]) -> Any:
+        item = node.get("items_schema", core_schema.any_schema())
+        items = core_schema.list_schema(item, min_length=node.get("min_length"), max_length=node.get("max_length"))
+
+        def read(value: Any) -> Any:
+            is_iterable = isinstance(value, Iterable) or hasattr(type(value), "__getitem__")
+            return items_of(value) if is_iterable and not isinstance(value, kept) else value
+
+        if self._purpose == "serializer":
+            as_list = core_schema.plain_serializer_function_ser_schema(read, return_schema=items)
+            return {**node, "type": "list", "serialization": node.get("serialization", as_list)}
+        container = UnionItems if self._resolve(item)["type"] in UNIONS else Items
+        after = core_schema.no_info_after_validator_function
+        return core_schema.json_or_python_schema(
+            json_schema=after(_generate if names_generator(hint) else container, items),
+            python_schema=after(container, core_schema.no_info_before_validator_function(read, items)),
+            ref=node.get("ref"),
+        )
+
+    def _kept_by(self, union: dict[str, Any]) -> tuple[type, ...]:
+        """Strings, maps and models are iterable, but must not be taken apart if another member may hold them."""
+        members = (self._resolve(each[0] if isinstance(each, tuple) else each) for each in union["choices"])
+        kinds = {member["type"] for member in members} - _NOT_ITERABLE - {"generator"}
+        if not kinds:
+            return ()
+        return (str, bytes) if kinds <= _STRINGS else (str, bytes, Mapping, BaseModel)
+
+    def _resolve(self, node: Any) -> Any:
+        return self._definitions.get(node.get("schema_ref"), node)
+
+    def _has_iterable(self, node: Any) -> bool:
+        return any(each.get("type") == "generator" for each in schema_nodes(node, set(), self._definitions))
+
+
+def _field_hint(hint: Any, name: Any) -> Any:
+    return hint.get(name) if isinstance(hint, dict) else hint
+
+
+def _generate(items: list[Any]) -> Iterator[Any]:
+    yield from items
