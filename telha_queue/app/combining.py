@@ -22,7 +22,7 @@ from telha_queue.app.background import Background, Inbox, Request, answer
 from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.engines.interface import JobGroup, TransactionResult
 from telha_queue.engines.optional import has_database
-from telha_queue.errors import CorruptRecord, JobError, StorageError, TooBusy
+from telha_queue.errors import CorruptRecord, JobError, ServerUnreachable, StorageError, TooBusy
 from telha_queue.job import JobRecord, JobSpec, Unique
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
@@ -169,20 +169,28 @@ class _Writer:
             if (size_bytes := size_bytes + request.size_bytes) >= MAX_WRITE_BYTES:
                 break
         self._due_at = time.monotonic() + _OVERDUE_SECS
-        for batch in filter(None, (by_scope.pop(None), [*chain.from_iterable(by_scope.values())])):
-            self._write(batch)
+        batches = by_scope.pop(None), [*chain.from_iterable(by_scope.values())]
+        try:
+            for batch in filter(None, batches):
+                self._write(batch)
+        except (ServerUnreachable, TooBusy) as error:
+            # An overdue write admits no request, so the unsent ones have waited for as long as it was retried.
+            outcome = None if isinstance(error, TooBusy) else ServerUnreachable(str(error))
+            answer(chain(*batches, inbox.take()), repeat(outcome))
         self._due_at = math.inf
 
     def _write(self, batch: Sequence[_Write]) -> None:
-        """If the whole write is rejected, halve it until the cause is alone."""
+        """If the whole write is rejected, halve it until the cause is alone. Raises an error that used up retries."""
         store = partial(self._store, batch)
         try:
             answer(batch, store() if self._database is None else self._database.without_waiting(store))
             return
-        except BaseException as error:  # noqa: BLE001  # the callers raise it
+        except BaseException as error:  # the callers raise it
             is_locked = isinstance(error, TooBusy)
             if is_locked or len(batch) == 1 or not _is_rejection(error):
                 answer(batch, repeat(None if is_locked else error))
+                if isinstance(error, (ServerUnreachable, TooBusy)) and time.monotonic() > self._due_at:
+                    raise
                 return
         self._write(batch[: len(batch) // 2])
         self._write(batch[len(batch) // 2 :])

@@ -2,14 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncGenerator, Generator, Iterator
+import asyncio
+import math
+import time
+from collections.abc import AsyncGenerator, Callable, Generator, Iterator
 from contextlib import suppress
 from typing import Any, Generic, TypeVar
 from uuid import UUID
 
+from telha_queue._internal.retry_period import run_until
 from telha_queue.app.source import QueueSource
 from telha_queue.config import MAX_INLINE_BYTES
-from telha_queue.errors import InvalidType, JobFailed, NotEnded
+from telha_queue.errors import InvalidType, JobFailed, NotEnded, ServerUnreachable
 from telha_queue.facade import arguments as check
 from telha_queue.facade.unfinished import is_retrying
 from telha_queue.job import JobRecord, JobState, shown_error
@@ -23,6 +27,7 @@ from telha_queue.worker.task import Task
 from telha_queue.workflows import Step, read_steps, retry_from, send_signal
 from telha_queue.workflows.status import read_status
 
+T = TypeVar("T")
 R_co = TypeVar("R_co", covariant=True)
 
 
@@ -32,6 +37,49 @@ def may_return_none(task: Task[..., Any]) -> bool:
         task.encoded(None)
         return True
     return False
+
+
+class _Timeout:
+    """Ends the reads of a call at its timeout, with NotEnded, even if the queue does not answer."""
+
+    def __init__(self, source: QueueSource, job: JobRecord, secs: float) -> None:
+        self._source = source
+        self._job = job
+        self.secs = secs
+        self.restart()
+
+    def restart(self) -> None:
+        self._deadline = time.monotonic() + self.secs
+
+    def remaining_secs(self) -> float:
+        return max(self._deadline - time.monotonic(), 0)
+
+    def run(self, read: Callable[..., T], *arguments: object) -> T:
+        try:
+            return run_until(self._deadline, read, *arguments)
+        except ServerUnreachable as error:
+            if self.remaining_secs():
+                raise
+            raise self._unanswered() from error
+
+    async def wait(self, read: asyncio.Future[T]) -> T:
+        if self.secs < math.inf and not await self._source.ends_by(self._deadline, read):
+            raise self._unanswered()
+        return await read
+
+    def _unanswered(self) -> NotEnded:
+        error = NotEnded(self._job.job_id, state=self._job.state, waited_secs=self.secs)
+        error.add_note("the queue did not answer in time, so this is the job's state when its handle was created")
+        return error
+
+
+class _TimedReader(OutputReader):
+    timeout: _Timeout
+
+    def read(self) -> list[Item | Reset]:
+        if events := self.timeout.run(super().read):
+            self.timeout.restart()
+        return events
 
 
 class Handle(Generic[R_co]):
@@ -64,24 +112,30 @@ class Handle(Generic[R_co]):
         Raises JobFailed if the job is dead, and NotEnded on timeout, which leaves the job unchanged. Raises
         InvalidArgument if it completed without a result, unless the function may return None.
 
-        The notes of NotEnded, which a traceback prints, say why the job is waiting and give its last error.
+        The notes of NotEnded, which a traceback prints, say why the job is waiting and give its last error. During an
+        outage, NotEnded follows the timeout by a few seconds, unless the retry period ends first, with
+        ServerUnreachable.
         """
         check.duration_us("timeout_secs", timeout_secs)
-        if self._source.inline is not None or not timeout_secs:
-            return self._read_result(timeout_secs, timeout_secs)
-        record = self._source.access().waiters.wait(self._enqueued, timeout_secs)
-        return self._read_result(0, timeout_secs) if record is None else self._result_of(record)
+        if self._source.inline is not None:
+            return self._result_of(self._finished_record(timeout_secs, timeout_secs))
+        timeout = _Timeout(self._source, self._enqueued, timeout_secs)
+        return self._result_of(timeout.run(self._wait, timeout))
 
-    def _read_result(self, timeout_secs: float, waited_secs: float) -> R_co:
+    def _wait(self, timeout: _Timeout) -> JobRecord:
+        waiters = self._source.access().waiters
+        record = waiters.wait(self._enqueued, timeout.remaining_secs()) if timeout.secs else None
+        return self._finished_record(0, timeout.secs) if record is None else record
+
+    def _finished_record(self, timeout_secs: float, waited_secs: float) -> JobRecord:
         try:
-            record = self._source.queue().wait(self.scope, self.job_id, timeout_secs)
+            return self._source.queue().wait(self.scope, self.job_id, timeout_secs)
         except NotEnded as last:
             error = NotEnded(last.job_id, state=last.state, waited_secs=waited_secs)
             with suppress(Exception):  # a failed read must not replace the timeout
                 for note in self._explain(self.record()):
                     error.add_note(note)
             raise error from None
-        return self._result_of(record)
 
     def _result_of(self, record: JobRecord) -> R_co:
         if record.state is JobState.DEAD:
@@ -99,13 +153,11 @@ class Handle(Generic[R_co]):
         source = self._source
         if source.inline is not None:  # a job that it runs may wait in turn
             return await source.in_own_thread(self.result, timeout_secs)
-        if not timeout_secs:
-            return await source.in_thread(self.result, 0)
-        if (access := source.access_if_open()) is None:
-            access = await source.in_thread(source.access)
-        record = await access.waiters.wait_async(self._enqueued, timeout_secs)
+        timeout = _Timeout(source, self._enqueued, timeout_secs)
+        access = source.access_if_open() or await timeout.wait(source.in_thread(source.access))
+        record = await access.waiters.wait_async(self._enqueued, timeout.remaining_secs()) if timeout_secs else None
         if record is None:
-            return await source.in_thread(self._read_result, 0, timeout_secs)
+            record = await timeout.wait(source.in_thread(self._finished_record, 0, timeout_secs))
         if (record.result_bytes or 0) > MAX_INLINE_BYTES or self._task.kind not in source.quick_kinds:
             return await source.in_thread(self._load_result, record)
         return self._result_of(record)
@@ -120,8 +172,8 @@ class Handle(Generic[R_co]):
         On a `Reset`, discard the items above its `to`. To resume, pass the position of the last event. Raises NotEnded
         if no event arrives for `timeout_secs`, which during `App.testing` is a day of the manual clock by default.
         """
-        inline = self._source.inline
-        reader = self._output_reader(self._source.queue(), after, timeout_secs)
+        inline, timeout = self._source.inline, self._output_timeout(timeout_secs)
+        reader = self._output_reader(timeout.run(self._source.queue), after, timeout)
         return reader.follow(timeout_secs) if inline is None else inline._follow(reader, timeout_secs)
 
     async def output_async(self, after: int = 0, *, timeout_secs: float | None = None) -> AsyncGenerator[Item | Reset]:
@@ -132,14 +184,22 @@ class Handle(Generic[R_co]):
             while event := await source.in_own_thread(lambda: next(events, None)):
                 yield event
         else:
-            reader = self._output_reader(await source.poll(source.queue), after, timeout_secs)
-            async for event in reader.follow_async(timeout_secs, source.poll):
+            timeout = self._output_timeout(timeout_secs)
+            access = source.access_if_open() or await timeout.wait(source.poll(source.access))
+            reader = self._output_reader(access.queue, after, self._output_timeout(None))  # timed on the loop instead
+            async for event in reader.follow_async(timeout_secs, lambda read: timeout.wait(source.poll(read))):
+                timeout.restart()
                 yield event
 
-    def _output_reader(self, queue: Queue, after: int, timeout_secs: float | None) -> OutputReader:
+    def _output_timeout(self, timeout_secs: float | None) -> _Timeout:
         if timeout_secs is not None:
             check.duration_us("timeout_secs", timeout_secs)
-        return OutputReader(queue, self.scope, self.job_id, after, (self._task.output or OutputType(Any)).decode)
+        return _Timeout(self._source, self._enqueued, math.inf if timeout_secs is None else timeout_secs)
+
+    def _output_reader(self, queue: Queue, after: int, timeout: _Timeout) -> OutputReader:
+        reader = _TimedReader(queue, self.scope, self.job_id, after, (self._task.output or OutputType(Any)).decode)
+        reader.timeout = timeout
+        return reader
 
     def _explain(self, record: JobRecord) -> Iterator[str]:
         """Yield the reasons why the job has not ended."""

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import logging
 import os
+import time
 import weakref
 from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor, wait
@@ -14,6 +15,7 @@ from functools import partial
 from typing import Any, TypeVar
 from uuid import UUID
 
+from telha_queue._internal.retry_period import LAST_ATTEMPT_SECS, QueuedCalls
 from telha_queue.app.combining import Combiner
 from telha_queue.app.inline_queue import InlineQueue
 from telha_queue.app.location import Location
@@ -41,6 +43,7 @@ class _Executors:
         self.shared = ThreadPoolExecutor(32, "telha-app")
         self.unqueued = ThreadPoolExecutor(10_000, "telha-app-own")
         self.polling = ThreadPoolExecutor(2, "telha-output-read")
+        self.queued = QueuedCalls()
         self.calls: set[Future[Any]] = set()
         """Those of `shared` that have not ended. Their callers may have left."""
 
@@ -94,8 +97,13 @@ class QueueSource:
 
     def in_thread(self, function: Callable[..., T], /, *args: Any, **kwargs: Any) -> asyncio.Future[T]:
         """Like `asyncio.to_thread`, but leave the loop's default executor to the application."""
+        return self.in_thread_since(time.monotonic(), partial(function, *args, **kwargs))
+
+    def in_thread_since(self, called_at: float, work: Callable[[], T]) -> asyncio.Future[T]:
+        """Like `in_thread`, for a call whose retry period began at a monotonic time."""
         executors = self._own_executors()
-        executors.calls.add(call := executors.shared.submit(copy_context().run, partial(function, *args, **kwargs)))
+        call = executors.shared.submit(executors.queued.run, called_at, partial(copy_context().run, work))
+        executors.calls.add(call)
         call.add_done_callback(executors.calls.discard)
         return asyncio.wrap_future(call)
 
@@ -105,7 +113,24 @@ class QueueSource:
 
     def poll(self, read: Callable[[], T]) -> asyncio.Future[T]:
         """Like `in_thread`, for a read that is repeated. All callers share two threads, and so two connections."""
-        return asyncio.wrap_future(self._own_executors().polling.submit(read))
+        executors = self._own_executors()
+        return asyncio.wrap_future(executors.polling.submit(executors.queued.run, time.monotonic(), read))
+
+    async def ends_by(self, deadline: float, read: asyncio.Future[Any]) -> bool:
+        """Wait for a call of `in_thread` or `poll`. Abandon it if the queue is silent after a monotonic deadline.
+
+        While other calls get answers, the process is only busy, and the read may yet find its job finished.
+        """
+        queued, deadline = self._own_executors().queued, max(deadline, time.monotonic())
+        try:
+            while not read.done():
+                wait_secs = max(deadline, queued.answered_at) + LAST_ATTEMPT_SECS - time.monotonic()
+                if wait_secs <= 0:
+                    return False
+                await asyncio.wait([read], timeout=wait_secs)
+            return True
+        finally:
+            read.cancel()
 
     def _own_executors(self) -> _Executors:
         return self._executors.get(os.getpid()) or self._executors.setdefault(os.getpid(), _Executors())

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import asyncio
+import time
 from collections.abc import Callable
-from functools import cache, update_wrapper
+from functools import cache, partial, update_wrapper
 from typing import Any, Generic, ParamSpec, Self, TypeVar, Unpack, cast
 from uuid import UUID
 
@@ -106,11 +107,12 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
         if self._transaction is not None:
             record = await self._join(*self._transaction, lambda view: _enqueue(self._job(args, kwargs), view))
         else:
+            called_at = time.monotonic()
             access, job, record = source.access_if_open(), None, None
             if access is not None and self.task.kind in source.quick_kinds and _are_small(*args, *kwargs.values()):
                 record = await access.combiner.try_enqueue(*(job := self._job(args, kwargs)))
             if record is None:
-                record = await self._enqueue_in_thread(cache(lambda: job or self._job(args, kwargs)))
+                record = await self._enqueue_in_thread(cache(lambda: job or self._job(args, kwargs)), called_at)
         handle: H = self._handle_class(source, self.task, record)
         return handle
 
@@ -120,7 +122,7 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
         queue.using(connection)  # raises unless the queue is on PostgreSQL
         return cast("JobRecord", await queue._run_using(connection, notify, work, source.in_own_thread))
 
-    async def _enqueue_in_thread(self, job: Callable[[], _Job]) -> JobRecord:
+    async def _enqueue_in_thread(self, job: Callable[[], _Job], called_at: float) -> JobRecord:
         """Poll while a row is locked. Callers that blocked on it could take every thread and connection."""
 
         def attempt(waits: bool) -> JobRecord | None:
@@ -129,9 +131,11 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
             return combiner.enqueue(*arguments) if waits else combiner.enqueue_unless_locked(*arguments)
 
         waited_secs = 0.0
-        while (record := await self._source.in_thread(attempt, waited_secs > _LOCKED_SECS)) is None:
+        record = await self._source.in_thread_since(called_at, partial(attempt, False))
+        while record is None:
             await asyncio.sleep(pause_secs := min(waited_secs / 2 + 0.02, 0.5))
             waited_secs += pause_secs
+            record = await self._source.in_thread(attempt, waited_secs > _LOCKED_SECS)
         return record
 
     def _job(self, args: tuple[Any, ...], kwargs: dict[str, Any]) -> _Job:

@@ -18,6 +18,7 @@ from weakref import WeakSet
 
 import grpc
 
+from telha_queue._internal import retry_period
 from telha_queue._internal.clock import monotonic_us
 from telha_queue._internal.green import grpc_blocks_green_threads, reject_green_threads
 from telha_queue._internal.locks import Condition
@@ -108,7 +109,6 @@ class Transport:
         self._calls: dict[str, Any] = {
             name: self._channel.unary_unary(call.path, None, call.decode_reply) for name, call in CALLS.items()
         }
-        self._write_options = {"wait_for_ready": True, "timeout": address.timeout_secs}
         self._headers: tuple[tuple[str, str], ...] = ((headers.ROWS, "1"),)
         if address.token is not None:
             self._headers += (headers.with_token(address.token),)
@@ -137,8 +137,8 @@ class Transport:
 
     @property
     def timeout_secs(self) -> float:
-        """How long to wait for a connection or a reply."""
-        return self._address.timeout_secs
+        """How long the current call may wait for a connection or a reply."""
+        return retry_period.remaining_secs(self._address.timeout_secs)
 
     def call(self, name: str, request: Any) -> Any:
         """Make a call and return its reply. Retries after a connection failure, but never applies a write twice.
@@ -158,7 +158,7 @@ class Transport:
             # With wait_for_ready, a connection error means that the request may have been sent.
             metadata, options = (
                 (*metadata, (headers.CALL, f"{self._client_id}-{next(self._call_numbers)}")),
-                self._write_options,
+                {"wait_for_ready": True, "timeout": self.timeout_secs},
             )
         retry_headers: tuple[tuple[str, str], ...] = ()
         with self.in_flight.track():
@@ -316,7 +316,7 @@ class Transport:
 
     def timeout_error(self, details: str | None) -> ServerUnreachable:
         """Return the error for a call that got no reply in time."""
-        text = f"no reply within {self.timeout_secs:g} s from {self._address.target}: {details}"
+        text = f"no reply within {self._address.timeout_secs:g} s from {self._address.target}: {details}"
         return ServerUnreachable(text, outcome="unknown")
 
     def reconnect(self, reconnect_count: int, rpc_error: grpc.RpcError, *, may_have_written: bool = False) -> None:

@@ -3,14 +3,21 @@
 from __future__ import annotations
 
 import os
+import threading
+import time
 from collections.abc import Callable, Hashable
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
+from functools import partial
 
+from telha_queue._internal.retry_period import QueuedCalls
 from telha_queue.queue import Queue
+
+_MAX_WAIT_SECS = 40
+"""Longer than a retry period. The opening thread may need a lock that a waiting one holds, such as a log handler's."""
 
 
 class QueueCache:
-    """Open queues by name. Thread-safe without a lock, which could be held during a fork.
+    """Open queues by name. Thread-safe: one caller opens a queue, and the others wait for it.
 
     A forked child opens its own queues, because a connection to a server does not survive a fork. It keeps the
     inherited ones, whose finalizers could disturb the parent's connections.
@@ -18,10 +25,25 @@ class QueueCache:
 
     def __init__(self) -> None:
         self._entries: dict[tuple[int, Hashable], tuple[object, Queue]] = {}
+        self._openers: dict[tuple[int, Hashable], tuple[threading.RLock, QueuedCalls]] = {}
+        """Per process, because a lock may be held during a fork. It is reentrant for signal handlers."""
 
     def get(self, name: Hashable, open_queue: Callable[[], Queue], settings: object = None) -> Queue:
         """Return this process's queue, opening it on first use. One that has other `settings` is closed first."""
         key = os.getpid(), name
+        entry = self._entries.get(key)
+        if entry is not None and entry[0] == settings:
+            return entry[1]
+        called_at = time.monotonic()
+        lock, calls = self._openers.setdefault(key, (threading.RLock(), QueuedCalls()))
+        try:
+            lock.acquire(timeout=_MAX_WAIT_SECS)
+            return calls.run(called_at, partial(self._open, key, open_queue, settings))
+        finally:
+            with suppress(RuntimeError):  # the wait timed out or was interrupted
+                lock.release()
+
+    def _open(self, key: tuple[int, Hashable], open_queue: Callable[[], Queue], settings: object) -> Queue:
         entry = self._entries.get(key)
         if entry is not None and entry[0] != settings:
             self._close(key)
@@ -29,7 +51,7 @@ class QueueCache:
         if entry is None:
             queue = open_queue()
             entry = self._entries.setdefault(key, (settings, queue))
-            if entry[1] is not queue:  # another thread was faster
+            if entry[1] is not queue:  # a signal handler or a caller without the lock was faster
                 queue.close()
         return entry[1]
 

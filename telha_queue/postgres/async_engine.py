@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import threading
+import time
 from collections.abc import Callable
 from concurrent import futures
 from concurrent.futures import Future, ThreadPoolExecutor
@@ -13,6 +14,7 @@ from typing import Any, TypeVar
 
 from telha_queue._internal._facade import token
 from telha_queue._internal.clock import Clock
+from telha_queue._internal.retry_period import QueuedCalls
 from telha_queue.client.greenlets import blocking_load_error, in_greenlet, wait
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import Engine
@@ -44,6 +46,7 @@ class AsyncEngine(PostgresEngine):
     def _reset_process_state(self) -> None:
         super()._reset_process_state()
         self._executor = ThreadPoolExecutor(self.database.address.pool_size, "telha-postgres")
+        self._queued = QueuedCalls()
         self.urgent_executor = ThreadPoolExecutor(_MAX_URGENT_THREADS, "telha-postgres")
         """For heartbeats and application transactions, which must not queue behind calls that wait for locks."""
         self._cleanups: set[Future[None]] = set()
@@ -104,7 +107,7 @@ class AsyncEngine(PostgresEngine):
         if name == "update_many" and args[1][0].operation is Operation.EXTEND:
             future = self.urgent_executor.submit(self.database.urgently, work)
         else:
-            future = self._executor.submit(work)
+            future = self._executor.submit(self._queued.run, time.monotonic(), work)
         try:
             return wait(self._result_of(future))
         except asyncio.CancelledError:

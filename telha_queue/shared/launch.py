@@ -17,6 +17,7 @@ from telha_queue._internal.directory import DirectoryHandle
 from telha_queue._internal.green import green_library
 from telha_queue._internal.platform import MSG_NOSIGNAL
 from telha_queue._internal.process import describe_exit
+from telha_queue._internal.retry_period import remaining_secs
 from telha_queue._internal.unix_socket import ShortPath
 from telha_queue.config import QueueConfig
 from telha_queue.engines.rocks.paths import LOCK_NAME, validate_path
@@ -124,7 +125,8 @@ class Launcher:
         Raises ConfigError for conflicting settings, PermissionDenied for another user's queue, ServerUnreachable,
         StoreClosed after `close`, and the errors of an exclusive open.
         """
-        poller, crashes, start_time = Poller(self.directory, self._require_open), 0, time.monotonic()
+        timeout_secs = remaining_secs(election.TIMEOUT_SECS)
+        poller, crashes, start_time = Poller(self.directory, self._require_open, timeout_secs), 0, time.monotonic()
         may_replace = True
         with path_errors(self.directory.path):
             while True:
@@ -142,7 +144,7 @@ class Launcher:
                     if self._run_off_main_thread(self._start_owner, poller):
                         continue
                 except StoreLocked:  # an established client waits for an exclusive opener that came between two owners
-                    if not self._has_connected or time.monotonic() - start_time > election.TIMEOUT_SECS:
+                    if not self._has_connected or time.monotonic() - start_time > timeout_secs:
                         raise
                     time.sleep(_LOCKED_RETRY_SECS)
                 except _OwnerCrashed as crash:

@@ -104,7 +104,6 @@ def test_calls_time_out_without_server(served: RestartableServer, connect: Calla
     transport = queue._engine.transport  # type: ignore[attr-defined]
     # Shorten the timeout only after connecting, which can be slow on a busy machine.
     transport._address = transport._address._replace(timeout_secs=0.2)
-    transport._write_options["timeout"] = 0.2
     served.stop()
     for call in (lambda: queue.enqueue(ACME, "mail"), queue.counts, lambda: connect(patience_secs=0.1)):
         with pytest.raises(ServerUnreachable):

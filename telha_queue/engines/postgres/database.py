@@ -19,6 +19,7 @@ from typing import Any, TypeVar
 import psycopg
 
 from telha_queue._internal.platform import after_fork
+from telha_queue._internal.retry_period import remaining_secs
 from telha_queue.engines.postgres import failures, migration, timeouts
 from telha_queue.engines.postgres.address import parse_url
 from telha_queue.engines.postgres.clock import DatabaseClock
@@ -163,12 +164,13 @@ class Database:
         Once the reply to a write is lost, every error is a StorageError with the outcome "unknown".
         """
         self.notice_fork()
-        deadline, pause_secs, thread = time.monotonic() + self.patience_secs, 0.0, self._thread
+        period_secs = remaining_secs(self.patience_secs)
+        deadline, pause_secs, thread = time.monotonic() + period_secs, 0.0, self._thread
         is_in_doubt = False
 
         def attempt(session: OwnedSession) -> T:
             nonlocal is_in_doubt
-            session.timeout_secs = max(self.patience_secs, MIN_STATEMENT_SECS)
+            session.timeout_secs = max(period_secs, MIN_STATEMENT_SECS)
             self.failure, self._has_logged_outage = None, False
             thread.is_in_doubt = is_in_doubt
             try:
@@ -196,7 +198,7 @@ class Database:
                     raise
                 if pause_secs and not self._has_logged_outage:
                     self._has_logged_outage = True
-                    log.warning("%s; retrying for up to %g s", str(error), self.patience_secs)
+                    log.warning("%s; retrying for up to %g s", str(error), round(period_secs, 1))
             time.sleep(max(min(pause_secs, deadline - time.monotonic()), 0))
             pause_secs = min(2 * pause_secs or _FIRST_PAUSE_SECS, _MAX_PAUSE_SECS)
 
