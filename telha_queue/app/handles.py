@@ -11,7 +11,7 @@ from typing import Any, Generic, TypeVar
 from uuid import UUID
 
 from telha_queue._internal.retry_period import run_until
-from telha_queue.app.source import QueueSource
+from telha_queue.app.source import Access, QueueSource
 from telha_queue.config import MAX_INLINE_BYTES
 from telha_queue.errors import InvalidType, JobFailed, NotEnded, ServerUnreachable
 from telha_queue.facade import arguments as check
@@ -66,6 +66,11 @@ class _Timeout:
         if self.secs < math.inf and not await self._source.ends_by(self._deadline, read):
             raise self._unanswered()
         return await read
+
+    async def access(self) -> Access:
+        if (access := self._source.access_if_open()) is not None:
+            return access
+        return await self.wait(self._source.in_thread(self._source.access))
 
     def _unanswered(self) -> NotEnded:
         error = NotEnded(self._job.job_id, state=self._job.state, waited_secs=self.secs)
@@ -154,7 +159,7 @@ class Handle(Generic[R_co]):
         if source.inline is not None:  # a job that it runs may wait in turn
             return await source.in_own_thread(self.result, timeout_secs)
         timeout = _Timeout(source, self._enqueued, timeout_secs)
-        access = source.access_if_open() or await timeout.wait(source.in_thread(source.access))
+        access = await timeout.access()
         record = await access.waiters.wait_async(self._enqueued, timeout.remaining_secs()) if timeout_secs else None
         if record is None:
             record = await timeout.wait(source.in_thread(self._finished_record, 0, timeout_secs))
@@ -185,7 +190,7 @@ class Handle(Generic[R_co]):
                 yield event
         else:
             timeout = self._output_timeout(timeout_secs)
-            access = source.access_if_open() or await timeout.wait(source.poll(source.access))
+            access = await timeout.access()
             reader = self._output_reader(access.queue, after, self._output_timeout(None))  # timed on the loop instead
             async for event in reader.follow_async(timeout_secs, lambda read: timeout.wait(source.poll(read))):
                 timeout.restart()

@@ -15,6 +15,8 @@ from telha_queue.app.location import Location
 from telha_queue.app.options import JobOptions
 from telha_queue.app.source import QueueSource
 from telha_queue.errors import ConfigError, InvalidArgument, JobNotFound, short_repr
+from telha_queue.facade.caller_transaction import BoundOnCall, CallerTransaction
+from telha_queue.facade.connecting import load_run_using
 from telha_queue.job import JobRecord, JobSpec, Unique
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
@@ -105,7 +107,7 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
         if source.inline is not None:
             return await source.in_thread(self.enqueue, *args, **kwargs)
         if self._transaction is not None:
-            record = await self._join(*self._transaction, lambda view: _enqueue(self._job(args, kwargs), view))
+            record = await self._join(*self._transaction, lambda: partial(_enqueue, self._job(args, kwargs)))
         else:
             called_at = time.monotonic()
             access, job, record = source.access_if_open(), None, None
@@ -116,11 +118,18 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
         handle: H = self._handle_class(source, self.task, record)
         return handle
 
-    async def _join(self, connection: object, notify: bool, work: Callable[[Queue], JobRecord]) -> JobRecord:
-        source, access = self._source, self._source.access_if_open()
-        queue: Any = await source.in_thread(source.queue) if access is None else access.queue
-        queue.using(connection)  # raises unless the queue is on PostgreSQL
-        return cast("JobRecord", await queue._run_using(connection, notify, work, source.in_own_thread))
+    async def _join(
+        self, caller: object, notify: bool, prepare: Callable[[], Callable[[Queue], JobRecord]]
+    ) -> JobRecord:
+        source = self._source
+        if source.location.is_directory or source.location.is_server:
+            (await source.in_thread(source.queue)).using(caller)  # raises UnsupportedByEngine
+        return cast("JobRecord", await load_run_using()(source.queue, caller, notify, prepare, source.in_own_thread))
+
+    def _in_callers_transaction(self, connection: object, notify: bool) -> Self:
+        changed = self._copy()
+        changed._transaction = connection if self._source.inline else CallerTransaction(connection), notify
+        return changed
 
     async def _enqueue_in_thread(self, job: Callable[[], _Job], called_at: float) -> JobRecord:
         """Poll while a row is locked. Callers that blocked on it could take every thread and connection."""
@@ -177,15 +186,25 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
             overrides["depends_on"] = [each.job_id if isinstance(each, Handle) else each for each in parents]
         if overrides:
             changed.task, changed._has_options = self.task.options(**overrides), True
+        if self._transaction is not None:  # its `enqueue_async` is bound to the old options
+            return changed.using(self._transaction[0], notify=self._transaction[1])
         return changed
 
     def using(self, connection: object, *, notify: bool = False) -> Self:
         """Return a copy that enqueues in the PostgreSQL transaction of a connection or session; see `Queue.using`.
 
         `enqueue_async` also accepts an async one, on psycopg or asyncpg. During `App.testing` it is ignored.
+        A scoped session means that of the thread or task which calls the method. With a blocking connection,
+        `enqueue_async` encodes its arguments on the event loop.
+
+        Await the call before ending the transaction. Once it is running, it never joins a later one: on psycopg, a
+        commit or rollback waits for it, or the call raises InvalidArgument with nothing written. asyncpg cannot wait,
+        so it may reject the commit or rollback, or the call may raise StorageError with the outcome "unknown".
         """
         changed = self._copy()
         changed._transaction = connection, notify
+        create = partial(self._in_callers_transaction, connection, notify)
+        vars(changed)["enqueue_async"] = BoundOnCall(type(self).enqueue_async, create)
         return changed
 
     def handle(self, job_id: UUID | str) -> H:

@@ -16,6 +16,7 @@ from telha_queue.client.greenlets import Condition, run, wait
 from telha_queue.config import QueueConfig
 from telha_queue.data import Data
 from telha_queue.errors import InvalidArgument, InvalidType
+from telha_queue.facade.caller_transaction import BoundOnCall, CallerTransaction
 from telha_queue.facade.operations import OPERATIONS, AsyncOperations
 from telha_queue.job import JobRecord
 from telha_queue.keeper import LeaseKeeper, ThreadKeeper
@@ -157,7 +158,14 @@ class AsyncQueue(AsyncWrapper[Queue], AsyncOperations):
 
     def using(self, connection: object, *, notify: bool = False) -> AsyncQueue:
         """Like `Queue.using`, for psycopg's AsyncConnection and SQLAlchemy's AsyncSession or AsyncConnection."""
-        return AsyncQueue(self._blocking.using(connection, notify=notify), self._loop)
+
+        def view_of(source: object) -> AsyncQueue:
+            return AsyncQueue(self._blocking.using(source, notify=notify), self._loop)
+
+        view = view_of(connection)
+        for name in "enqueue", "enqueue_many", "enqueue_chained":
+            setattr(view, name, BoundOnCall(getattr(AsyncQueue, name), lambda: view_of(CallerTransaction(connection))))
+        return view
 
     def data(self, family: str) -> AsyncData:
         """Return a reader for a family of application data. Use `transaction` to write it."""

@@ -5,8 +5,9 @@ Both need optional packages, so they are imported on first use.
 
 from __future__ import annotations
 
+from collections.abc import Awaitable, Callable
 from functools import partial
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from telha_queue._internal.clock import Clock
 from telha_queue._internal.green import grpc_uses_gevent
@@ -107,3 +108,10 @@ def _selects_postgres(address: str, token: object, tls: object, config: object, 
     if config is not None or clock is not None or create is not True:
         raise ConfigError("config, clock and create apply only to PostgreSQL; a queue server has its own settings")
     return False
+
+
+def load_run_using() -> Callable[..., Awaitable[Any]]:
+    """Import PostgreSQL's `run_using`, which an `App` needs before its queue is open."""
+    from telha_queue.postgres.queue import run_using
+
+    return run_using

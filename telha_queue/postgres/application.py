@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import threading
 from collections.abc import Callable
+from concurrent.futures import Future, wait
 from functools import partial
 from typing import Any, NoReturn, TypeVar
 
@@ -10,8 +12,7 @@ import psycopg
 from psycopg.pq import PipelineStatus, TransactionStatus
 
 from telha_queue.engines.postgres.clock import TIME_QUERY
-from telha_queue.engines.postgres.database import IDENTITY_COLUMNS, Database
-from telha_queue.engines.postgres.failures import translate
+from telha_queue.engines.postgres.database import CLUSTER_ID, IDENTITY_COLUMNS, Database
 from telha_queue.engines.postgres.session import Session
 from telha_queue.errors import InvalidArgument, InvalidType, UnsupportedByEngine
 from telha_queue.queue import Queue
@@ -20,12 +21,11 @@ T = TypeVar("T")
 Runner = Callable[[Callable[[], Any]], Any]
 AnyConnection = psycopg.Connection[Any] | psycopg.AsyncConnection[Any]
 
-START_TRANSACTION = "SELECT"
-"""Any statement makes psycopg, or SQLAlchemy on asyncpg, begin a transaction with the application's settings."""
 NO_TRANSACTION = (
     "the connection is in autocommit mode and has no open transaction; "
     "enqueue inside connection.transaction() or Django's atomic(), or omit using()"
 )
+_IDENTIFY_SECS = 1.0
 _SETTINGS = f"SELECT {IDENTITY_COLUMNS}, current_setting('transaction_isolation')"
 _ONLY_WRITES = "using() supports enqueue, enqueue_many, enqueue_chained and transaction; use the queue for other calls"
 
@@ -34,7 +34,7 @@ class TransactionalQueue(Queue):
     """The result of `Queue.using`. It owns no resources, so it is cheap to create and need not be closed."""
 
     def __init__(self, queue: Queue, run: Runner) -> None:
-        self._engine: Any = _TransactionalEngine(queue._engine, run)
+        self._engine: Any = _TransactionalEngine(queue._engine, run, queue._named_scopes)
         self._past_ttls_us = queue._past_ttls_us
         self._use_config(queue.config)
         self._now_us = queue._now_us
@@ -46,6 +46,9 @@ class TransactionalQueue(Queue):
     def _fsync(self) -> None:
         """Do nothing: the application's commit makes the write durable."""
 
+    def _store_scope_name(self, key: bytes, name: str) -> None:
+        self._engine.new_names[key] = name
+
     def _unsupported(self, *args: object, **kwargs: object) -> NoReturn:
         raise UnsupportedByEngine(_ONLY_WRITES)
 
@@ -53,37 +56,48 @@ class TransactionalQueue(Queue):
 
 
 class _TransactionalEngine:
-    def __init__(self, engine: Any, run: Runner) -> None:
+    def __init__(self, engine: Any, run: Runner, named_scopes: set[bytes]) -> None:
         self._engine = engine
         self._run = run
-        # Committed separately: an uncommitted name would block every other producer of that scope.
-        self.set_scope_name = engine.set_scope_name
+        self._named_scopes = named_scopes
+        self.new_names: dict[bytes, str] = {}
+        """Each write to one of these scopes stores its name too, until that is known to be committed."""
 
     def __getattr__(self, name: str) -> Callable[..., Any]:
         if name not in ("enqueue", "enqueue_many", "transact"):
             raise UnsupportedByEngine(_ONLY_WRITES)
-        return lambda *args: self._run(partial(getattr(self._engine, name), *args))
+        return lambda *args: self._run(partial(self._write, name, *args))
+
+    def _write(self, method: str, *args: Any) -> Any:
+        scopes = [group.scope for group in args[1]] if method == "transact" else [args[0]]
+        for scope in scopes:
+            if (name := self.new_names.get(scope)) is not None and self._engine.store_scope_name(scope, name):
+                self._named_scopes.add(scope)
+                self.new_names.pop(scope, None)
+        return getattr(self._engine, method)(*args)
 
 
 def run_blocking(database: Database, source: object, notifies: bool, work: Callable[[], T]) -> T:
     """Call `work` in the current transaction of a blocking connection or session."""
+    connection = blocking_connection(source)
+    with connection.lock:
+        return run_locked(database, open_session(connection, database), notifies, work)
+
+
+def blocking_connection(source: object) -> psycopg.Connection[Any]:
+    """Like `driver_connection`, but raise InvalidType unless it is a blocking one."""
     connection = driver_connection(source)
     if not isinstance(connection, psycopg.Connection):
         raise wrong_type(connection, "a psycopg 3 Connection")
-    if needs_begin(connection):
-        try:
-            connection.execute(START_TRANSACTION, prepare=False)
-        except psycopg.Error as error:
-            raise translate(error, database.name) from None
-    with connection.lock:
-        return run_locked(database, Session(connection.pgconn, database.address), notifies, work)
+    return connection
 
 
 def driver_connection(source: Any) -> Any:
     """Return the driver's connection that carries the current transaction of `source`."""
     if hasattr(source, "ensure_connection"):  # Django
         source.validate_no_broken_transaction()
-        source.ensure_connection()
+        if source.connection is None:  # Django rejects this call on an event loop, even if it has nothing to do
+            source.ensure_connection()
         source = source.connection
     elif hasattr(source, "get_bind") and not is_async_session(source):  # a SQLAlchemy session
         source = source.connection()
@@ -109,16 +123,30 @@ def is_async_session(source: object) -> bool:
     return hasattr(source, "get_bind") and hasattr(source, "stream_scalars")
 
 
-def needs_begin(connection: AnyConnection) -> bool:
-    """Return whether the transaction has yet to start. Raises InvalidArgument if the connection cannot be used."""
+def open_session(connection: AnyConnection, database: Database) -> Session:
+    """Begin the transaction if psycopg has yet to. Requires the connection's lock. Raises InvalidArgument."""
     if connection.closed:
         raise InvalidArgument("the connection is closed; pass the one that runs the application's transaction")
     if connection.pgconn.pipeline_status != PipelineStatus.OFF:
         raise InvalidArgument("the connection is in pipeline mode; enqueue outside the pipeline block")
-    is_idle = connection.pgconn.transaction_status == TransactionStatus.IDLE
-    if is_idle and connection.autocommit:
-        raise InvalidArgument(NO_TRANSACTION)
-    return is_idle
+    session = Session(connection.pgconn, database.address)
+    if connection.pgconn.transaction_status == TransactionStatus.IDLE:
+        if connection.autocommit:
+            raise InvalidArgument(NO_TRANSACTION)
+        session.script(_begin_statement(connection))
+    return session
+
+
+def _begin_statement(connection: AnyConnection) -> str:
+    """Return what psycopg would send. Its own methods cannot be called under the lock."""
+    words = ["BEGIN"]
+    if connection.isolation_level is not None:
+        words.append(f"ISOLATION LEVEL {connection.isolation_level.name.replace('_', ' ')}")
+    if connection.read_only is not None:
+        words.append("READ ONLY" if connection.read_only else "READ WRITE")
+    if connection.deferrable is not None:
+        words.append("DEFERRABLE" if connection.deferrable else "NOT DEFERRABLE")
+    return " ".join(words)
 
 
 def run_locked(database: Database, session: Session, notifies: bool, work: Callable[[], T]) -> T:
@@ -130,7 +158,7 @@ def run_locked(database: Database, session: Session, notifies: bool, work: Calla
             f"the connection uses database {name.decode()!r}, but the queue is in {own_name.decode()!r}; "
             "they must be the same"
         )
-    if started_at != database.identity[1] and started_at != database.identify()[1]:
+    if started_at != database.identity[1] and not _is_new_primary(database, session, started_at):
         raise InvalidArgument(
             f"the connection leads to another PostgreSQL server than the queue's, {database.name}; "
             "pass a connection to the same primary"
@@ -140,3 +168,23 @@ def run_locked(database: Database, session: Session, notifies: bool, work: Calla
     if database.clock.is_stale():
         database.clock.sync(lambda: session.execute(TIME_QUERY)[0][0])
     return database.borrow(session, work, notifies)
+
+
+def _is_new_primary(database: Database, session: Session, started_at: bytes) -> bool:
+    """Return whether a restart or a failover explains a server's unknown start time.
+
+    Only the queue's own connection can tell that server from a restored copy. But a pooler may have none to give until
+    the application's transaction ends, so after a short wait it is enough that the cluster is the same.
+    """
+    own: Future[bytes] = Future()
+
+    def identify() -> None:
+        try:
+            own.set_result(database.identify()[1])
+        except BaseException as error:  # noqa: BLE001  # the caller raises it
+            own.set_exception(error)
+
+    threading.Thread(target=identify, name="telha-identify", daemon=True).start()
+    if database.cluster_id and not wait([own], _IDENTIFY_SECS).done:
+        return session.execute(CLUSTER_ID) == database.cluster_id
+    return own.result() == started_at

@@ -14,6 +14,7 @@ from telha_queue._internal.extras import install_command
 from telha_queue.config import QueueConfig
 from telha_queue.engines.postgres.session import Session
 from telha_queue.errors import ConfigError
+from telha_queue.facade.caller_transaction import CallerTransaction
 from telha_queue.postgres import application, async_application
 from telha_queue.postgres.queue import PostgresQueue
 from telha_queue.queue import Queue
@@ -34,12 +35,15 @@ class _LoopQueue(PostgresQueue):
     extend_many = Queue.extend_many  # the engine selects the reserved connection, in the thread that uses it
 
     def _run_on(self, connection: object, notifies: bool, work: Callable[[], T]) -> T:
-        def start(session: Session) -> asyncio.Future[T]:
+        def in_thread(call: Callable[[], T]) -> asyncio.Future[T]:
             self.database.require_open()
-            run = partial(application.run_locked, self.database, session, notifies)
-            return asyncio.wrap_future(self._engine.urgent_executor.submit(run, partial(self._engine.resolving, work)))
+            return asyncio.wrap_future(self._engine.urgent_executor.submit(call))
 
-        return wait(async_application.lend(self.database, connection, start))
+        def run(session: Session) -> T:
+            return application.run_locked(self.database, session, notifies, partial(self._engine.resolving, work))
+
+        caller = connection if isinstance(connection, CallerTransaction) else CallerTransaction(connection)
+        return wait(async_application.Loan(caller, in_thread, lambda: self.database, run).of_async_connection())
 
 
 def connect_async(

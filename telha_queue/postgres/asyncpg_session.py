@@ -3,42 +3,61 @@
 from __future__ import annotations
 
 import asyncio
+import re
 import threading
 from collections.abc import Coroutine, Sequence
 from concurrent import futures
 from contextlib import suppress
 from io import BytesIO
-from typing import Any, TypeVar
+from typing import Any, Self, TypeVar
 
 import asyncpg
 import psycopg
 
-from telha_queue.engines.postgres.address import Address
+from telha_queue.engines.postgres.database import RELEASE_SAVEPOINT, UNDO_SAVEPOINT, Database, with_unknown_outcome
 from telha_queue.engines.postgres.failures import translate
 from telha_queue.engines.postgres.parameters import BOOLEAN, BYTEA
 from telha_queue.engines.postgres.session import Rows, Session
-from telha_queue.errors import InvalidArgument, JobError
+from telha_queue.errors import InvalidArgument, JobError, StorageError
+from telha_queue.facade.caller_transaction import ENDED, CallerTransaction
 
 T = TypeVar("T")
 
 _CANCELLED = "57014"
 _LOOP_CHECK_SECS = 1
+_BEGIN_COMMAND = re.compile(r"\s*(BEGIN|START)\b", re.IGNORECASE)
+_ENDING_COMMAND = re.compile(r"\s*(ABORT|COMMIT|END|RELEASE|ROLLBACK)\b", re.IGNORECASE)
 
 
 class AsyncpgSession(Session):
     """Create it on the connection's event loop. Call `execute` and `script` in another thread, which they block."""
 
-    def __init__(self, connection: Any, address: Address) -> None:
+    def __init__(self, connection: Any, caller: CallerTransaction) -> None:
         self._connection = connection
-        self._address = address
+        self._caller = caller
         self._loop = asyncio.get_running_loop()
         self._statement: asyncio.Task[Any] | None = None
+        self._saw_end = self._may_have_written = False
+        self._had_begun = self.in_transaction()
+        self._logged = getattr(connection, "_con", connection)  # a pool's proxy stops working when it is released
+        if hasattr(self._logged, "add_query_logger"):  # since asyncpg 0.29
+            self._logged.add_query_logger(self._note_end)
+
+    def for_database(self, database: Database) -> Self:
+        """Set the queue whose statements this runs."""
+        self._address = database.address
+        return self
+
+    def close(self) -> None:
+        """Stop watching the connection."""
+        if hasattr(self._logged, "remove_query_logger"):
+            self._logged.remove_query_logger(self._note_end)
 
     def execute(self, sql: str, parameters: Sequence[Any] = (), prepare: bool = False) -> Rows:
         return self._wait_for(self._fetch(self._address.sql(sql), parameters))
 
     def script(self, sql: str) -> bytes:
-        tag: str = self._wait_for(self._connection.execute(self._address.sql(sql)))
+        tag: str = self._wait_for(self._script(self._address.sql(sql)))
         return tag.encode()
 
     def in_transaction(self) -> bool:
@@ -55,14 +74,37 @@ class AsyncpgSession(Session):
         if self._statement is not None:
             self._statement.cancel()
 
+    def _note_end(self, logged: Any) -> None:
+        """Notice the end of the transaction or of a savepoint, even if another begins before our next statement."""
+        if logged.query not in (RELEASE_SAVEPOINT, UNDO_SAVEPOINT) and _ENDING_COMMAND.match(logged.query):
+            self._saw_end = True
+        if self._had_begun and _BEGIN_COMMAND.match(logged.query):  # an end that was already under way is not logged
+            self._saw_end = True
+
+    def _require_current(self) -> None:
+        if (
+            self._saw_end
+            or self._caller.has_ended()
+            or self._logged.is_closed()
+            or not self._logged.is_in_transaction()
+        ):
+            raise StorageError(ENDED, outcome="unknown") if self._may_have_written else InvalidArgument(ENDED)
+
+    async def _script(self, sql: str) -> Any:
+        self._require_current()
+        self._may_have_written = True  # the first script is the savepoint
+        return await self._connection.execute(sql)
+
     async def _fetch(self, sql: str, parameters: Sequence[Any]) -> Rows:
         self._statement = asyncio.current_task()
+        self._require_current()
         # An unnamed statement leaves nothing in a pooler's server session.
         statement = await self._connection.prepare(sql, name="", record_class=asyncpg.Record)
         values = [
             _unpack_array(value) if expected.kind == "array" and isinstance(value, bytes) else value
             for expected, value in zip(statement.get_parameters(), parameters, strict=True)
         ]
+        self._require_current()
         return [*map(tuple, await statement.fetch(*values))]
 
     def _wait_for(self, coroutine: Coroutine[Any, Any, T]) -> T:
@@ -79,7 +121,8 @@ class AsyncpgSession(Session):
         except asyncpg.PostgresError as error:
             raise self._error(error.args[0], error.sqlstate) from None  # str() would add row data
         except (asyncpg.InterfaceError, asyncpg.InternalClientError, OSError) as error:
-            raise self._error(str(error), None) from None
+            failure = self._error(str(error), None)  # the application's COMMIT may be what occupies the connection
+            raise (with_unknown_outcome(failure) if self._may_have_written else failure) from None
 
     def _error(self, message: str, sqlstate: str | None) -> JobError:
         error = psycopg.OperationalError(message)

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable
-from functools import partial
-from typing import Self, TypeVar
+import asyncio
+from collections.abc import Callable
+from functools import cache, partial
+from typing import Any, Self, TypeVar
 
 from telha_queue._internal.clock import Clock
 from telha_queue.config import QueueConfig
@@ -14,6 +15,7 @@ from telha_queue.engines.postgres.migration import existing_version
 from telha_queue.engines.postgres.session import Session
 from telha_queue.errors import InvalidArgument
 from telha_queue.facade import arguments as check
+from telha_queue.facade.caller_transaction import CallerTransaction
 from telha_queue.job import Outcomes, ReapReport
 from telha_queue.postgres import application, async_application
 from telha_queue.postgres.application import TransactionalQueue
@@ -109,18 +111,24 @@ class PostgresQueue(Queue):
     def _run_on(self, connection: object, notifies: bool, work: Callable[[], T]) -> T:
         return application.run_blocking(self.database, connection, notifies, work)
 
-    async def _run_using(
-        self, connection: object, notify: bool, work: Callable[[Queue], T], run_blocking: Callable[..., Awaitable[T]]
-    ) -> T:
-        """Call `work` with the result of `using`, for a blocking or an asynchronous connection.
 
-        `run_blocking` runs a call in a thread. It must not queue calls: those ahead may wait for this one's locks.
-        """
-        if not async_application.is_async(connection):
-            return await run_blocking(lambda: work(self.using(connection, notify=notify)))
-        check.flag("notify", notify)
+async def run_using(
+    open_queue: Callable[[], Any],
+    caller: CallerTransaction,
+    notify: bool,
+    prepare: Callable[[], Callable[[Queue], T]],
+    in_thread: Callable[[Callable[[], Any]], asyncio.Future[Any]],
+) -> T:
+    """Call the result of `prepare` with that of `using`, for a blocking or an asynchronous connection. See `Loan`."""
+    check.flag("notify", notify)
+    open_queue, is_async = cache(open_queue), async_application.is_async(caller.source)
+    # Lazy arguments may query a blocking connection, which is possible only before it is lent.
+    work = None if is_async else prepare()
 
-        def run(session: Session) -> T:
-            return work(TransactionalQueue(self, partial(application.run_locked, self.database, session, notify)))
+    def run(session: Session) -> T:
+        queue = open_queue()
+        view = TransactionalQueue(queue, partial(application.run_locked, queue.database, session, notify))
+        return (work or prepare())(view)
 
-        return await async_application.lend(self.database, connection, partial(run_blocking, run))
+    loan = async_application.Loan(caller, in_thread, lambda: open_queue().database, run)
+    return await (loan.of_async_connection() if is_async else loan.of_blocking_connection())

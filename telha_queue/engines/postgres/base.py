@@ -19,6 +19,7 @@ from telha_queue.engines.postgres.backlogs import BacklogNearlyFull
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.reserved_slots import reserving
 from telha_queue.engines.postgres.rows import LeaseCache, Row
+from telha_queue.engines.postgres.scope_names import DeferredNames
 from telha_queue.engines.postgres.settings import SettingsCache
 from telha_queue.engines.postgres.single_insert import INSERT_ONE, INSERTED
 from telha_queue.engines.postgres.write import APPLIED_UNDER_LIMITS, LOST_RACE, NEARLY_FULL, Write
@@ -49,6 +50,7 @@ class EngineBase(ABC):
         self.database = database
         self._settings = SettingsCache(database, QueueConfig() if config is None else config)
         self._policy = self._settings.policy
+        self._deferred_names = DeferredNames(database)
         self._id_bits = id_bits
         self._last_seen_us = 0
         self._last_created_us = self.last_seen_us()

@@ -61,6 +61,8 @@ _TAKE_RECEIPT = """
 # Text would arrive in the connection's client encoding. Unlike the system identifier, the start time needs no
 # privilege, and differs between a cluster and a restored copy of it.
 IDENTITY_COLUMNS = "convert_to(current_database(), 'UTF8'), timestamptz_send(pg_postmaster_start_time())"
+RELEASE_SAVEPOINT, UNDO_SAVEPOINT = "RELEASE telha", "ROLLBACK TO telha; RELEASE telha"
+CLUSTER_ID = "SELECT system_identifier FROM pg_control_system()"
 
 
 class _ThreadState(threading.local):
@@ -111,6 +113,8 @@ class Database:
         _databases.add(self)
         try:
             self.identify()
+            self.cluster_id = self.run(_cluster_id)
+            """Shared by the server's standbys and restored copies. Empty if the server does not reveal it."""
             self.prepares = self.run(lambda session: session.is_direct)
             """Whether prepared statements are kept. Behind a pooler, each call is planned again."""
             if not is_copy_target:
@@ -442,6 +446,15 @@ def statement(sql: str, params: Sequence[Any], prepare: bool, is_large: bool) ->
     return lambda session: session.execute(sql, params, prepare)
 
 
+def _cluster_id(session: Session) -> Rows:
+    try:
+        return session.execute(CLUSTER_ID)
+    except JobError as error:
+        if failures.is_transient(error):
+            raise
+        return []
+
+
 def _notice_fork(reference: weakref.ref[Database]) -> None:
     """The reference is weak because threads refer to the clock, and must not keep an unused queue alive."""
     if (database := reference()) is not None:
@@ -454,9 +467,9 @@ def _in_savepoint(session: Session, work: Callable[[], T]) -> T:
         result = work()
     except BaseException:
         with suppress(JobError):
-            session.script("ROLLBACK TO telha; RELEASE telha")
+            session.script(UNDO_SAVEPOINT)
         raise
-    session.script("RELEASE telha")
+    session.script(RELEASE_SAVEPOINT)
     return result
 
 

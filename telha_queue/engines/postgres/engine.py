@@ -84,7 +84,10 @@ class PostgresEngine(HotPaths, Reads, LimitsAndPauses, Monitoring, ChangeFeed, W
         raise UnsupportedByEngine("the native lease keeper requires a queue in a directory")
 
     def close(self) -> None:
-        self.database.close()
+        try:
+            self._deferred_names.close()
+        finally:
+            self.database.close()
 
 
 class ObservingEngine(PostgresEngine):

@@ -20,6 +20,7 @@ from telha_queue.errors import (
 
 CLOCK_REFUSED = "TQ001"
 TOO_MANY_CONNECTIONS = "53300"
+LOCK_NOT_AVAILABLE = "55P03"
 READ_ONLY = "25006"
 STALE_STATEMENT = ("XX000", "0A000")
 """A prepared statement keeps the OIDs of its types, which change if the schema is created again."""
@@ -49,7 +50,7 @@ _ERRORS: dict[str, tuple[type[JobError], str]] = {
     "42P01": (StorageError, _MISSING_OBJECT),
     "53100": (StorageFull, "the server's disk is full"),
     TOO_MANY_CONNECTIONS: (TooBusy, "the server has no free connection; lower pool_size or raise the server's limit"),
-    "55P03": (TooBusy, "another transaction holds a lock; try again"),
+    LOCK_NOT_AVAILABLE: (TooBusy, "another transaction holds a lock; try again"),
     "57": (ServerUnreachable, _UNREACHABLE),
     "57014": (TooBusy, "the server cancelled the statement"),
     CLOCK_REFUSED: (

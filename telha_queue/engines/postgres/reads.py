@@ -14,10 +14,12 @@ from uuid import UUID
 from telha_queue._internal._codec import prefix_successor
 from telha_queue.engines.interface import JobRecords, Kinds, ScopeNames
 from telha_queue.engines.postgres.base import EngineBase, placeholders
+from telha_queue.engines.postgres.failures import LOCK_NOT_AVAILABLE, sqlstate
 from telha_queue.engines.postgres.parameters import kind_bounds
 from telha_queue.engines.postgres.ready_jobs import ReadyJobs
 from telha_queue.engines.postgres.rows import ROW_COLUMNS, read_row
-from telha_queue.errors import CorruptRecord, JobError, JobNotFound
+from telha_queue.engines.postgres.scope_names import STORE_NAME
+from telha_queue.errors import CorruptRecord, JobError, JobNotFound, PermissionDenied
 from telha_queue.job import FINISHED_STATES, ID_BYTES, JobRecord, JobState, id_range, position_at
 from telha_queue.scope import SCOPE_BYTES, Scope, scope_as_stored, warn_if_lookalike
 
@@ -55,7 +57,8 @@ _MAX_CACHED_SCOPES = 16_384
 _UNNAMED_SECS = 1.0
 """How long the absence of a name is cached. Another process may store one at any time."""
 
-_STORE_NAME = "INSERT INTO {schema}.scope VALUES ($1, $2) ON CONFLICT (scope) DO UPDATE SET name = excluded.name"
+# A row of the current transaction, or of one of its savepoints, has no positive age.
+_IS_NAME_COMMITTED = "SELECT age(xmin) > 0 FROM {schema}.scope WHERE scope = $1 AND name = $2"
 _SCOPES = """
     SELECT DISTINCT scope, name FROM {schema}.list_scopes_v1() used(scope) LEFT JOIN {schema}.scope USING (scope)
     ORDER BY scope"""
@@ -145,10 +148,29 @@ class Reads(EngineBase):
         return self.database.read(_DATA_PAGE, (max(prefix, after + b"\0"), prefix_successor(prefix), limit, max_bytes))
 
     def set_scope_name(self, scope: bytes, name: str) -> None:
-        if self._read_scope(scope).name != name:
+        self.store_scope_name(scope, name)
+
+    def store_scope_name(self, scope: bytes, name: str) -> bool:
+        """Like `set_scope_name`. In the application's transaction, returns False if a rollback may remove the name."""
+        database = self.database
+
+        def store() -> bool:
+            if rows := database.read(_IS_NAME_COMMITTED, (scope, name.encode())):
+                return bool(rows[0][0])
             warn_if_lookalike(name, self._read_scope)
-            self.database.write(_STORE_NAME, (scope, name.encode()))
+            database.write(STORE_NAME, (scope, name.encode()))
+            return False
+
+        try:
+            is_kept = database.transaction(store) if database.in_transaction else store()
+        except JobError as error:
+            is_denied = database.is_borrowed and isinstance(error, PermissionDenied)  # the queue has its own role
+            if sqlstate(error) != LOCK_NOT_AVAILABLE and not is_denied:
+                raise
+            self._deferred_names.add(scope, name)
+            is_kept = True
         self._cache_scope(scope_as_stored(scope, name))
+        return is_kept
 
     def scope_of(self, scope: bytes) -> Scope:
         cached = self._scope_cache.get(scope)
