@@ -30,6 +30,11 @@ def remaining_secs(period_secs: float) -> float:
     return min(period_secs, max(left_secs, LAST_ATTEMPT_SECS))
 
 
+def is_late() -> bool:
+    """Return whether this thread's call has used up a notable part of its retry period while it was queued."""
+    return _call.queued_secs > LAST_ATTEMPT_SECS
+
+
 def run_until(deadline: float, work: Callable[..., T], *arguments: object) -> T:
     """Call `work`, whose retry periods end at a monotonic time."""
     previous = _call.deadline

@@ -18,6 +18,7 @@ from typing import Any, TypeVar, cast
 from telha_queue._internal._facade import new_job
 from telha_queue._internal.green import green_library
 from telha_queue._internal.named_tuples import field_values
+from telha_queue._internal.retry_period import is_late
 from telha_queue.app.background import Background, Inbox, Request, answer
 from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.engines.interface import JobGroup, TransactionResult
@@ -118,7 +119,8 @@ class Combiner:
         return len(self._direct_calls) >= DIRECT_CALLS and self._combines_threads and not green_library()
 
     def _write(self, request: _Write | None, write_alone: Callable[[], T]) -> T:
-        if request is not None and not _may_hold_up_writer():
+        # The writer would give a late call a new retry period.
+        if request is not None and not is_late() and not _may_hold_up_writer():
             self._thread.submit(request)
             request.block(math.inf)
             if request.outcome is not None:

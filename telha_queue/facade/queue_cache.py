@@ -9,10 +9,10 @@ from collections.abc import Callable, Hashable
 from contextlib import ExitStack, suppress
 from functools import partial
 
-from telha_queue._internal.retry_period import QueuedCalls
+from telha_queue._internal.retry_period import QueuedCalls, remaining_secs
 from telha_queue.queue import Queue
 
-_MAX_WAIT_SECS = 40
+_MAX_WAIT_SECS = 33
 """Longer than a retry period. The opening thread may need a lock that a waiting one holds, such as a log handler's."""
 
 
@@ -37,7 +37,7 @@ class QueueCache:
         called_at = time.monotonic()
         lock, calls = self._openers.setdefault(key, (threading.RLock(), QueuedCalls()))
         try:
-            lock.acquire(timeout=_MAX_WAIT_SECS)
+            lock.acquire(timeout=remaining_secs(_MAX_WAIT_SECS))
             return calls.run(called_at, partial(self._open, key, open_queue, settings))
         finally:
             with suppress(RuntimeError):  # the wait timed out or was interrupted

@@ -113,6 +113,14 @@ def test_unsent_enqueues_fail_with_the_write_ahead(live_app, monkeypatch):
     assert len(writes) == 1
 
 
+def test_late_enqueue_does_not_join_a_new_write(live_app, monkeypatch):
+    task, combiner = live_app.task(note), live_app._source.access().combiner
+    monkeypatch.setattr(combiner, "_is_crowded", lambda: True)
+    monkeypatch.setattr(combiner._thread, "submit", lambda _: pytest.fail("the retry period would start again"))
+    retry_period.QueuedCalls().run(time.monotonic() - 10, task.options(priority=7).enqueue)
+    assert live_app.queue.ready_count() == 1
+
+
 @pytest.mark.matrix
 def test_blocking_timeouts_end_the_retries(postgres, monkeypatch, short_last_attempt):
     monkeypatch.setattr(Location, "open", lambda self: connect(self.address, patience_secs=3600))
