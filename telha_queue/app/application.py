@@ -307,8 +307,8 @@ class App:
             vars(declared.function)["__wrapped__"] = function  # for `task_path`, however many adapters there are
             if adapt is task_handler and declared.limits.batch is None and declared.function is handler:
                 call_directly(declared, function)
-            elif adapt is workflow_handler:
-                tolerate_removed_fields(declared)
+            else:
+                tolerate_removed_fields(declared, is_workflow=adapt is workflow_handler)
             self._source.quick_kinds.discard(chosen)  # a new definition may have other validators
             self._source.functions[chosen] = function
             bound = self._declared[chosen] = classes[is_async_callable(function)](self._source, declared, function)

@@ -119,14 +119,16 @@ def workflow_handler(function: Callable[..., Any]) -> Callable[..., Any]:
     return handler
 
 
-def tolerate_removed_fields(task: Task[..., Any]) -> None:
-    """Let a workflow that has begun ignore the parameters and fields that a deploy has removed."""
+def tolerate_removed_fields(task: Task[..., Any], *, is_workflow: bool) -> None:
+    """Let a workflow that has begun, or a job from one, ignore the parameters and fields that a deploy has removed."""
     strict = task._arguments
 
     def arguments(job: Job) -> dict[str, Any]:
         try:
             return strict(job)
         except BadPayload as error:
+            if not is_workflow:
+                return _child_arguments(task, job, error)
             if read_restart(Rows(job.queue, job.scope, job.job_id)):
                 return {}  # the run takes its arguments from that step
             if isinstance(task.codec, TypedCodec) and any(read_steps(job.queue, job.scope, job.job_id)):

@@ -49,7 +49,7 @@ def test_signal_with_colliding_keys_is_rejected(app):
         waiting.enqueue().signal("go", {UUID(int=1): 1, str(UUID(int=1)): 2})
 
 
-@pytest.mark.parametrize("kind", ["plain", "workflow"])
+@pytest.mark.parametrize("kind", ["plain", "workflow", "batch", "output"])
 def test_only_what_a_workflow_stored_tolerates_a_removed_field(kind, caplog):
     received = []
 
@@ -64,7 +64,15 @@ def test_only_what_a_workflow_stored_tolerates_a_removed_field(kind, caplog):
         def workflow(flow: Flow, order: model) -> None:
             received.append(order.id)
 
-        release = {"plain": plain, "workflow": workflow}[kind]
+        @app.task(batch=2)
+        def batch(order: list[model]) -> None:
+            received.extend(each.id for each in order)
+
+        @app.task(output=str)
+        def output(order: model) -> None:
+            received.append(order.id)
+
+        release = {"plain": plain, "workflow": workflow, "batch": batch, "output": output}[kind]
 
         @app.workflow
         def ship(flow: Flow, order: model) -> int:
