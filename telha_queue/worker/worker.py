@@ -499,7 +499,7 @@ class Worker:
             if self._health is not None:
                 self._health.stop()
 
-    def _prepare_exit(self, code: int = EXIT_DRAINED) -> ExitPlan:
+    def _prepare_exit(self, code: int) -> ExitPlan:
         """Apply the deadline of `stop` to closing the queue too. For a command that exits next, with `code`."""
         self.queue._limit_close(self._deadline.remaining_secs())
         if self.abandoned or code == EXIT_NOT_DRAINED:

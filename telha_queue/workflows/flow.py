@@ -411,7 +411,10 @@ async def _call(function: Callable[..., Any], args: tuple[Any, ...], kwargs: dic
     else:  # a future changes some exceptions, and never delivers StopIteration
         value, error = await asyncio.to_thread(outcome_of, function, *args, **kwargs)
         if error is not None:
-            raise error
+            try:
+                raise error
+            finally:
+                del error  # its traceback refers to this frame
     with ForkBoundary():
         return await value if inspect.isawaitable(value) else value
 

@@ -80,7 +80,10 @@ class Gather:
             if self.step.ended_at is not None or (failure := self._advance()) is None:
                 return self._values()
         replay.fail(self.step, failure)
-        raise failure
+        try:
+            raise failure
+        finally:
+            del failure  # its traceback refers to this frame
 
     def _match(self, specs: Sequence[JobSpec], digests: Sequence[bytes]) -> None:
         step = self.step

@@ -433,7 +433,10 @@ class Replay:
             self._order_attributes(error, step.exception)
         _add_note(error, f"in step {step.name!r}")
         self._handled.append((step, error))
-        raise error
+        try:
+            raise error
+        finally:
+            del error  # its traceback refers to this frame
 
     # Writing under the lease
 
@@ -545,7 +548,7 @@ class Replay:
         self._end_span(reason)
         self._history.close(may_resume=reason is not None)
         self._halt, self._handled, self._failed = Suspended(), [], None  # their tracebacks refer to this object
-        self.job._workflow = None
+        self._abandoned = self.job._workflow = None
         if reason is None or isinstance(reason, Suspended):
             return value if reason is None else None
         if isinstance(reason, StepMismatch) and self._check is not None:

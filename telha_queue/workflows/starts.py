@@ -48,7 +48,10 @@ def start(replay: Replay, step_type: str, name: str, spec: JobSpec) -> UUID:
                 replay.end(step._replace(value=json.dumps(str(job_id)).encode()))
             return job_id
     replay.fail(step, failure)
-    raise failure
+    try:
+        raise failure
+    finally:
+        del failure  # its traceback refers to this frame
 
 
 def _enqueue(replay: Replay, step: Step, scope: Scope, spec: JobSpec) -> JobRecord:

@@ -69,7 +69,10 @@ def wait(replay: Replay, name: str, signals: Sequence[str], value_type: Any, tim
             return replay.end(step, key)
     failure = BadPayload(f"{problem}; send another, and retry the workflow")
     replay.fail(step._replace(received=None, value=b""), failure, key)
-    raise failure
+    try:
+        raise failure
+    finally:
+        del failure  # its traceback refers to this frame
 
 
 def _with_defaults(replay: Replay, step: Step, value_format: TypedFormat) -> Step:

@@ -7,6 +7,7 @@ import gc
 import traceback
 import weakref
 from collections import Counter
+from contextlib import suppress
 from typing import ClassVar
 
 import pytest
@@ -100,6 +101,8 @@ async def fails_in_step(flow: AsyncFlow, n: int) -> None:
 
 async def sleeps(flow: AsyncFlow, n: int) -> None:
     _image = Image()
+    with suppress(ValueError):
+        await flow.step("resize", resize)
     await flow.sleep("pause", 3600)
 
 

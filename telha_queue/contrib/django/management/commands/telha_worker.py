@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from argparse import ArgumentParser
+from contextlib import ExitStack
 from typing import Any
 
 from django.core.exceptions import ImproperlyConfigured
@@ -21,6 +22,10 @@ class Command(BaseCommand):
     """Runs a `Worker` and exits with its exit code."""
 
     help = "Run tasks until SIGTERM, SIGHUP or Ctrl-C. A second signal ends the grace period early."
+
+    def run_from_argv(self, argv: list[str]) -> None:
+        with ExitStack() as self._last_actions:
+            super().run_from_argv(argv)
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         add = parser.add_argument
@@ -66,7 +71,7 @@ class Command(BaseCommand):
                 until_idle=options["batch"], max_jobs=options["max_tasks"], wait_for_limits=options["wait_for_limits"]
             )
             if self._called_from_command_line:  # the caller of call_command may go on using the queue
-                worker._prepare_exit()
+                self._last_actions.callback(worker._prepare_exit(code).enforce)
         except (ImproperlyConfigured, JobError) as error:
             raise CommandError(str(error)) from error
         if code:
