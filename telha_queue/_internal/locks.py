@@ -7,6 +7,7 @@ and the `with` block. The interpreter leaves no such gap around a lock's own met
 from __future__ import annotations
 
 import threading
+from collections.abc import Callable
 from operator import attrgetter
 from typing import TYPE_CHECKING
 
@@ -17,6 +18,19 @@ class Condition(threading.Condition):
     if not TYPE_CHECKING:
         __enter__ = property(attrgetter("_lock.__enter__"))
         __exit__ = property(attrgetter("_lock.__exit__"))
+
+
+def call_locked(lock: threading.Lock, timeout_secs: float, function: Callable[[], object]) -> None:
+    """Call a function under a lock, unless the lock is not free in time."""
+    acquired: list[bool] = []
+    try:
+        # One native call both takes the lock and records that, so no signal handler can run in between.
+        acquired.extend(map(lock.acquire, [timeout_secs > 0], [timeout_secs or -1]))
+        if acquired[0]:
+            function()
+    finally:
+        if acquired == [True]:
+            lock.release()
 
 
 def new_event() -> threading.Event:

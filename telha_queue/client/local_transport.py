@@ -20,6 +20,7 @@ from telha_queue._internal import unix_socket
 from telha_queue._internal.platform import IS_WINDOWS
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue.client.address import UNIX, ServerAddress
+from telha_queue.client.shielding import CallFailed
 from telha_queue.client.transport import Transport
 from telha_queue.wire import messages
 from telha_queue.wire.frames import FramedSocket
@@ -220,11 +221,11 @@ def _receive(frames: FramedSocket) -> Any:
         message = frames.receive()
         if message is not None:
             return messages.LocalReply.FromString(message)
-        failure = _ConnectionLost(grpc.StatusCode.UNAVAILABLE, "the server closed the connection")
+        failure = CallFailed(grpc.StatusCode.UNAVAILABLE, "the server closed the connection")
     except TimeoutError:
-        failure = _ConnectionLost(grpc.StatusCode.DEADLINE_EXCEEDED, "timed out")
+        failure = CallFailed(grpc.StatusCode.DEADLINE_EXCEEDED, "timed out")
     except OSError as error:
-        failure = _ConnectionLost(grpc.StatusCode.UNAVAILABLE, str(error))
+        failure = CallFailed(grpc.StatusCode.UNAVAILABLE, str(error))
     except BaseException:  # Ctrl-C
         frames.socket.close()
         raise
@@ -237,20 +238,3 @@ def _unwrap(message: Any) -> bytes:
     if message.HasField("problem"):
         raise error_of(message.problem)
     return bytes(message.reply)
-
-
-class _ConnectionLost(grpc.RpcError):
-    """A local socket failure, presented as a gRPC error so that `Transport` handles both alike."""
-
-    def __init__(self, code: grpc.StatusCode, text: str) -> None:
-        super().__init__(text)
-        self._code = code
-
-    def code(self) -> grpc.StatusCode:
-        return self._code
-
-    def details(self) -> str:
-        return str(self)
-
-    def trailing_metadata(self) -> tuple[()]:
-        return ()

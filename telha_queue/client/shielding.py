@@ -17,6 +17,8 @@ from functools import partial
 from queue import Empty, SimpleQueue
 from typing import Any, Self
 
+import grpc
+
 from telha_queue._internal.green import green_library
 
 _IDLE_SECS = 0.1
@@ -26,6 +28,24 @@ _idle: list[SimpleQueue[_Delegated]] = []
 """The inboxes of idle threads. Several exist after an interrupt, or if a signal handler makes a call during another."""
 if hasattr(os, "register_at_fork"):
     os.register_at_fork(after_in_child=_idle.clear)
+
+
+class CallFailed(grpc.RpcError):
+    """A gRPC error that holds only values. Local sockets raise it too, so that `Transport` handles both alike."""
+
+    def __init__(self, code: grpc.StatusCode, text: str | None, metadata: Any = ()) -> None:
+        super().__init__(text)
+        self._code = code
+        self._metadata = metadata
+
+    def code(self) -> grpc.StatusCode:
+        return self._code
+
+    def details(self) -> str:
+        return str(self)
+
+    def trailing_metadata(self) -> Any:
+        return self._metadata
 
 
 def shielded(function: Callable[[], Any]) -> Any:
@@ -90,6 +110,8 @@ class _Delegated:
     def run(self) -> None:
         try:
             self._value = self._context.run(self._function)
+        except grpc.RpcError as error:  # it may be the call itself, whose every method takes a lock
+            self._error = CallFailed(error.code(), error.details(), error.trailing_metadata())
         except BaseException as error:  # noqa: BLE001  # raised by `result`
             self._error = error
         self._is_done = True

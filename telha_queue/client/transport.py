@@ -21,7 +21,7 @@ import grpc
 from telha_queue._internal import retry_period
 from telha_queue._internal.clock import monotonic_us
 from telha_queue._internal.green import grpc_blocks_green_threads, reject_green_threads
-from telha_queue._internal.locks import Condition
+from telha_queue._internal.locks import Condition, call_locked
 from telha_queue._internal.unix_socket import ShortPath, grpc_target
 from telha_queue.client.address import UNIX, ServerAddress
 from telha_queue.client.shielding import ShieldedCall, shielded
@@ -332,19 +332,18 @@ class Transport:
         """Log a broken connection and repeat the handshake, as described for `reconnect`."""
         self.require_open()
         started_at = time.monotonic()  # the time spent behind other threads counts as waiting for the server
-        if not self._handshake_lock.acquire(timeout=min(max(self.timeout_secs, 0), threading.TIMEOUT_MAX)):
-            if self.reconnect_count != reconnect_count:
-                return
-            raise self._unreachable(reason)
-        try:
+
+        def reconnect() -> None:
             if self.reconnect_count != reconnect_count:  # another thread has already reconnected
                 return
             _log.warning("lost the connection to %s, reconnecting: %s", self._address.target, reason)
             self._handshake = self._greet(started_at + self.timeout_secs)
             self.reconnect_count += 1
             _log.warning("reconnected to %s after %.1f s", self._address.target, time.monotonic() - started_at)
-        finally:
-            self._handshake_lock.release()
+
+        call_locked(self._handshake_lock, min(max(self.timeout_secs, 0), threading.TIMEOUT_MAX), reconnect)
+        if self.reconnect_count == reconnect_count:
+            raise self._unreachable(reason)
 
     def refresh_if_stale(self) -> None:
         """Repeat the handshake periodically, because clocks drift and the server may have restarted."""
@@ -353,11 +352,11 @@ class Transport:
 
     def refresh_handshake(self, deadline: float | None = None) -> None:
         """Repeat the handshake. Raises ServerUnreachable."""
-        if self._handshake_lock.acquire(blocking=False):  # otherwise another thread is doing it
-            try:
-                self._handshake = self._greet(deadline)
-            finally:
-                self._handshake_lock.release()
+
+        def greet() -> None:
+            self._handshake = self._greet(deadline)
+
+        call_locked(self._handshake_lock, 0, greet)  # if the lock is taken, another thread is doing it
 
     def _greet(self, deadline: float | None = None) -> _Handshake:
         """Call Greet, retrying until the server replies or a monotonic `deadline`, by default the timeout, passes."""

@@ -76,7 +76,7 @@ def test_forked_child_opens_its_own_queue(live_app: App) -> None:
         ("postgresql:///db", {"tls": True}, "token and tls apply only to a server"),
         ("localhost:8641", {"config": QueueConfig()}, "config does not apply to a server"),
         ("jobs", {"scope": ""}, "name"),
-        ("jobs", {"scope": 7}, "scope must be a name or a Scope, not int"),
+        ("jobs", {"scope": 7}, "scope must be a name, a UUID or a Scope, not int"),
     ],
 )
 def test_invalid_settings_are_rejected(location, options, message: str) -> None:
