@@ -15,7 +15,7 @@ from opentelemetry.sdk.trace import TracerProvider
 from telha_queue import App, JobSpec
 from telha_queue.app import combining, waiting
 from telha_queue.client.channel_pool import NOT_SENT
-from telha_queue.client.local_transport import _ConnectionLost
+from telha_queue.client.shielding import CallFailed
 from telha_queue.errors import BacklogFull, InvalidArgument, JobError, JobNotFound, StorageError, StorageFull
 from telha_queue.server.grpc.dispatcher import internal_error
 from telha_queue.wire.messages import CALLS
@@ -268,7 +268,7 @@ def test_resend_to_a_busy_server_has_an_unknown_outcome(live_app, monkeypatch):
             return attempt(name, *args, **options)
         if (code := codes.pop()) is grpc.StatusCode.UNAVAILABLE:
             attempt(name, *args, **options)
-        raise _ConnectionLost(code, "injected")
+        raise CallFailed(code, "injected")
 
     monkeypatch.setattr(live_app.queue._engine, "_call", lambda *_: NOT_SENT)
     monkeypatch.setattr(transport, "_attempt", lose_reply_then_refuse)

@@ -13,7 +13,8 @@ import pytest
 from telha_queue import Failure, JobRecord, JobSpec, JobState, Queue, Scope
 from telha_queue.client import connect_async
 from telha_queue.client.local_engine import LocalEngine
-from telha_queue.client.local_transport import LocalTransport, _ConnectionLost
+from telha_queue.client.local_transport import LocalTransport
+from telha_queue.client.shielding import CallFailed
 from telha_queue.errors import LeaseConflict, PayloadTooLarge, PermissionDenied, StorageError, TooBusy
 from telha_queue.server.access import Permission
 from telha_queue.server.grpc import dispatcher, listener, local_connection
@@ -174,7 +175,7 @@ def test_lost_reply_is_never_reported_as_a_lost_lease(
         args[0]._idle.pop()[1].socket.close()
         if is_downgraded:
             remove_finish_many(served, monkeypatch)
-        raise _ConnectionLost(grpc.StatusCode.UNAVAILABLE, "lost")
+        raise CallFailed(grpc.StatusCode.UNAVAILABLE, "lost")
 
     monkeypatch.setattr(LocalTransport, "_attempt", lose_reply)
     if is_downgraded:

@@ -27,9 +27,9 @@ def test_time_behind_other_threads_counts(served, connect):
     class RecordingLock:
         release = lock.release
 
-        def acquire(self, **options):
+        def acquire(self, *options):
             arrivals.append(time.monotonic())
-            return lock.acquire(**options)
+            return lock.acquire(*options)
 
     transport._handshake_lock = RecordingLock()
     transport._greet = lambda deadline: deadlines.append(deadline) or greet(deadline)

@@ -17,7 +17,7 @@ import telha_queue
 from telha_queue import JobRecord, JobSpec, JobState, Queue, Scope
 from telha_queue.client import AsyncQueue, LeaseStream
 from telha_queue.client.channel_pool import ChannelPool
-from telha_queue.client.local_transport import _ConnectionLost
+from telha_queue.client.shielding import CallFailed
 from telha_queue.errors import InvalidArgument, InvalidType, StorageError, StoreClosed, Unauthenticated
 from telha_queue.server.access import Permission
 from telha_queue.server.grpc.caller import Caller
@@ -226,7 +226,7 @@ def test_token_revoked_after_a_lost_reply_leaves_the_outcome_unknown(served, add
             attempt(*args, **options)
             tokens.revoke("bob")
             transport.reconnect_count += refused == "resend"  # as if another thread had reconnected
-            raise _ConnectionLost(grpc.StatusCode.UNAVAILABLE, "injected")
+            raise CallFailed(grpc.StatusCode.UNAVAILABLE, "injected")
 
         monkeypatch.setattr(transport, "_attempt", lose_reply)
         with pytest.raises(StorageError, match="revoked") as raised:
@@ -251,7 +251,7 @@ def test_handshake_refused_before_a_resend_on_the_shared_socket_leaves_the_outco
 
 def test_storage_error_from_a_resend_leaves_the_outcome_unknown(served, monkeypatch) -> None:
     token = Tokens(served.directory).create("bob", [ACME], [Permission.ENQUEUE])
-    errors = [_ConnectionLost(grpc.StatusCode.UNAVAILABLE, "injected"), StorageError("tokens"), StorageError("tokens")]
+    errors = [CallFailed(grpc.StatusCode.UNAVAILABLE, "injected"), StorageError("tokens"), StorageError("tokens")]
     with telha_queue.connect(served.address, token=token) as queue, monkeypatch.context() as patch:
         patch.setattr(queue._engine.transport, "_attempt", Mock(side_effect=errors))
         for outcome in ("unknown", "none"):
