@@ -29,6 +29,9 @@ MAX_HEADER_LINES = 256
 _STREAM_GRACE_SECS = 0.5
 _END_OF_HEADERS = re.compile(rb"\n\r?\n")
 
+_CANCEL_SECS = 2
+"""How long requests get to unwind after the grace period."""
+
 
 class HttpListener:
     """Serves the application at one address."""
@@ -88,7 +91,8 @@ class HttpListener:
         self._server.config.timeout_graceful_shutdown = grace_secs  # type: ignore[assignment]  # a float works too
         self._server.should_exit = True
         if self._thread is not None:
-            self._thread.join()
+            # AnyIO may keep a cancelled request waiting for its thread, and the loop waits for that request.
+            self._thread.join(min(grace_secs + _CANCEL_SECS, threading.TIMEOUT_MAX))
         if self._file is not None:
             self._file.remove()
 
