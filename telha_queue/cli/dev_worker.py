@@ -40,7 +40,7 @@ def say(text: str, color: str | None = None) -> None:
 
 def configure_output() -> None:
     """Log in the format of `say`, except what the line of each attempt would repeat."""
-    from telha_queue.cli.logs import CommandHandler
+    from telha_queue.worker.root_logger import CommandHandler
 
     handler = CommandHandler()
     handler.addFilter(lambda record: record.module != "failure_log")

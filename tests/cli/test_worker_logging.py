@@ -10,7 +10,7 @@ from telha_queue import Queue, Scope
 from tests.polling import wait_until
 
 MODULE = """
-import logging, logging.config, logging.handlers, threading
+import logging, logging.config, logging.handlers, multiprocessing, threading
 from decimal import Decimal
 from telha_queue.worker import task
 
@@ -25,10 +25,13 @@ def replace_root(level):
     root, handlers = dict(level=level, handlers=["file"]), dict(file={"()": file})
     logging.config.dictConfig(dict(version=1, disable_existing_loggers=False, handlers=handlers, root=root))
 
+def in_task(): ...
+
 SETUP
 logging.info("imported")
 
 def charge(job):
+    in_task()
     for level in "debug", "info", "warning":
         getattr(log, level)("charge %s %s", job.kind, level, extra=dict(price=Decimal(3), lock=threading.Lock()))
 
@@ -50,22 +53,45 @@ CASES = {  # the set-up, --log-level, the levels in the file, and those on stand
 }
 
 
+@pytest.fixture
+def check_levels(telha_process, path, tmp_path):
+    def check(kinds, setup, flag, in_file, on_stderr):
+        (tmp_path / "tasks.py").write_text(MODULE.replace("SETUP", setup))
+        (tmp_path / "shop.log").touch()
+        with Queue.open(path) as queue:
+            for kind in kinds:
+                queue.enqueue(Scope.SYSTEM, kind)
+        flags = ["--log-level", flag] if flag else []
+        process = telha_process("worker", "tasks", "--batch", "--log-format", "json", *flags, cwd=tmp_path)
+        printed = [json.loads(line) for line in process.communicate(timeout=120)[1].splitlines()]
+        written = (tmp_path / "shop.log").read_text().splitlines()
+        for kind in kinds:
+            assert [line["level"] for line in printed if line.get("kind") == kind] == on_stderr
+            prefix = f"charge {kind}"
+            expected = [f"{prefix} {each} 3.00" for each in in_file]
+            assert [line for line in written if line.startswith(prefix)] == expected
+
+    return check
+
+
 @pytest.mark.parametrize("case", CASES)
-def test_each_record_reaches_each_handler_once(telha_process, path, tmp_path, case):
-    setup, flag, in_file, on_stderr = CASES[case]
-    (tmp_path / "tasks.py").write_text(MODULE.replace("SETUP", setup))
-    (tmp_path / "shop.log").touch()
-    with Queue.open(path) as queue:
-        for kind in KINDS:
-            queue.enqueue(Scope.SYSTEM, kind)
-    flags = ["--log-level", flag] if flag else []
-    process = telha_process("worker", "tasks", "--batch", "--log-format", "json", *flags, cwd=tmp_path)
-    printed = [json.loads(line) for line in process.communicate(timeout=120)[1].splitlines()]
-    written = (tmp_path / "shop.log").read_text().splitlines()
-    for kind in KINDS:
-        assert [line["level"] for line in printed if line.get("kind") == kind] == on_stderr
-        prefix = f"charge {kind}"
-        assert [line for line in written if line.startswith(prefix)] == [f"{prefix} {each} 3.00" for each in in_file]
+def test_each_record_reaches_each_handler_once(check_levels, case):
+    check_levels(KINDS, *CASES[case])
+
+
+@pytest.mark.parametrize(
+    ("setup", "flag", "in_file", "on_stderr"),
+    [
+        ("def in_task(): " + CASES["basic"][0], None, DEBUG, INFO),
+        ("def in_task(): " + CASES["quiet"][0], None, WARNING, INFO),
+        ("def in_task(): " + CASES["stray"][0], None, [], INFO),
+        ("def in_task(): logging.basicConfig(handlers=[file()])", "debug", INFO, DEBUG),
+        ("if multiprocessing.parent_process(): " + CASES["basic"][0], "warning", DEBUG, WARNING),
+    ],
+    ids=["basic", "quiet", "stray", "flag", "import"],
+)
+def test_basic_config_only_in_a_task_process(check_levels, setup, flag, in_file, on_stderr):
+    check_levels(["process"], setup, flag, in_file, on_stderr)
 
 
 @pytest.mark.parametrize("command", ["worker --processes 2", "dev --http none"])

@@ -12,12 +12,14 @@ import logging
 import os
 from collections.abc import Callable, Iterator
 from contextlib import suppress
+from dataclasses import dataclass
 from datetime import date, datetime
 from decimal import Decimal
 from logging.handlers import BaseRotatingHandler
-from typing import Any, NamedTuple
+from typing import Any
 from uuid import UUID
 
+from telha_queue.worker import root_logger
 from telha_queue.worker.logs import all_loggers
 
 _PARSERS: dict[type, Callable[[str], object]] = {
@@ -30,17 +32,24 @@ _PARSERS: dict[type, Callable[[str], object]] = {
 _PARSERS_BY_NAME = {kind.__name__: parse for kind, parse in _PARSERS.items()}
 
 
-class LogSetup(NamedTuple):
+@dataclass
+class LogSetup:
     """The worker's logging set-up when it starts a process."""
 
     disabled_level: int
     levels: dict[str, int]
     handlers: dict[str, dict[str, object]]
     """By logger, the `_identity` and `_settings` of each handler."""
+    application_level: int
+    is_configured_in_worker: bool
+    """Whether the application has root handlers there. Its `basicConfig` must then not run again."""
+    is_configured_here: bool = False
+    """Whether `basicConfig` has added handlers in the task process."""
 
     @classmethod
     def capture(cls) -> LogSetup:
-        setup = cls(logging.root.manager.disable, {}, {})
+        is_configured = not all(isinstance(each, root_logger.CommandHandler) for each in logging.root.handlers)
+        setup = cls(logging.root.manager.disable, {}, {}, root_logger.application_level(), is_configured)
         for logger in all_loggers():
             if logger.level or logger is logging.root:
                 setup.levels[logger.name] = int(logger.level)
@@ -49,14 +58,28 @@ class LogSetup(NamedTuple):
         return setup
 
     def start(self, send: Callable[[bytes], None]) -> None:
-        """Begin forwarding. The application's `basicConfig`, which the worker has run, then does nothing."""
-        logging.basicConfig(level=self.levels["root"], handlers=[_Forwarder(send)], force=True)
+        """Begin forwarding."""
+        forwarder = _Forwarder(send)
+        logging.basicConfig(level=self.levels["root"], handlers=[forwarder], force=True)
         logging.disable(self.disabled_level)
+        if not self.is_configured_in_worker:
+            root_logger.intercept_basic_config(forwarder, lambda settings: self._configure(forwarder, settings))
+
+    def _configure(self, forwarder: _Forwarder, settings: dict[str, Any]) -> None:
+        """Run the application's `basicConfig`, without changing what a command logs on standard error."""
+        level, is_command = logging.root.level, bool(self.handlers["root"])
+        root_logger.configure_beside(forwarder, {"level": self.application_level} | settings, owns_stderr=is_command)
+        self.is_configured_here = logging.root.handlers != [forwarder]
+        if not self.is_configured_here:
+            logging.root.setLevel(level)
+        elif is_command:
+            root_logger.share_root_level(forwarder, level)
 
     def apply(self, send: Callable[[bytes], None]) -> None:
         """Match the worker's set-up, after the application has made its own in this process."""
         for name, level in self.levels.items():
-            logging.getLogger(name).setLevel(level)
+            if name != "root" or not self.is_configured_here:
+                logging.getLogger(name).setLevel(level)
         for name, in_worker in self.handlers.items():
             logger = logging.getLogger(name)
             kept = []
