@@ -13,7 +13,7 @@ from uuid import UUID
 from telha_queue._internal.retry_period import run_until
 from telha_queue.app.source import Access, QueueSource
 from telha_queue.config import MAX_INLINE_BYTES
-from telha_queue.errors import InvalidType, JobFailed, NotEnded, ServerUnreachable
+from telha_queue.errors import InvalidType, JobFailed, NotEnded, ServerUnreachable, TooBusy
 from telha_queue.facade import arguments as check
 from telha_queue.facade.unfinished import is_retrying
 from telha_queue.job import JobRecord, JobState, shown_error
@@ -39,8 +39,19 @@ def may_return_none(task: Task[..., Any]) -> bool:
     return False
 
 
+class _Unanswered(NotEnded, ServerUnreachable):
+    """A timeout during an outage. Programs may expect either error."""
+
+
+class _Busy(NotEnded, TooBusy):
+    """A timeout while the server or the pool has no capacity."""
+
+
 class _Timeout:
-    """Ends the reads of a call at its timeout, with NotEnded, even if the queue does not answer."""
+    """Ends the reads of a call at its timeout, with NotEnded, even if the queue does not answer.
+
+    A timeout of zero asks for the current state. No read could meet it, so it does not limit them.
+    """
 
     def __init__(self, source: QueueSource, job: JobRecord, secs: float) -> None:
         self._source = source
@@ -49,7 +60,7 @@ class _Timeout:
         self.restart()
 
     def restart(self) -> None:
-        self._deadline = time.monotonic() + self.secs
+        self._deadline = time.monotonic() + (self.secs or math.inf)
 
     def remaining_secs(self) -> float:
         return max(self._deadline - time.monotonic(), 0)
@@ -57,14 +68,14 @@ class _Timeout:
     def run(self, read: Callable[..., T], *arguments: object) -> T:
         try:
             return run_until(self._deadline, read, *arguments)
-        except ServerUnreachable as error:
+        except (ServerUnreachable, TooBusy) as error:
             if self.remaining_secs():
                 raise
-            raise self._unanswered() from error
+            raise self._error(_Busy if isinstance(error, TooBusy) else _Unanswered) from error
 
     async def wait(self, read: asyncio.Future[T]) -> T:
-        if self.secs < math.inf and not await self._source.ends_by(self._deadline, read):
-            raise self._unanswered()
+        if self._deadline < math.inf and not await self._source.ends_by(self._deadline, read):
+            raise self._error(_Unanswered)
         return await read
 
     async def access(self) -> Access:
@@ -72,8 +83,8 @@ class _Timeout:
             return access
         return await self.wait(self._source.in_thread(self._source.access))
 
-    def _unanswered(self) -> NotEnded:
-        error = NotEnded(self._job.job_id, state=self._job.state, waited_secs=self.secs)
+    def _error(self, error_class: type[NotEnded]) -> NotEnded:
+        error = error_class(self._job.job_id, state=self._job.state, waited_secs=self.secs)
         error.add_note("the queue did not answer in time, so this is the job's state when its handle was created")
         return error
 
@@ -118,8 +129,8 @@ class Handle(Generic[R_co]):
         InvalidArgument if it completed without a result, unless the function may return None.
 
         The notes of NotEnded, which a traceback prints, say why the job is waiting and give its last error. During an
-        outage, NotEnded follows the timeout by a few seconds, unless the retry period ends first, with
-        ServerUnreachable.
+        outage, it raises ServerUnreachable when the retry period ends, or a few seconds after a nonzero timeout. In the
+        latter case, the error is also a NotEnded.
         """
         check.duration_us("timeout_secs", timeout_secs)
         if self._source.inline is not None:

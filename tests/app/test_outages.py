@@ -15,7 +15,7 @@ import pytest
 from telha_queue import App, Queue, connect
 from telha_queue._internal import retry_period
 from telha_queue.app.location import Location
-from telha_queue.errors import NotEnded, ServerUnreachable
+from telha_queue.errors import JobFailed, NotEnded, ServerUnreachable, TooBusy
 from telha_queue.facade.queue_cache import QueueCache
 from tests.polling import TIMEOUT_SECS, wait_until
 from tests.postgres.servers import Server
@@ -36,14 +36,41 @@ def test_timeouts_do_not_wait_for_a_silent_queue(live_app, monkeypatch, short_la
         monkeypatch.setattr(Queue, method, lambda *_: resumed.wait(TIMEOUT_SECS))
 
     async def main():
-        calls = [handle.result_async(secs) for secs in (0, 0.01) * 20]
+        calls = [handle.result_async(secs) for secs in [0.01] * 40]
         calls += [anext(handle.output_async(timeout_secs=0.01)) for _ in range(4)]
         return await asyncio.gather(*calls, return_exceptions=True)
 
     outcomes = asyncio.run(main())
     resumed.set()
-    assert {type(each) for each in outcomes} == {NotEnded}
+    assert all(isinstance(each, NotEnded) and isinstance(each, ServerUnreachable) for each in outcomes)
     assert all("did not answer" in each.__notes__[0] for each in outcomes)
+
+
+@pytest.mark.parametrize("error", [ServerUnreachable, TooBusy])
+def test_timeout_is_also_the_error_that_was_being_retried(live_app, monkeypatch, error):
+    def fail(*_):
+        raise error("no answer")
+
+    handle = live_app.task(note).enqueue()
+    monkeypatch.setattr(Queue, "wait", fail)
+    with pytest.raises(error) as raised:
+        handle.result(1e-6)
+    assert isinstance(raised.value, NotEnded)
+
+
+def test_zero_timeout_waits_for_a_slow_queue(live_app, monkeypatch, short_last_attempt):
+    handle, wait = live_app.task(note).enqueue(), Queue.wait
+    handle.cancel()
+
+    def slow_wait(*arguments):
+        assert retry_period.remaining_secs(3600) > 60
+        time.sleep(0.05)  # noqa: TID251  # any longer delay passes too
+        return wait(*arguments)
+
+    monkeypatch.setattr(Queue, "wait", slow_wait)
+    for call in partial(handle.result, 0), lambda: asyncio.run(handle.result_async(0)):
+        with pytest.raises(JobFailed):
+            call()
 
 
 def test_first_calls_open_the_queue_once(live_app, monkeypatch):
