@@ -6,6 +6,7 @@ import subprocess
 import sys
 import threading
 from contextlib import AsyncExitStack, closing, nullcontext
+from unittest.mock import Mock
 
 import asyncpg
 import psycopg
@@ -15,6 +16,7 @@ from sqlalchemy.ext import asyncio as async_orm
 
 from telha_queue import App, Scope, connect, connect_async, errors
 from telha_queue.app.location import Location
+from telha_queue.errors import TooBusy
 from telha_queue.postgres.asyncpg_session import AsyncpgSession
 from tests.polling import TIMEOUT_SECS, wait_until
 from tests.postgres.activity import wait_until_blocked
@@ -236,9 +238,16 @@ def test_cancelled_calls_leave_a_blocking_connection(postgres, app, task):
     asyncio.run(main())
 
 
+def test_open_transaction_does_not_hold_a_new_name(postgres, postgres_schema, task, monkeypatch):
+    monkeypatch.setattr("telha_queue.engines.postgres.scope_names._STALL_SECS", 60)
+    with postgres.connect(autocommit=False) as connection:
+        task.using(connection).enqueue([])
+        assert postgres.execute(f"SELECT name FROM {postgres_schema}.scope FOR UPDATE NOWAIT") == [(b"shop",)]
+
+
 def test_scope_name_commits_with_its_job_on_one_connection(postgres, postgres_schema, app, task, monkeypatch):
     with monkeypatch.context() as patch, postgres.connect(autocommit=False) as connection:
-        patch.setattr(app.queue.database, "run", lambda *_, **__: pytest.fail("used the queue's connection"))
+        patch.setattr(app.queue.database, "run", Mock(side_effect=TooBusy("no connection")))
         for end in connection.rollback, connection.commit:
             connection.execute("SET LOCAL lock_timeout = '7s'")
             for _ in range(2):
@@ -249,7 +258,8 @@ def test_scope_name_commits_with_its_job_on_one_connection(postgres, postgres_sc
 
 
 @pytest.mark.parametrize("is_transactional", [True, False])
-def test_uncommitted_name_neither_blocks_nor_is_lost(postgres, postgres_schema, task, is_transactional):
+def test_uncommitted_name_neither_blocks_nor_is_lost(postgres, postgres_schema, task, is_transactional, monkeypatch):
+    monkeypatch.setattr("telha_queue.engines.postgres.scope_names.DeferredNames.store_promptly", lambda *_: False)
     with postgres.connect(autocommit=False) as first, postgres.connect(autocommit=False) as second:
         task.using(first).enqueue([])
         (task.using(second) if is_transactional else task).enqueue([])

@@ -158,6 +158,10 @@ class Reads(EngineBase):
             if rows := database.read(_IS_NAME_COMMITTED, (scope, name.encode())):
                 return bool(rows[0][0])
             warn_if_lookalike(name, self._read_scope)
+            # The application's transaction is the last resort: until it ends, no other process can store the name,
+            # and those of release 0.3.0 wait for it.
+            if database.is_borrowed and self._deferred_names.store_promptly(scope, name):
+                return True
             database.write(STORE_NAME, (scope, name.encode()))
             return False
 

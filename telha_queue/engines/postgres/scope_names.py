@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import threading
-from contextlib import suppress
+import time
 
 from telha_queue.engines.postgres.database import Database
 from telha_queue.errors import JobError
@@ -16,6 +16,8 @@ STORE_NAME = """
         ON CONFLICT (scope) DO UPDATE SET name = excluded.name RETURNING true
     ) SELECT set_config('lock_timeout', timeout, true) FROM old, stored"""
 _FIRST_PAUSE_SECS, _MAX_PAUSE_SECS = 0.02, 1.0
+_STALL_SECS = 0.25
+_POLL_SECS = 0.001
 
 
 class DeferredNames:
@@ -33,9 +35,17 @@ class DeferredNames:
         with self._lock:
             self._names[scope] = name
             if self._thread is None:
+                self._progress_at = time.monotonic()
                 thread = threading.Thread(target=self._run, name="telha-scope-names", daemon=True)
                 thread.start()
                 self._thread = thread
+
+    def store_promptly(self, scope: bytes, name: str) -> bool:
+        """Like `add`, but wait for the name. Returns False if the thread stalls, as it does without a connection."""
+        self.add(scope, name)
+        while scope in self._names and time.monotonic() < self._progress_at + _STALL_SECS:
+            time.sleep(_POLL_SECS)
+        return scope not in self._names
 
     def close(self) -> None:
         """Wait briefly for the last attempt."""
@@ -51,15 +61,20 @@ class DeferredNames:
         self._thread = None
 
     def _run(self) -> None:
-        pause_secs = _FIRST_PAUSE_SECS
+        pause_secs = 0.0
         while True:
             is_last = self._closing.wait(pause_secs)
+            has_failed = False
             for scope, name in self._names.copy().items():
-                with suppress(JobError):
+                try:
                     self._database.write(STORE_NAME, (scope, name.encode()))
+                except JobError:
+                    has_failed = True
+                else:
                     del self._names[scope]
+                    self._progress_at = time.monotonic()
             with self._lock:
                 if is_last or not self._names:
                     self._thread = None
                     return
-            pause_secs = min(2 * pause_secs, _MAX_PAUSE_SECS)
+            pause_secs = min(2 * pause_secs or _FIRST_PAUSE_SECS, _MAX_PAUSE_SECS) if has_failed else 0
