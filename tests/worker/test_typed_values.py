@@ -102,6 +102,15 @@ def test_block_of_a_response_is_accepted_in_the_next_request():
     assert deliver(User, {"role": "user", "content": [TextBlock(**PARTS[0])]})["content"] == PARTS[:1]
 
 
+def test_next_makes_an_iterable_a_single_use_iterator():
+    numbers = deliver(Iterable[int], [1, 2, 3])
+    assert [(each, next(numbers, None)) for each in numbers] == [(1, 2), (3, None)]
+    assert next(numbers, None) is None
+    rows = deliver(Iterable[int], [0, 1, 2, 3])
+    assert next(rows) == 0
+    assert [[*islice(rows, 2)] for _ in range(3)] == [[1, 2], [3], []]
+
+
 def test_receiver_may_use_an_iterator():
     rows = deliver(Iterable[str], ["header", "a"])
     assert (next(rows), [*rows]) == ("header", ["a"])
@@ -121,6 +130,11 @@ def test_receiver_may_use_an_iterator():
         (Sequence[int], deque([1]), [1]),
         (Iterable[int] | int, b"a", [97]),
         (int, 3.0, 3),
+        (set[float], {2**53 + 1}, {2**53 + 1}),
+        (float, 2**53, 2.0**53),
+        (float, 2**53 + 1, 2**53 + 1),
+        (float | None, np.int64(-(2**60) - 1), -(2**60) - 1),
+        (dict[int, Iterable[float]], {1: iter([1, 10**30 + 1])}, {1: [1.0, 10**30 + 1]}),
         (int | float, np.int64(2**60 + 1), 2**60 + 1),
         (tuple[int, ...], np.arange(2), (0, 1)),
         (list[list[float]], np.ones((1, 2), "float32"), [[1.0, 1.0]]),
@@ -147,6 +161,9 @@ def test_lossless_conversion_is_accepted(annotation, value, expected):
         (Any, [iter([1]), np.int64(1)]),
         (tuple[Annotated[list[int], BeforeValidator(list)], int], (iter([1]), np.int64(1))),
         (set[int], [1, 1]),
+        (float, np.complex128(1 + 2j)),
+        (list[float], [np.complex64(1j)]),
+        (Iterable[float], np.array([1j])),
         (list[int], np.array([1.5])),
         (list[float], np.array([1j])),
         (Hit, Hit(np.int64(2**60 + 1), 1)),
@@ -156,6 +173,7 @@ def test_lossless_conversion_is_accepted(annotation, value, expected):
         (Annotated[Vector, PlainSerializer(lambda vector: vector[:1].tolist())], np.arange(2)),
     ],
 )
+@pytest.mark.filterwarnings("ignore:Casting complex")
 def test_lossy_conversion_is_rejected(annotation, value):
     with pytest.raises(InvalidType):
         deliver(annotation, value)

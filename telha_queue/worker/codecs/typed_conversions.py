@@ -14,7 +14,7 @@ from pydantic import BaseModel
 
 from telha_queue.worker.codecs.numpy_values import from_numpy
 from telha_queue.worker.codecs.typed_equality import fields_of
-from telha_queue.worker.codecs.typed_items import UnionItems, ValidatorIterator, items_of, was_read
+from telha_queue.worker.codecs.typed_items import Items, UnionItems, ValidatorIterator, items_of, was_read
 from telha_queue.worker.codecs.typed_schemas import names_generator
 
 _SCALARS = frozenset([str, int, float, bool, bytes, type(None)])
@@ -45,9 +45,12 @@ def read_model_iterators(value: Any) -> Any:
     Models are changed in place. Otherwise encoding would leave the caller's model empty for its next use.
     """
     if type(value) is ValidatorIterator:
-        return UnionItems(map(read_model_iterators, items_of(value)))
+        value = UnionItems(items_of(value))
     if (declared := getattr(type(value), "__pydantic_fields__", None)) is None:
-        return _map_members(read_model_iterators, value)
+        value = _map_members(read_model_iterators, value)
+        if isinstance(value, Items):
+            value.rewinds = True
+        return value
     for name, member in (fields_of(value) or {}).items():
         is_single_use = name in declared and names_generator(declared[name].annotation)
         if not is_single_use and (read := read_model_iterators(member)) is not member:

@@ -15,6 +15,7 @@ from typing_extensions import TypeAliasType, TypedDict
 
 from telha_queue.worker.codecs.typed_conversions import read_model_iterators, to_built_in
 from telha_queue.worker.codecs.typed_equality import SECRETS, Difference, find_difference
+from telha_queue.worker.codecs.typed_floats import may_have_large_number, may_have_long_integer, unrounded
 from telha_queue.worker.codecs.typed_items import reading_once
 from telha_queue.worker.codecs.typed_models import encode_models, find_withheld
 from telha_queue.worker.codecs.typed_schemas import (
@@ -64,6 +65,7 @@ class TypedFormat:
         adapter.rebuild()  # raises for an undefined name in a field's annotation
         nodes = list(schema_nodes(adapter.core_schema, set()))
         self._has_iterables = any(node.get("type") == "generator" for node in nodes)
+        self._has_floats = any(node.get("type") == "float" for node in nodes)
         self._has_lazy_models = False
         self._schema, validator = adapter.core_schema, adapter.validator
         if self._has_iterables:
@@ -98,6 +100,8 @@ class TypedFormat:
         return cls(arguments, always_survives=len(plain_names) == len(annotations), plain_names=plain_names)
 
     def _decoder_of(self, validate_json: Callable[..., Any]) -> Callable[..., Any]:
+        if self._has_floats:
+            validate_json = partial(_decode_unrounded, validate_json)
         if not self._has_lazy_models:
             return validate_json
         return lambda encoded, **options: read_model_iterators(validate_json(encoded, **options))
@@ -126,8 +130,8 @@ class TypedFormat:
         """Validate and encode a value, or its lossless conversion. Raises Changed if `decode` would not return it."""
         if self._always_survives:
             try:
-                if _is_intact(encoded := self._dump(self._validate(value, strict=True))):
-                    return encoded
+                if _is_intact(encoded := self._dump(valid := self._validate(value, strict=True))):
+                    return self._unrounded(value, valid, encoded) if self._has_floats else encoded
             except ValidationError:
                 pass
         if not self._has_iterables:
@@ -160,6 +164,21 @@ class TypedFormat:
 
     def _encode_strict(self, value: Any) -> bytes:
         valid = self._validate(value, strict=True)
+        encoded = self._encode_valid(value, valid)
+        return self._unrounded(value, valid, encoded) if self._has_floats else encoded
+
+    def _unrounded(self, value: Any, valid: Any, encoded: bytes) -> bytes:
+        """Write the integers that validation has rounded to floats in full."""
+        try:
+            if self._always_survives and not may_have_large_number(encoded) and value == valid:
+                return encoded
+        except ValueError:  # the == of an array-like number has no truth value
+            pass
+        if (exact := unrounded(value, valid)) is valid:
+            return encoded
+        return to_json(unrounded(exact, from_json(encoded)))
+
+    def _encode_valid(self, value: Any, valid: Any) -> bytes:
         if self._always_survives and _is_intact(encoded := self._dump(valid)):
             return encoded
         if self._copies_models and (difference := find_difference(value, valid)) and difference.is_hidden_state:
@@ -220,6 +239,11 @@ def explain(error: ValueError, skipped_levels: int = 0) -> str:
         actual = "" if detail["type"] in ("missing", "json_invalid") else f" (got {type(detail['input']).__name__})"
         parts.append(_located(detail["loc"][skipped_levels:], detail["msg"] + actual))
     return "; ".join(parts)
+
+
+def _decode_unrounded(validate_json: Callable[..., Any], encoded: bytes, **options: Any) -> Any:
+    valid = validate_json(encoded, **options)
+    return unrounded(from_json(encoded), valid) if may_have_long_integer(encoded) else valid
 
 
 def _merged(given: Any, defaults: Any) -> Any:

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+import weakref
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
-from itertools import islice
+from itertools import chain
 from typing import Any
 
 from pydantic_core import SchemaValidator, core_schema
@@ -17,24 +18,39 @@ _read: ContextVar[dict[int, tuple[object, list[Any] | Exception]]] = ContextVar(
 """By id, each iterable and the outcome of reading it. Holding the iterable keeps its id unique."""
 
 
+class _Loop(chain[Any]):
+    """An iterator that supports weak references."""
+
+
 class Items(list[Any]):
     """A decoded iterable: a list that also supports `next`.
 
-    Pydantic's serializers call `next` on such a value, and so may handlers written for release 0.3.0. A loop skips the
-    items that `next` has returned. When `next` reaches the end, the next reader starts at the beginning.
+    Handlers written for release 0.3.0 may call `next`. From then on, the value is a single-use iterator, which
+    shares its position with a loop in progress.
     """
 
-    _position = 0
+    rewinds = False
+    """Whether it is whole again once `next` reaches the end. A model's serializer reads it that way each time."""
+    _iterator: Iterator[Any] | None = None
+    _loop: weakref.ref[Iterator[Any]] | None = None
 
     def __iter__(self) -> Iterator[Any]:
-        return islice(super().__iter__(), self._position, None)
+        if self._iterator is not None:
+            return self._iterator
+        loop = _Loop(super().__iter__())
+        self._loop = weakref.ref(loop)
+        return loop
 
     def __next__(self) -> Any:
-        if self._position >= len(self):
-            self._position = 0
-            raise StopIteration
-        self._position += 1
-        return self[self._position - 1]
+        if self._iterator is None:
+            loop = self._loop() if self._loop and not self.rewinds else None
+            self._iterator = loop or iter(self[:])  # a copy avoids a reference cycle
+        try:
+            return next(self._iterator)
+        except StopIteration:
+            if self.rewinds:
+                self._iterator = None
+            raise
 
     def __reduce__(self) -> tuple[Any, ...]:
         return type(self), ([*self],)
