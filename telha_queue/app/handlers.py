@@ -18,9 +18,10 @@ from telha_queue.worker.decorated import awaiting
 from telha_queue.worker.job import Job
 from telha_queue.worker.task import Task
 from telha_queue.worker.typed import TypedCodec
-from telha_queue.workflows import AsyncFlow, Flow, parent_id, read_steps, run_workflow, run_workflow_async
+from telha_queue.workflows import AsyncFlow, Flow, read_steps, run_workflow, run_workflow_async
 from telha_queue.workflows.restarts import decode_arguments
 from telha_queue.workflows.rows import Rows
+from telha_queue.workflows.starts import is_from_workflow
 from telha_queue.workflows.steps import read_restart
 
 log = logging.getLogger("telha_queue.worker")
@@ -141,7 +142,7 @@ def tolerate_removed_fields(task: Task[..., Any], *, is_workflow: bool) -> None:
 
 def _child_arguments(task: Task[..., Any], job: Job, error: BadPayload) -> dict[str, Any]:
     """Decode a payload that a workflow stored, without what a deploy has removed. Otherwise raise `error`."""
-    if parent_id(job.record) is not None:
+    if is_from_workflow(job.record):
         with suppress(ValueError, TypeError):
             arguments = decode_arguments(task, job.payload)
             log.warning("job %s (%s) ignores part of the payload from its workflow: %s", job.job_id, job.kind, error)

@@ -206,7 +206,8 @@ class Flow(_BaseFlow):
         """Enqueue a job once, and return its id. The job is independent, so it survives the workflow's cancellation.
 
         It may have its own scope and keys, whose conflicts are raised. While the backlog is full, the workflow waits.
-        A retry from this step or an earlier one enqueues another job.
+        A retry from this step or an earlier one enqueues another job. A job with its own idempotency key gets the
+        header `telha-started`, if there is room, so that it too ignores fields that a deploy removes.
         """
         return start(self._replay, "start", name, spec)
 

@@ -8,16 +8,26 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable
+from contextlib import suppress
 from uuid import UUID
 
 from telha_queue.data import STEPS_FAMILY
-from telha_queue.errors import BacklogFull, IdempotencyConflict, JobNotFound, UniqueConflict
+from telha_queue.errors import BacklogFull, IdempotencyConflict, InvalidArgument, JobNotFound, UniqueConflict
+from telha_queue.facade import arguments as check
 from telha_queue.job import JobRecord, JobSpec, JobState, Unique
 from telha_queue.scope import Scope
 from telha_queue.workflows.children import child_key, new_generation, parent_id, scope_of
 from telha_queue.workflows.inputs import spec_digest, value_digest
 from telha_queue.workflows.replay import POLL_SECS, InvalidStep, Replay
 from telha_queue.workflows.steps import Step, last_retry
+
+_STARTED_HEADER = "telha-started"
+"""Marks a job whose own idempotency key takes the place of the one that names its workflow."""
+
+
+def is_from_workflow(job: JobRecord) -> bool:
+    """Whether a workflow enqueued this job."""
+    return parent_id(job) is not None or _STARTED_HEADER in job.headers
 
 
 def start(replay: Replay, step_type: str, name: str, spec: JobSpec) -> UUID:
@@ -66,6 +76,10 @@ def _enqueue(replay: Replay, step: Step, scope: Scope, spec: JobSpec) -> JobReco
                 f"to enqueue another, retry from step {step.number}"
             )
         spec = spec._replace(unique=Unique(spec.unique.key, spec.unique.until))  # do not change the holder again
+    if spec.idempotency_key is not None:
+        with suppress(InvalidArgument, TypeError):  # the job's own headers leave no room, or the enqueue rejects them
+            check._headers(headers := {**(spec.headers or {}), _STARTED_HEADER: "1"})
+            spec = spec._replace(headers=headers)
     row = None
     if step.type == "defer":
         identity = step.name, step.input, spec.group, replay.defer_counts[step.name, step.input]

@@ -33,6 +33,17 @@ def test_iterable_passes_through_every_part_of_a_workflow(app):
         assert [item.value for item in run.output()] == [[0, 1]]
 
 
+def test_started_job_may_use_every_header(app):
+    headers, child = dict.fromkeys("abcdefghijklmnop", "x"), app.task("child")(lambda: None)
+
+    @app.workflow
+    def parent(flow: Flow) -> UUID:
+        return flow.start("keyed", child.options(idempotency_key="k", headers=headers).spec())
+
+    with app.testing():
+        assert child.handle(parent.enqueue().result(0)).record().headers == headers
+
+
 def test_batch_returns_a_matrix(app):
     @app.task(batch=2)
     def embed(text: list[str]) -> list[list[float]]:
@@ -77,6 +88,7 @@ def test_only_what_a_workflow_stored_tolerates_a_removed_field(kind, caplog):
         @app.workflow
         def ship(flow: Flow, order: model) -> int:
             flow.defer("release", release.spec(order))
+            flow.start("keyed", release.options(idempotency_key="k", delay_secs=1).spec(order))
             flow.sleep("pause", 1)
             return flow.wait("changed", model).id
 
@@ -90,5 +102,5 @@ def test_only_what_a_workflow_stored_tolerates_a_removed_field(kind, caplog):
         direct = release.enqueue(model(9, 0))
         queue.clock.advance(1)
         run_due(queue, deploy("id")[0].tasks)
-        assert (run.record().result, received, direct.record().state) == (b"8", [7], JobState.DEAD)
-    assert sum("ignores part of" in message and "coupon" in message for message in caplog.messages) == 2
+        assert (run.record().result, received, direct.record().state) == (b"8", [7, 7], JobState.DEAD)
+    assert sum("ignores part of" in message and "coupon" in message for message in caplog.messages) == 3
