@@ -58,16 +58,16 @@ def test_timeout_is_also_the_error_that_was_being_retried(live_app, monkeypatch,
     assert isinstance(raised.value, NotEnded)
 
 
-def test_zero_timeout_waits_for_a_slow_queue(live_app, monkeypatch, short_last_attempt):
+def test_zero_timeout_waits_for_a_slow_queue(live_app, monkeypatch):
+    monkeypatch.setattr("telha_queue.app.source.LAST_ATTEMPT_SECS", 0)  # every read is too slow
     handle, wait = live_app.task(note).enqueue(), Queue.wait
     handle.cancel()
 
-    def slow_wait(*arguments):
+    def patient_wait(*arguments):
         assert retry_period.remaining_secs(3600) > 60
-        time.sleep(0.05)  # noqa: TID251  # any longer delay passes too
         return wait(*arguments)
 
-    monkeypatch.setattr(Queue, "wait", slow_wait)
+    monkeypatch.setattr(Queue, "wait", patient_wait)
     for call in partial(handle.result, 0), lambda: asyncio.run(handle.result_async(0)):
         with pytest.raises(JobFailed):
             call()
