@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Runs the test files that recent commits changed, and then one shard of the others. Arguments go to pytest.
-# Consecutive commits get consecutive shards.
+# Runs one shard of the tests, and then the test files that recent commits changed. Arguments go to pytest.
+# Consecutive commits get consecutive shards. Needs the full git history.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -17,7 +17,7 @@ for file in $(git log -n $commits --format= --name-only | grep -E '^tests/.*/tes
     fi
 done
 
+make --no-print-directory test-all ARGS="--shard $number $shards $ignored $*"
 if [ -n "$changed" ]; then
     make --no-print-directory test-all ARGS="$changed $*"
 fi
-make --no-print-directory test-all ARGS="--shard $number $shards $ignored $*"

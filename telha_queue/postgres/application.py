@@ -110,11 +110,11 @@ def driver_connection(source: Any) -> Any:
 
 def wrong_type(connection: object, expected: str) -> InvalidType:
     """Return the error for a connection that the call cannot use."""
+    hint = "" if is_async_session(connection) else "; pass a session or connection, not its factory, engine or pool"
     return InvalidType(
         f"connection must be {expected}, or a SQLAlchemy or Django connection or session that uses one, "
         f"not {type(connection).__module__}.{type(connection).__name__}; blocking connections go with connect, "
-        "and asynchronous ones, also of asyncpg, with connect_async or a task's enqueue_async; "
-        "pass a session or connection, not its factory, engine or pool"
+        "and asynchronous ones, also of asyncpg, with connect_async or a task's enqueue_async" + hint
     )
 
 

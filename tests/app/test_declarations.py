@@ -5,6 +5,8 @@ from __future__ import annotations
 import asyncio
 import inspect
 import threading
+from collections.abc import Iterable
+from contextlib import nullcontext
 from contextvars import ContextVar
 from datetime import date
 from functools import wraps
@@ -137,3 +139,13 @@ def test_batch_annotations_may_be_aliases_and_defined_later(app, monkeypatch):
 
 def test_worker_options_match_the_worker():
     assert WorkerOptions.__optional_keys__ == inspect.signature(Worker).parameters.keys() - {"queue", "scope"}
+
+
+@pytest.mark.parametrize("middleware", [[], [nullcontext]], ids=["direct", "middleware"])
+def test_generator_is_an_iterable_result(app, middleware):
+    @app.task
+    def numbers() -> Iterable[int]:
+        return (each // (current_job().attempt - 1) for each in (1, 2))  # the first attempt fails
+
+    with app.testing(middleware=middleware):
+        assert numbers.enqueue().result(60) == [1, 2]

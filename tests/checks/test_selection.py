@@ -51,7 +51,7 @@ def test_workflow_runs_every_part():
     assert f"part: [{', '.join(parts.DIRECTORIES)}]" in page(".github/workflows/tests.yml")
 
 
-def test_recent_files_run_in_full_before_the_shard(tmp_path):
+def test_recent_files_run_in_full_after_the_shard(tmp_path):
     files = {"scripts/test-recent.sh": page("scripts/test-recent.sh"), "Makefile": "test-all:\n\t@echo $(ARGS)\n"}
     for name in *files, "tests/a/test_kept.py", "tests/a/test_deleted.py", "tests/a/support.py":
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
@@ -59,4 +59,4 @@ def test_recent_files_run_in_full_before_the_shard(tmp_path):
     commit = "git add . && git -c user.name=test -c user.email=test@example.org commit -qm change"
     script = f"git init -q && {commit} && rm tests/a/test_deleted.py && {commit} && bash scripts/test-recent.sh -x"
     output = subprocess.check_output(["bash", "-c", script], cwd=tmp_path, env={"PATH": os.environ["PATH"]}, text=True)
-    assert output.splitlines() == ["tests/a/test_kept.py -x", "--shard 2 12 --ignore=tests/a/test_kept.py -x"]
+    assert output.splitlines() == ["--shard 2 12 --ignore=tests/a/test_kept.py -x", "tests/a/test_kept.py -x"]

@@ -13,11 +13,10 @@ from typing import Any
 from pydantic import BaseModel
 
 from telha_queue.worker.codecs.numpy_values import from_numpy
-from telha_queue.worker.codecs.typed_equality import fields_of
+from telha_queue.worker.codecs.typed_equality import SCALARS, fields_of
 from telha_queue.worker.codecs.typed_items import Items, UnionItems, ValidatorIterator, items_of, was_read
 from telha_queue.worker.codecs.typed_schemas import names_generator
 
-_SCALARS = frozenset([str, int, float, bool, bytes, type(None)])
 _COLLECTIONS = (list, tuple, set, frozenset, deque)
 
 
@@ -27,7 +26,7 @@ def to_built_in(value: Any, *, arrays: bool) -> Any:
     With `arrays`, also convert arrays, deques, ranges and dict views to lists. Raises ValueError for an iterator whose
     items are unknown, because an earlier attempt to encode the value may have consumed some.
     """
-    if type(value) in _SCALARS:
+    if type(value) in SCALARS:
         return value
     value = from_numpy(value, arrays=arrays)
     if arrays and isinstance(value, (array, deque, range, MappingView)):
@@ -61,7 +60,7 @@ def read_model_iterators(value: Any) -> Any:
 def _map_members(convert: Callable[[Any], Any], value: Any) -> Any:
     """Return a copy of a container with converted members, or the value itself if none of them changes."""
     if isinstance(value, _COLLECTIONS):
-        if _SCALARS.issuperset(map(type, value)) or all(map(is_, members := [*map(convert, value)], value)):
+        if SCALARS.issuperset(map(type, value)) or all(map(is_, members := [*map(convert, value)], value)):
             return value
         return getattr(type(value), "_make", type(value))(members)
     if (fields := fields_of(value)) is not None:

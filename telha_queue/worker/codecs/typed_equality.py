@@ -23,8 +23,8 @@ EXCLUDED = "the field is excluded from serialization; pass it as a separate argu
 
 _PRIVATE = "a private attribute is not serialized; make it a field, or define an __eq__ that ignores it"
 _ALTERED = "a validator or serializer changes the value; validating the serialized value must give the same value"
-_SCALARS = frozenset([str, int, float, bool, bytes, type(None)])
-_BUILT_IN = _SCALARS | {list, dict}
+SCALARS = frozenset([str, int, float, bool, bytes, type(None)])
+_BUILT_IN = SCALARS | {list, dict}
 _ITERABLES = frozenset([Items, UnionItems, GeneratorType, ValidatorIterator])
 _ABSENT: Any = object()
 
@@ -41,7 +41,7 @@ class Difference:
 
 def find_difference(sent: Any, received: Any) -> Difference | None:
     """Compare like ==, except that a tuple may become a list, a time zone an offset, and NaN equals itself."""
-    if sent is received or (type(sent) is type(received) and type(sent) in _SCALARS and sent == received):
+    if sent is received or (type(sent) is type(received) and type(sent) in SCALARS and sent == received):
         return None
     if type(received) in _ITERABLES and (was_read(sent) or isinstance(sent, (list, tuple))):
         return _in_iterable(items_of(sent), received)

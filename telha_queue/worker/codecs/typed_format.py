@@ -64,11 +64,11 @@ class TypedFormat:
         adapter: TypeAdapter[Any] = TypeAdapter(alias, config=_CONFIG)
         adapter.rebuild()  # raises for an undefined name in a field's annotation
         nodes = list(schema_nodes(adapter.core_schema, set()))
-        self._has_iterables = any(node.get("type") == "generator" for node in nodes)
+        self.has_iterables = any(node.get("type") == "generator" for node in nodes)
         self._has_floats = any(node.get("type") == "float" for node in nodes)
         self._has_lazy_models = False
         self._schema, validator = adapter.core_schema, adapter.validator
-        if self._has_iterables:
+        if self.has_iterables:
             eager = EagerSchema(self._schema, annotation, "validator")
             self._schema, self._has_lazy_models = eager.schema, eager.has_lazy_models
             validator = build_validator(self._schema, _CORE_CONFIG)
@@ -107,7 +107,7 @@ class TypedFormat:
         return lambda encoded, **options: read_model_iterators(validate_json(encoded, **options))
 
     def _dumper_of(self, adapter: TypeAdapter[Any], bytes_as: Literal["base64", "utf8"]) -> Callable[..., bytes]:
-        if not self._has_iterables:
+        if not self.has_iterables:
             return adapter.serializer.to_json
         schema = EagerSchema(adapter.core_schema, self.annotation, "serializer").schema
         return SchemaSerializer(schema, _CORE_CONFIG | {"ser_json_bytes": bytes_as}).to_json
@@ -134,7 +134,7 @@ class TypedFormat:
                     return self._unrounded(value, valid, encoded) if self._has_floats else encoded
             except ValidationError:
                 pass
-        if not self._has_iterables:
+        if not self.has_iterables:
             return self._encode_or_convert(value)
         with reading_once():
             return self._encode_or_convert(read_model_iterators(value) if self._has_lazy_models else value)

@@ -28,6 +28,7 @@ from telha_queue.worker.logs import current_job
 from telha_queue.worker.monitoring.telemetry import Telemetry, is_observed
 from telha_queue.worker.retry_classification import ErrorRules, Permanent, Released, classify_exception
 from telha_queue.worker.task import AnyTask
+from telha_queue.worker.typed import TypedCodec
 
 T = TypeVar("T")
 
@@ -113,9 +114,9 @@ class Invoker:
         try:
             if is_observed():
                 with self.telemetry.attempt(job):
-                    value = task.run(job)
+                    value = _drained(task, task.run(job))
             else:
-                value = task.run(job)
+                value = _drained(task, task.run(job))
         except BaseException as error:  # noqa: BLE001  # even SystemExit must end only the attempt, not the thread
             self._boundary.check(error)
             self.telemetry.set_error(job, error)
@@ -212,6 +213,14 @@ def job_context() -> Context:
     return context
 
 
+def _drained(task: AnyTask, value: Any) -> Any:
+    """Run a returned generator as part of the handler, if the result is annotated as iterable."""
+    if type(value) is not GeneratorType or not task.keeps_result:
+        return value
+    codec = getattr(task, "codec", None)
+    return list(value) if isinstance(codec, TypedCodec) and codec.result_format.has_iterables else value
+
+
 def _outcome_of_return(task: AnyTask, job: Job, value: object) -> Outcome:
     """Build the outcome of a handler that returned, rejecting a value that shows that its body never ran."""
     if not isinstance(value, _UNSTARTED_TYPES):
@@ -254,7 +263,7 @@ async def _run_handler(task: AnyTask, attempts: Sequence[_Attempt]) -> None:
     jobs = _Column(attempt.job for attempt in attempts)
     try:
         with ForkBoundary():  # a child must not exit the middleware, which may commit the parent's transaction
-            returned = task.function(jobs, **columns) if is_batch else task.run(first.job)
+            returned = task.function(jobs, **columns) if is_batch else _drained(task, task.run(first.job))
             if task.limits.is_async:
                 returned = await returned
     except BaseException as error:  # noqa: BLE001  # SystemExit would stop the loop, and StopIteration change its type
