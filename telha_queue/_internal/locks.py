@@ -36,5 +36,6 @@ def call_locked(lock: threading.Lock, timeout_secs: float, function: Callable[[]
 def new_event() -> threading.Event:
     """Return an event that the application's main thread may use."""
     event = threading.Event()
-    vars(event)["_cond"] = Condition()
+    if hasattr(event, "_cond"):  # gevent's replacement has no lock
+        event._cond = Condition()
     return event
