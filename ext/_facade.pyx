@@ -517,6 +517,9 @@ cdef class QueueBase:
         kinds: KindArgument = None,
         worker_id: str | None = None,
         lease_ttl_secs: float | None = None,
+        prefetch: int = 0,
+        prefetch_bytes: int = 0,
+        prefetch_kinds: KindArgument = None,
     ) -> tuple[Outcomes, JobRecords]:
         """Complete and fail up to 1,000 jobs, and lease up to `n` more, in one write.
 
@@ -534,6 +537,12 @@ cdef class QueueBase:
             kinds: As for `lease_next`.
             worker_id: The name of the worker that will hold the new leases. Required unless `n` is 0.
             lease_ttl_secs: As for `lease_next`.
+            prefetch: The most jobs to lease after the first `n`, up to 1,000 in all. The lease stops at the first job
+                that has been leased before, is allowed fewer than three attempts, has a unique key or an expiry, or is
+                a workflow's child. It may stop sooner. Nothing is prefetched without an outcome, under a limit, fair
+                scheduling or `max_crashes`, or if the server, owner or schema is that of 0.3.0 or older.
+            prefetch_bytes: The total size that the payloads of those jobs may have.
+            prefetch_kinds: Prefetching also stops at the first job that is not of these kinds.
 
         """
         cdef list lease_tokens = tokens(completed)
@@ -551,12 +560,19 @@ cdef class QueueBase:
         if n:
             self._refresh_if_due()
             ttl_us = self._lease_ttl_us if lease_ttl_secs is None else _checks().ttl_us(lease_ttl_secs)
-            terms = None if scope is None else scope_key(scope), kind_filter(kinds), worker(worker_id), ttl_us
+            ahead = None
+            if _natural(prefetch) != 0:
+                ahead = (
+                    _checks().integer("prefetch", prefetch, 0, kMaxBatchJobs - n),
+                    _checks().integer("prefetch_bytes", prefetch_bytes, 0, MAX_LEASE_BYTES),
+                    kind_filter(prefetch_kinds),
+                )
+            terms = None if scope is None else scope_key(scope), kind_filter(kinds), worker(worker_id), ttl_us, ahead
         if lease_tokens:
             return self._engine.finish_many(lease_tokens, results, failures, accept_late, n, terms, self._time_us())
         if terms is None:
             return [], []
-        return [], self._engine.lease_many(terms[0], n, MAX_LEASE_BYTES, *terms[1:], self._time_us())
+        return [], self._engine.lease_many(terms[0], n, MAX_LEASE_BYTES, *terms[1:4], self._time_us())
 
     cdef object _lease_one(self, scope, kinds, worker_id, ttl_secs, wait_secs):
         if _natural(wait_secs) != 0:

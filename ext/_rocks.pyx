@@ -27,6 +27,7 @@ from ops.limits cimport write_cooldown, write_limit, write_override, write_weigh
 from ops.list cimport ANY_STATE, PageRequest, list_id_range, list_jobs, list_key_owner
 from ops.new_job cimport NewJobView
 from ops.newest cimport list_newest
+from ops.prefetch cimport Prefetch
 from ops.raw_rows cimport RawRow, put_rows, read_property, scan_rows
 from ops.ready cimport count_ready
 from ops.reaper cimport ReapCounts, reap
@@ -374,10 +375,16 @@ cdef class Store:
         cdef List[Outcome] out
         cdef KindFilter c_kinds
         cdef NextLease following
+        cdef Prefetch c_prefetch
+        following.prefetch = NULL
         read_endings(token_list, result_tuple, failure_tuple, accept_late, &updates)
         following.n, following.command, kinds = 0, &command, None
         if terms is not None:
-            scope, kinds, worker_id, command.ttl_us = terms
+            scope, kinds, worker_id, command.ttl_us, prefetch = terms
+            if prefetch is not None:
+                c_prefetch.n, c_prefetch.remaining_bytes, prefetch_kinds = prefetch
+                read_kinds(prefetch_kinds, &c_prefetch.kinds)
+                following.prefetch = &c_prefetch
             following.n, following.scope = n, bytes_or_null(scope, SCOPE_BYTES)
             command.worker_id = borrow_utf8(<str?>worker_id)
         read_lease_request(kinds, now_us, &c_kinds, &following.request)

@@ -10,7 +10,8 @@ An error that concerns only the lease is reported as "no job ready". The next pl
 from libc.stdint cimport INT64_MAX, int64_t
 
 from cache.cache cimport JobId, List, MutexLock, Outcome
-from ops.lease cimport LeaseBatch, end_leases, lease_more, relocate_stale, stage_leases
+from ops.lease cimport LeaseBatch, end_leases, lease_more, relocate_stale, stage_leases, stage_prefetch
+from ops.prefetch cimport Prefetch
 from ops.release_dependents cimport release_dependents
 from ops.update cimport JobUpdate, lock_updates, stage_updates, unlock_updates
 from record.command cimport Command
@@ -30,6 +31,7 @@ cdef struct NextLease:
     size_t n
     LeaseRequest request
     const Command* command
+    Prefetch* prefetch  # NULL for none. A second write prefetches nothing
     bint needs_second_write
     bint owes_sync  # this call has deferred the fsync of its first write
 
@@ -66,6 +68,7 @@ cdef inline Status complete_and_lease(
     cdef Row row
     cdef Status status
     following.needs_second_write = following.owes_sync = False
+    following.prefetch = NULL
     if is_replay(store):  # the receipt of either write proves the completion
         status = replay(LEASE_RECEIPT, following.n, out)
         if out.size() == 0 and read_job(store, NULL, update.job_id, &row).ok():
@@ -119,8 +122,12 @@ cdef inline Status _write_together(
                 store, following.scope, following.request, following.n, False, following.command, batch, &leases, out
             ).ok()
     following.needs_second_write = leases.would_block
+    if may_lease and following.prefetch != NULL and out.size() - leases.first == following.n and not leases.has_failed:
+        leases.has_failed = not stage_prefetch(
+            store, following.scope, following.request, following.prefetch, following.command, batch, &leases, out
+        ).ok()
     if batch.Count() > 0:
-        if kind == FINISH_RECEIPT and (leases.would_block or not thread_finished_jobs().is_empty()):
+        if kind == FINISH_RECEIPT and (following.needs_second_write or not thread_finished_jobs().is_empty()):
             following.owes_sync = store.defer_sync()
         put_receipt(store, batch, kind, out, NULL)
         status = store.commit(batch)

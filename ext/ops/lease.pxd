@@ -10,6 +10,7 @@ from libc.string cimport memcmp
 from cache.cache cimport (
     LOCK_LEASE, LOCK_NONE, LOCK_OTHER, JobId, JobLock, List, MutexLock, Outcome, ReadyJob, ReadyWindow, ScheduledJob,
 )
+from ops.prefetch cimport Prefetch, admit_prefetch
 from record.command cimport Command
 from record.keys cimport JOB_ID_AT, JOB_ID_BYTES, KEY_BYTES, PENDING, key_state
 from record.record cimport RecordView, Row, UninitializedView, kMaxBatchJobs
@@ -143,8 +144,46 @@ cdef inline Status stage_leases(
         status = load_limits(store)
         if store.scheduler.is_active():
             return _stage_scheduled(store, &lock, scope, request, n, may_wait, command, batch, leases, out)
+    if not status.ok():
+        return status
+    return _stage_in_order(store, &lock, scope, request, n, may_wait, NULL, command, batch, leases, out)
+
+
+cdef inline Status stage_prefetch(
+    Store* store,
+    const char* scope,
+    LeaseRequest request,
+    Prefetch* prefetch,
+    const Command* command,
+    WriteBatch* batch,
+    LeaseBatch* leases,
+    List[Outcome]* out,
+) noexcept nogil:
+    """After `stage_leases`, stage more until a job does not qualify or would need a wait."""
+    cdef MutexLock lock = MutexLock(store.mutex)
+    cdef size_t n = out.size() - leases.first + prefetch.n
+    if store.scheduler.is_active():
+        return Status()
+    return _stage_in_order(store, &lock, scope, request, n, False, prefetch, command, batch, leases, out)
+
+
+cdef inline Status _stage_in_order(
+    Store* store,
+    MutexLock* lock,
+    const char* scope,
+    LeaseRequest request,
+    size_t n,
+    bint may_wait,
+    Prefetch* prefetch,
+    const Command* command,
+    WriteBatch* batch,
+    LeaseBatch* leases,
+    List[Outcome]* out,
+) noexcept nogil:
+    """Stage leases from the ready windows until the call has `n`."""
+    cdef Status status
     while status.ok() and out.size() - leases.first < n and not leases.is_full and not leases.would_block:
-        status = _pick(store, &lock, scope, request, n - (out.size() - leases.first), may_wait, leases)
+        status = _pick(store, lock, scope, request, n - (out.size() - leases.first), may_wait, prefetch, leases)
         if leases.picked.size() == leases.processed:
             break
         lock.unlock()
@@ -234,9 +273,10 @@ cdef inline void end_leases(Store* store, bint is_written, LeaseBatch* leases, L
 
 
 cdef inline Status _pick(
-    Store* store, MutexLock* lock, const char* scope, LeaseRequest request, size_t n, bint may_wait, LeaseBatch* leases
+    Store* store, MutexLock* lock, const char* scope, LeaseRequest request, size_t n, bint may_wait,
+    Prefetch* prefetch, LeaseBatch* leases
 ) noexcept nogil:
-    """Lock up to `n` more jobs in lease order and append them to `leases.picked`.
+    """Lock up to `n` more jobs in lease order and append them to `leases.picked`. `prefetch` may be NULL.
 
     Requires the store mutex, and releases it between scans and while waiting for a job lock.
     """
@@ -274,6 +314,9 @@ cdef inline Status _pick(
             store.locks.wait_for(lock[0], JobId(ready.key + JOB_ID_AT))
             window = NULL
             continue
+        # Decided before the job is locked, or a concurrent lease would pass over one that then stays pending.
+        if prefetch != NULL and not admit_prefetch(store, ready, prefetch):
+            break
         picked = leases.picked.add()
         picked[0] = ready[0]
         store.windows.remove(picked.key)

@@ -57,6 +57,7 @@ cdef inline int _run(
     cdef NextLease lease
     lease.scope, lease.n, lease.command = request.scope, request.n, &request.lease
     lease.request.kinds, lease.request.now_us = &request.kinds, now_us
+    lease.prefetch = &request.prefetch if request.prefetch.n > 0 else NULL
     if request.action == ENQUEUE_JOBS:
         return run_enqueue(
             store, retention, request.scope, request.jobs.data(), request.jobs.size(), request.atomic, now_us, out

@@ -10,6 +10,7 @@ from libc.string cimport memcpy
 
 from cache.cache cimport KindFilter, List, kMaxKinds
 from ops.new_job cimport NewJobView
+from ops.prefetch cimport Prefetch
 from ops.update cimport JobUpdate
 from python.convert cimport set_result
 from python.direct cimport DirectCall
@@ -41,6 +42,7 @@ cdef struct Request:
     KindFilter kinds
     size_t n
     int64_t max_bytes
+    Prefetch prefetch
     int64_t now_us  # the client's
     const char* slot  # NULL without a call id
     int64_t sequence
@@ -51,6 +53,7 @@ cdef inline bint read_direct(DirectCall* call, Request* out) noexcept:
     cdef Input* rest = &call.rest
     out.scope = NULL
     out.slot = NULL
+    out.prefetch.n = 0
     out.is_batch, out.atomic = False, True
     out.lease, out.n, out.max_bytes = make_command(LEASE), 1, 0
     if _starts_call(call, b"enqueue", 3):
@@ -165,6 +168,7 @@ cdef inline void _read_finish(DirectCall* call, Request* out) noexcept:
     cdef Input* rest = &call.rest
     cdef Input terms
     cdef Bytes encoded
+    cdef size_t fields
     cdef size_t total_bytes = 0
     cdef size_t i
     out.action, out.is_batch = FINISH_JOBS, True
@@ -182,10 +186,21 @@ cdef inline void _read_finish(DirectCall* call, Request* out) noexcept:
         return
     encoded = _tagged_span(rest, c"b")
     terms.pos, terms.end = encoded.data, encoded.data + encoded.size
-    _require(&terms, _count(&terms) == 4)
+    fields = _count(&terms)
+    _require(&terms, fields == 4 or fields == 5)
     out.scope = _scope(&terms)
     _read_lease(call, &terms, out)
-    _require(rest, _is_finished(&terms))
+    if fields == 5:
+        _read_prefetch(&terms, &out.prefetch)
+    _require(rest, _is_finished(&terms) and is_simple_count(<int64_t>(out.n + out.prefetch.n)))
+
+
+cdef inline void _read_prefetch(Input* rest, Prefetch* out) noexcept:
+    _require(rest, _count(rest) == 3)
+    out.n = <size_t>_natural(rest)
+    out.remaining_bytes = _natural(rest)
+    _require(rest, is_simple_count(<int64_t>out.n) and is_simple_max_bytes(out.remaining_bytes))
+    _read_kinds(rest, &out.kinds)
 
 
 cdef inline void _read_tokens(Input* rest, List[JobUpdate]* completions) noexcept:

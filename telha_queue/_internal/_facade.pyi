@@ -243,6 +243,9 @@ class QueueBase:
         kinds: KindArgument = None,
         worker_id: str | None = None,
         lease_ttl_secs: float | None = None,
+        prefetch: int = 0,
+        prefetch_bytes: int = 0,
+        prefetch_kinds: KindArgument = None,
     ) -> tuple[Outcomes, JobRecords]:
         """Complete and fail up to 1,000 jobs, and lease up to `n` more, in one write.
 
@@ -260,6 +263,12 @@ class QueueBase:
             kinds: As for `lease_next`.
             worker_id: The name of the worker that will hold the new leases. Required unless `n` is 0.
             lease_ttl_secs: As for `lease_next`.
+            prefetch: The most jobs to lease after the first `n`, up to 1,000 in all. The lease stops at the first job
+                that has been leased before, is allowed fewer than three attempts, has a unique key or an expiry, or is
+                a workflow's child. It may stop sooner. Nothing is prefetched without an outcome, under a limit, fair
+                scheduling or `max_crashes`, or if the server, owner or schema is that of 0.3.0 or older.
+            prefetch_bytes: The total size that the payloads of those jobs may have.
+            prefetch_kinds: Prefetching also stops at the first job that is not of these kinds.
 
         """
 

@@ -226,8 +226,12 @@ class ServerEngine:
             results=[messages.Blob(value=result) for result in results or ()],
             failed=map(_failure, map(lease_message, tokens[count:]), failures),
             late=_ACCEPT_LATE if accept_late else None,
-            **({} if terms is None else _lease_fields(n, *terms)),
+            **({} if terms is None else _lease_fields(n, *terms[:4])),
         )
+        if terms is not None and terms[4] is not None:  # an older server ignores these, and so prefetches nothing
+            request.prefetch, request.prefetch_bytes, kinds = terms[4]
+            if kinds is not None:
+                request.prefetch_kinds.CopyFrom(kinds_message(kinds))
         return self._finished(request)
 
     def operate_many(self, jobs: JobRecords, operation: int, detail: str | None, now_us: int) -> JobRecords:

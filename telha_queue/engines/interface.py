@@ -33,8 +33,10 @@ UNFENCED = frozenset({Operation.RETRY, Operation.CANCEL, Operation.RESCHEDULE})
 
 Kinds = tuple[tuple[str, bool], ...] | None
 """A kind filter: (text, is_exact) pairs, or None for all kinds. One of more than 64 pairs is a `LongFilter`."""
-LeaseTerms = tuple[bytes | None, Kinds, str, int]
-"""The arguments of a lease that a worker repeats in every call: (scope, kinds, worker_id, ttl_us)."""
+Prefetch = tuple[int, int, Kinds]
+"""The bounds of what `finish_many` may lease beyond `n`: (jobs, payload bytes, kinds). See rules/prefetch.py."""
+LeaseTerms = tuple[bytes | None, Kinds, str, int, Prefetch | None]
+"""The arguments of a lease that a worker repeats in every call: (scope, kinds, worker_id, ttl_us, prefetch)."""
 Results = Sequence[bytes | None] | None
 """A result or None for each completed job, or None if no job has one."""
 FinishResult = tuple[Outcomes, JobRecords]

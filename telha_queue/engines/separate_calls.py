@@ -44,7 +44,7 @@ def finish_separately(
             outcomes += engine.update_many(tokens[count:], [each.command() for each in failures], False, now_us)
     if terms is not None:
         with suppress(JobError):
-            return outcomes, engine.lease_many(terms[0], n, MAX_LEASE_BYTES, *terms[1:], now_us)
+            return outcomes, engine.lease_many(terms[0], n, MAX_LEASE_BYTES, *terms[1:4], now_us)
     return outcomes, []
 
 

@@ -27,7 +27,7 @@ from telha_queue.engines.separate_calls import finish_separately
 from telha_queue.errors import InvalidArgument, UnsupportedByEngine
 from telha_queue.model.transitions import Operation
 from telha_queue.shared.older_values import metering_in, with_older_findings
-from telha_queue.shared.protocol import NEW_JOBS, REVISION, Channel, encode_terms
+from telha_queue.shared.protocol import NEW_JOBS, REVISION, Channel, decode, encode, encode_terms
 
 _NO_METERING = 0, 0, 0, None, None
 """The last fields of a row of `KeyUsages`."""
@@ -116,6 +116,13 @@ class _OlderOwner:
         setattr(self._channel, name, value)
 
     def call(self, method: str, args: tuple[Any, ...], call_id: Any = None) -> Any:
+        if method == "finish_many":
+            args = _without_prefetch(*args)
+        if self._channel.greeting.revision >= 1:
+            return self._channel.call(method, args, call_id)
+        return self._call_without_metering(method, args, call_id)
+
+    def _call_without_metering(self, method: str, args: tuple[Any, ...], call_id: Any) -> Any:
         call, greeting = self._channel.call, self._channel.greeting
         jobs = NEW_JOBS[method](*args) if method in NEW_JOBS else ()
         what = _REFUSED[method](*args) if method in _REFUSED else metering_in(jobs)
@@ -148,6 +155,11 @@ class _OlderOwner:
     def _require_alive(self) -> None:
         """Raise ConnectionError if the owner has exited, so that the pool asks its successor."""
         self._channel.call("now_us", ())
+
+
+def _without_prefetch(*args: Any) -> tuple[Any, ...]:
+    *others, terms, now_us = args
+    return *others, terms and encode(decode(terms)[:4]), now_us
 
 
 @contextmanager

@@ -20,8 +20,8 @@ from telha_queue.shared import update_calls
 SOCKET_NAME = "shared.sock"
 PROTOCOL = 3
 """Processes with different protocols refuse each other. Prefer a new revision, which they can bridge."""
-REVISION = 1
-"""Increment when a method or a value changes, and extend older_releases.py. Revision 1 added metering."""
+REVISION = 2
+"""Increment when a method or a value changes, and extend older_releases.py. 1 added metering, and 2 prefetching."""
 CLOCK_SYNC_US = 1_000_000
 """How often a client that makes calls reads the owner's time."""
 MAX_SENDS = 20
@@ -127,7 +127,7 @@ def encode_terms(terms: LeaseTerms | None) -> bytes | None:
         return None
     last = _last_terms
     if last[0] != terms:
-        last = _last_terms = terms, encode(terms)
+        last = _last_terms = terms, encode(terms if terms[4] else terms[:4])
     return last[1]
 
 

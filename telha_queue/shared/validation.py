@@ -37,6 +37,7 @@ from telha_queue.engines.interface import (
     LimitSpec,
     NewJob,
     OverrideSpec,
+    Prefetch,
     Results,
     kind_patterns,
 )
@@ -73,7 +74,7 @@ from telha_queue.shared.protocol import METHODS, decode
 Check = Callable[[Any], Any]
 
 _MAX_WAIT_US = 60_000_000  # a wait may return early, and this bounds the life of one whose client has gone
-_MAX_TERMS_BYTES = 144 << 10  # the longest filter takes 130 KiB, if it does not compress
+_MAX_TERMS_BYTES = 288 << 10  # each of the two filters takes up to 130 KiB, if it does not compress
 _BY_ID = (Operation.RETRY, Operation.CANCEL)
 _HEARTBEATS = (Operation.CHECKPOINT, Operation.EXTEND, Operation.RESET)
 _FENCED = (Operation.COMPLETE, Operation.FAIL, Operation.RELEASE, *_HEARTBEATS)
@@ -236,8 +237,18 @@ def _kinds(kinds: tuple[tuple[str, bool], ...] | bytes) -> Kinds:
 
 def _terms(encoded: bytes) -> LeaseTerms:
     """The terms arrive encoded, so that the cache also saves decoding them."""
-    scope, kinds, worker_id, ttl_us = decode(check.blob("terms", encoded, _MAX_TERMS_BYTES))
-    return check_optional(_scope, scope), check_optional(_kinds, kinds), worker(worker_id), _lease_ttl(ttl_us)
+    scope, kinds, worker_id, ttl_us, *rest = decode(check.blob("terms", encoded, _MAX_TERMS_BYTES))
+    prefetch = _prefetch(*rest) if rest else None
+    return check_optional(_scope, scope), check_optional(_kinds, kinds), worker(worker_id), _lease_ttl(ttl_us), prefetch
+
+
+def _prefetch(prefetch: Prefetch) -> Prefetch:
+    count, max_bytes, kinds = prefetch
+    return (
+        check.integer("prefetch", count, 0, MAX_BATCH_JOBS),
+        check.integer("prefetch_bytes", max_bytes, 0, MAX_LEASE_BYTES),
+        check_optional(_kinds, kinds),
+    )
 
 
 def _limit(spec: LimitSpec) -> LimitSpec:
@@ -390,13 +401,21 @@ def _transaction_size(changes: list[JobUpdate], groups: list[JobGroup], puts: li
 
 
 def _finish_counts(
-    tokens: list[LeaseToken], results: Results, failures: list[FailureInfo], _late: bool, n: int, terms: object, _: int
+    tokens: list[LeaseToken],
+    results: Results,
+    failures: list[FailureInfo],
+    _late: bool,
+    n: int,
+    terms: LeaseTerms | None,
+    _: int,
 ) -> None:
     completions = len(tokens) - len(failures)
     if not tokens or completions < 0 or (results is not None and len(results) != completions):
         raise InvalidArgument("finish_many needs at least one token, and one for each result and each failure")
     if (n == 0) != (terms is None):
         raise InvalidArgument("finish_many needs terms if and only if n is positive")
+    if terms is not None and terms[4] is not None:
+        check.integer("prefetch", terms[4][0], 0, MAX_BATCH_JOBS - n)
 
 
 def _list_filters(*args: object) -> None:

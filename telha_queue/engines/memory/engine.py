@@ -50,6 +50,7 @@ from telha_queue.engines.rules import enqueue, owned_rows, retention, updates
 from telha_queue.engines.rules import settings as setting_rules
 from telha_queue.engines.rules.budgets import Call
 from telha_queue.engines.rules.limits import key_order, matches_kind
+from telha_queue.engines.rules.prefetch import may_prefetch
 from telha_queue.engines.rules.store import JobKey, KeyType, StoredJob, get
 from telha_queue.engines.rules.workers import WorkerRegistry
 from telha_queue.errors import UnsupportedByEngine
@@ -180,7 +181,18 @@ class MemoryEngine:
         commands, results = updates.endings(len(tokens), results, failures, accept_late)
         with self._monitor.locked():
             outcomes = self._update_many(updates.fenced_many(tokens, commands, results), False, now_us)
-            return outcomes, self.lease_many(terms[0], n, MAX_LEASE_BYTES, *terms[1:], now_us) if terms else []
+            return outcomes, self._lease_with_prefetch(n, terms, now_us) if terms else []
+
+    def _lease_with_prefetch(self, n: int, terms: LeaseTerms, now_us: int) -> JobRecords:
+        scope, kinds, worker_id, ttl_us, prefetch = terms
+        if prefetch is not None and not self._limits.specs():
+            count, max_bytes, prefetch_kinds = prefetch
+            for job in islice(self._ready(self._usage(now_us), scope, kinds, now_us, False), n, n + count):
+                max_bytes -= job.fields.payload_bytes
+                if max_bytes < 0 or not may_prefetch(job.fields, prefetch_kinds, self._store.config):
+                    break
+                n += 1
+        return self.lease_many(scope, n, MAX_LEASE_BYTES, kinds, worker_id, ttl_us, now_us)
 
     # Transactions and application data
 

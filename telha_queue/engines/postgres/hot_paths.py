@@ -106,7 +106,7 @@ class HotPaths(Leasing):
         commands, results = endings(len(tokens), results, failures, accept_late)
         if terms is None:
             return self._fenced_many(tokens, commands, False, now_us, results), []
-        claim = Claim(terms[0], n, MAX_LEASE_BYTES, *terms[1:], now_us)
+        claim = Claim(terms[0], n, MAX_LEASE_BYTES, *terms[1:4], now_us)
         return self._finish_and_claim(tokens, commands, results, False, claim)
 
     def transact(

@@ -86,6 +86,7 @@ _PACKED: dict[str, tuple[str, Callable[[bytes], Any]]] = {
 _DECODERS: dict[str, Callable[[Any], Any]] = {
     "scope": scope_of,
     "kinds": kinds_of,
+    "prefetch_kinds": kinds_of,
     "lease": lease_of,
     **dict.fromkeys(("leases", "completed"), lambda leases: [*map(lease_of, leases)]),
     **dict.fromkeys(("failures", "failed"), lambda failures: [*map(_failure_of, failures)]),

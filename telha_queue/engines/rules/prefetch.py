@@ -1,0 +1,27 @@
+"""Which jobs a worker may lease before it has a slot for them. ext/ops/prefetch.pxd is the compiled equivalent."""
+
+from __future__ import annotations
+
+from telha_queue.config import QueueConfig
+from telha_queue.engines.interface import Kinds
+from telha_queue.engines.rules.limits import matches_kind
+from telha_queue.model.record import RecordFields
+
+MIN_ATTEMPTS = 3
+"""A crash uses an attempt of every job that the worker holds, and must leave each a run and a retry."""
+CHILD_KEY_PREFIX = "child "
+"""Starts the idempotency key of a job that a workflow has enqueued."""
+
+
+def may_prefetch(job: RecordFields, kinds: Kinds, config: QueueConfig) -> bool:
+    """Whether a ready job loses nothing by an early lease. No job qualifies while the queue has a limit."""
+    return (
+        config.fairness != "fair"
+        and not config.max_crashes
+        and job.lease_generation == job.attempts == 0
+        and (job.max_attempts or config.max_attempts) >= MIN_ATTEMPTS
+        and job.unique_key is None
+        and job.expires_at is None
+        and not (job.idempotency_key or "").startswith(CHILD_KEY_PREFIX)
+        and matches_kind(job.kind, kinds)
+    )
