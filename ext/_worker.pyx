@@ -54,6 +54,7 @@ cdef class RunningJobBase(JobBase):
     cdef public bint is_finishing
     cdef public bint is_hung
     cdef public bint is_starting
+    cdef Py_ssize_t _result_bytes
     cdef int64_t _run_ns
     cdef int64_t _wait_us  # from enqueue to lease on the first attempt; -1 on retries
 
@@ -101,12 +102,30 @@ cdef class RunningJobBase(JobBase):
             self._run_ns = monotonic_ns() - self.started_ns
         self.outcome = outcome
 
-    def finish_if_plain(self, outcome):
+    def finish_if_plain(self, done, Py_ssize_t max_result_bytes):
         self.is_finishing = True
+        if (result := done.result) is not None:
+            self._result_bytes = len(result)
+            if self._result_bytes > max_result_bytes or self.is_completed or self._released is not None or self._lost:
+                return False
         if self.has_progress or not self.claim_outcome():
             return False
-        self.set_outcome(outcome)
+        self.set_outcome(done)
         return True
+
+
+def longest_run_secs(jobs):
+    cdef int64_t longest_ns = 0
+    for job in jobs:
+        longest_ns = max(longest_ns, (<RunningJobBase?>job)._run_ns)
+    return <double>longest_ns / 1e9
+
+
+def result_bytes(jobs):
+    cdef Py_ssize_t total = 0
+    for job in jobs:
+        total += (<RunningJobBase?>job)._result_bytes
+    return total
 
 
 def split_completions(jobs, done_type):

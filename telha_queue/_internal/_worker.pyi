@@ -84,9 +84,11 @@ class RunningJobBase(JobBase):
     def set_outcome(self, outcome: Any) -> None:
         """Set or replace the outcome. The first call ends the job's run time."""
 
-    def finish_if_plain(self, outcome: Any) -> bool:
-        """Set `is_finishing`. Claim and set the outcome, and return True, unless it is claimed or there is progress."""
+    def finish_if_plain(self, done: Any, max_result_bytes: int) -> bool:
+        """Set `is_finishing`. Claim and set a `Done`, and return True, unless it needs any further handling."""
 
+def longest_run_secs(jobs: Iterable[RunningJobBase]) -> float: ...
+def result_bytes(jobs: Iterable[RunningJobBase]) -> int: ...
 def split_completions(
     jobs: Iterable[_Job], done_type: type
 ) -> tuple[list[_Job], list[JobRecord], list[bytes | None], list[_Job]]:

@@ -202,6 +202,7 @@ class App:
         Without `scope` it serves all scopes, or the app's if its token is limited to some. `tasks` adds tasks that
         were declared with `@task`. It runs stored schedules unless the token cannot enqueue. Raises ConfigError if the
         token lacks a permission that workflows or output need, or if the server or the queue's owner is too old.
+        Here `prefetch` defaults to "auto".
         """
         if not self._declared and not options.get("tasks"):
             raise ConfigError("the app has no tasks; import the modules that declare them before starting a worker")
@@ -215,6 +216,7 @@ class App:
         extra = options["tasks"] = [*options.get("tasks", ())]
         if all(each.kind != WAKE_KIND for each in (*self.tasks, *extra)) and _has_wake_jobs(queue, scope):
             extra.append(wake)
+        options.setdefault("prefetch", "auto")
         return Worker(queue, **self._worker_options(scope=scope, **options))
 
     @contextmanager
@@ -304,6 +306,7 @@ class App:
                 log.warning("%s was declared again and is replaced; to keep both, give each its own kind", earlier)
             declared = task(chosen, **options)(handler)
             declared.limits.backoff = backoff
+            declared.limits.is_workflow = adapt is workflow_handler
             vars(declared.function)["__wrapped__"] = function  # for `task_path`, however many adapters there are
             if adapt is task_handler and declared.limits.batch is None and declared.function is handler:
                 call_directly(declared, function)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from typing import Any, TypedDict
+from typing import Any, Literal, TypedDict
 from uuid import UUID
 
 from telha_queue.app.handles import Handle
@@ -107,7 +107,7 @@ class WorkerOptions(TypedDict, total=False):
     tasks: Iterable[AnyTask]
     concurrency: int
     lanes: Iterable[Lane]
-    prefetch: int
+    prefetch: int | Literal["auto"]
     processes: int | None
     rules: ErrorRules | None
     jitter: float

@@ -44,6 +44,13 @@ def _lane(text: str) -> Lane:
     return Lane(match["name"].strip(), kinds, int(match["slots"]), borrow=bool(match["borrow"]))
 
 
+def _prefetch(text: str) -> int | str:
+    try:
+        return "auto" if str(text).strip().lower() == "auto" else int(text)
+    except ValueError:
+        raise ValueError(f"{text!r} is not a valid integer or 'auto'") from None
+
+
 def _choice(*values: str) -> click.Choice[str]:
     return click.Choice(values, case_sensitive=False)
 
@@ -177,7 +184,14 @@ def _worker_arguments(options: Mapping[str, Any], module_name: str) -> dict[str,
     show_default=True,
     help="Maximum number of running jobs per process; a batch counts as one.",
 )
-@click.option("--prefetch", default=0, show_default=True, help="Jobs to lease in advance; useful when writes are slow.")
+@click.option(
+    "--prefetch",
+    default="auto",
+    type=_prefetch,
+    metavar="N|auto",
+    show_default=True,
+    help="Jobs to lease in advance. With auto, about 50 ms of work while jobs are short.",
+)
 @click.option(
     "--grace-secs",
     type=arguments.secs,

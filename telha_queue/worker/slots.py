@@ -2,6 +2,7 @@
 
 A running job occupies a slot, which is backed by a permit from one share (see `lanes.py`). With `prefetch`, leased
 jobs that have no slot yet wait in their share's backlog. Slots are assigned and freed for many jobs at once.
+The jobs of `prefetch="auto"` wait in `held` instead, because they have a deadline; see `leasing/auto_prefetch.py`.
 """
 
 from __future__ import annotations
@@ -15,6 +16,7 @@ from functools import lru_cache, partial
 from itertools import chain
 from typing import NamedTuple
 
+from telha_queue._internal._worker import result_bytes
 from telha_queue.config import MAX_BATCH_JOBS, SCHEDULE_KIND
 from telha_queue.engines.long_filter import MAX_CACHED_FILTERS
 from telha_queue.errors import ConfigError
@@ -25,6 +27,8 @@ from telha_queue.worker.task import AnyTask
 
 MAX_WAITING_OUTCOMES = 1000
 """Backpressure: leasing pauses while this many outcomes are waiting behind the write in progress."""
+MAX_HELD_BYTES = 4 << 20
+"""Bounds the payloads of the held jobs, and also the results that accumulate while they run."""
 
 _UNLIMITED = sys.maxsize
 
@@ -45,7 +49,7 @@ class Slots:
         self, tasks: Sequence[AnyTask], lanes: Iterable[Lane], concurrency: int, prefetch: int, processes: int
     ) -> None:
         if type(prefetch) is not int or not 0 <= prefetch <= MAX_BATCH_JOBS:
-            raise ConfigError(f"prefetch must be an integer from 0 to {MAX_BATCH_JOBS}, not {prefetch!r}")
+            raise ConfigError(f"prefetch must be 'auto' or an integer from 0 to {MAX_BATCH_JOBS}, not {prefetch!r}")
         self._lock = threading.Lock()
         self._permits = Permits(concurrency, lanes, [task.kind for task in tasks])
         self._prefetch = prefetch
@@ -57,6 +61,10 @@ class Slots:
         """The jobs whose handlers have returned and whose slots are not yet free."""
         self.outcomes: deque[RunningJob] = deque()
         """The jobs whose outcomes are waiting for the writer."""
+        self.held: deque[RunningJob] = deque()
+        """The jobs that take over the next free slots, if that is before `_held_until`."""
+        self._held_until = 0.0
+        self._unwritten_bytes = 0
         self.throttled: set[RunningJob] = set()
         """The jobs whose cooldowns are not yet stored. Nothing may be leased meanwhile."""
         self._shares_without_prefetch: set[str] = set()
@@ -87,6 +95,8 @@ class Slots:
             if self._is_stopping or self.throttled or len(self.outcomes) >= MAX_WAITING_OUTCOMES:
                 self._is_backlogged = True
                 return 0, ()
+            if self.held and share is not self.spare:
+                return 0, ()
             count, waiting = self._permits.available(share), len(self._backlogs[share])
             # Refill in batches, once the backlog is half empty.
             if waiting <= self._prefetch // 2 and share.name not in self._shares_without_prefetch:
@@ -111,7 +121,7 @@ class Slots:
         """Add a job to `throttled`. Returns the leased jobs that have not started."""
         with self._lock:
             self.throttled.add(job)
-            holders = chain(self._running, *self._backlogs.values())
+            holders = chain(self._running, self.held, *self._backlogs.values())
             return [each for holder in holders for each in holder.jobs if each.is_waiting]
 
     def end_throttles(self, written: Iterable[RunningJob]) -> bool:
@@ -146,6 +156,48 @@ class Slots:
                     job.share = spare
                 started += self._assign_locked(spare, spare.free)
             return started
+
+    @property
+    def may_hold(self) -> bool:
+        """False if held jobs could overtake others, or count toward `jobs_left` without running."""
+        is_limited = self._permits.lanes or self._reached_limits or self.jobs_left != _UNLIMITED
+        return self._permits.general.total > 1 and not is_limited
+
+    def hold(self, jobs: Sequence[RunningJob], until: float) -> None:
+        """Add leased jobs to `held`, which is empty. None of them gets a slot after the monotonic time `until`."""
+        with self._lock:
+            self._held_until, self._unwritten_bytes = until, 0
+            self.held.extend(jobs)
+
+    def hand_over(self, *, is_writing: bool = False) -> list[RunningJob]:
+        """Give the free slots, and those of `finished` jobs, to held jobs, and return these.
+
+        It pauses while the unwritten results are too large, until the writer calls it with `is_writing`.
+        """
+        with self._lock:
+            held, general = self.held, self._permits.general
+            self._unwritten_bytes = 0 if is_writing else self._unwritten_bytes + result_bytes(self.finished.copy())
+            is_paused = self._is_stopping or self._unwritten_bytes > MAX_HELD_BYTES
+            if is_paused or not held or time.monotonic() >= self._held_until:
+                return []
+            is_spare_in_use = self.spare is not None and not self.spare.free
+            self._free_locked(self._take_finished_locked(len(held)))
+            started = [held.popleft() for _ in range(min(len(held), general.free))]
+            self._permits.acquire(general, len(started))
+            self._running.update(started)
+            if general.free or is_spare_in_use:
+                self._notify_locked()
+            return started
+
+    def take_overdue(self) -> list[RunningJob]:
+        """Remove the held jobs if their time has passed. The caller must release those that are returned."""
+        with self._lock:
+            if not self.held or time.monotonic() < self._held_until:
+                return []
+            overdue = [job for job in self.held if job.claim_outcome()]
+            self.held.clear()
+            self._notify_locked()
+            return overdue
 
     def release_finished(self) -> list[RunningJob]:
         """Free the slots of the `finished` jobs. Returns the prefetched jobs that take them over."""
@@ -196,8 +248,9 @@ class Slots:
         with self._lock:
             self._is_stopping = True
             self._suspend_refills_locked()
-            waiting = [job for backlog in self._backlogs.values() for job in backlog if job.claim_outcome()]
-            for backlog in self._backlogs.values():
+            backlogs = [self.held, *self._backlogs.values()]
+            waiting = [job for backlog in backlogs for job in backlog if job.claim_outcome()]
+            for backlog in backlogs:
                 backlog.clear()
             self._notify_locked()
             return waiting
@@ -245,7 +298,7 @@ class Slots:
         """Return the utilization of each share, by name."""
         with self._lock:
             return {
-                share.name: Load(share.total, share.total - share.free, len(self._backlogs[share]))
+                share.name: Load(share.total, share.total - share.free, len(self._backlogs[share]) + len(self.held))
                 for share in self.shares
             }
 
@@ -254,10 +307,10 @@ class Slots:
             self.refills = False
             self._release_locked(self._take_finished_locked())
 
-    def _take_finished_locked(self) -> set[RunningJob]:
+    def _take_finished_locked(self, limit: int = _UNLIMITED) -> set[RunningJob]:
         """Omits the jobs that have already lost their slots because they were hung."""
         take = self.finished.popleft
-        return self._running.intersection([take() for _ in range(len(self.finished))])
+        return self._running.intersection([take() for _ in range(min(len(self.finished), limit))])
 
     def _assign_locked(self, share: Share, permits: int) -> list[RunningJob]:
         backlog = self._backlogs[share]

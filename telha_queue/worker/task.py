@@ -69,7 +69,7 @@ class Limits:
 
     __slots__ = (
         "backoff", "batch", "batch_wait_secs", "concurrency", "default_max_attempts", "is_async", "is_process",
-        "is_stopping", "late", "progress_secs", "retries_timeout", "rules", "timeout_secs",
+        "is_stopping", "is_workflow", "late", "progress_secs", "retries_timeout", "rules", "timeout_secs",
     )  # fmt: skip
 
     def __init__(
@@ -104,6 +104,7 @@ class Limits:
         self.concurrency = concurrency
         self.is_async = is_async
         self.is_process = is_process
+        self.is_workflow = False
         self.batch = batch
         self.batch_wait_secs = batch_wait_secs
         self.default_max_attempts: int | None = None

@@ -24,7 +24,7 @@ import threading
 import time
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import ExitStack, closing, suppress
-from typing import Any, Self, cast
+from typing import Any, Literal, Self, cast
 
 from telha_queue._internal.platform import after_fork
 from telha_queue._internal.process import reserve_standard_descriptors
@@ -49,6 +49,7 @@ from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.execution.stop_deadline import StopDeadline
 from telha_queue.worker.hooks import Middleware, ResourceFactory, validate_hooks
 from telha_queue.worker.lanes import Lane
+from telha_queue.worker.leasing.auto_prefetch import AutoPrefetch
 from telha_queue.worker.leasing.cooldowns import Cooldowns
 from telha_queue.worker.leasing.lease_monitor import LeaseMonitor
 from telha_queue.worker.leasing.lease_recovery import LeaseRecovery
@@ -102,7 +103,10 @@ class Worker:
         A worker with workflows has one spare slot, for the control job that cancels their children.
     prefetch: number of extra jobs to lease in advance; useful when writes are slow, as across a network. It applies to
         each lane and to the unreserved slots, except those that serve a batch task or a kind under a `rate` or
-        `cost_rate`.
+        `cost_rate`. With "auto", after 256 jobs in a row that took under 50 ms, the worker holds about 50 ms of work,
+        up to 240 jobs and 4 MiB, and releases what has not started within half a second. It holds only the jobs that
+        `Queue.finish_many` prefetches, and none of a workflow, a periodic or process task, or a task with its own
+        `concurrency`. It holds nothing with lanes, a batch task, `concurrency=1` or `max_jobs`.
     processes: maximum number of child processes; defaults to the CPUs that the affinity and cgroup quota allow.
     worker_id: the lease holder's name; defaults to the host, the PID and a random suffix.
     lease_ttl_secs: the duration of each lease; defaults to the queue's.
@@ -152,7 +156,7 @@ class Worker:
         scope: Scope | None = None,
         concurrency: int = 16,
         lanes: Iterable[Lane] = (),
-        prefetch: int = 0,
+        prefetch: int | Literal["auto"] = 0,
         processes: int | None = None,
         rules: ErrorRules | None = None,
         jitter: float = 0.0,
@@ -220,7 +224,7 @@ class Worker:
         self.counters = Counters([task.kind for task in tasks])
         self._failures = FailureLog()
         cores = math.ceil(usable_cpus() / (1 if link is None else link.count))
-        self._slots = Slots(tasks, lanes, concurrency, prefetch, processes or cores)
+        self._slots = Slots(tasks, lanes, concurrency, 0 if prefetch == "auto" else prefetch, processes or cores)
         has_process_tasks = any(task.limits.is_process for task in tasks)
         self._max_task_processes = min(processes or cores, concurrency) if has_process_tasks else 0
         self._deadline = StopDeadline(capabilities.networked)
@@ -231,11 +235,14 @@ class Worker:
             self._keeper,
             self._slots.outcomes,
             late=policy.late,
-            linger=prefetch > 0,
+            linger=self._slots.prefetches,
             begin_refill=lambda: self._poller.begin_refill(),
             end_refill=lambda refill, records: self._poller.end_refill(refill, records),
             on_batch_done=self._on_batch_done,
             on_answer=self._deadline.note_answer,
+        )
+        self._prefetch = (
+            AutoPrefetch(queue, self._slots, tasks, self._writer.put, self._writer.wake) if prefetch == "auto" else None
         )
         self._monitor = LeaseMonitor(
             self._keeper, lambda job, reason: self._executor.on_lease_ended(job, reason), self._on_tick
@@ -286,6 +293,7 @@ class Worker:
             worker_id=self.worker_id,
             lease_ttl_secs=lambda: policy.lease_ttl_secs(lease_ttl_secs, queue.config),
             recovery=LeaseRecovery(queue, scope, tasks) if reaper and policy.recovers_leases else None,
+            prefetch=self._prefetch,
             reaps=self._reaper,
             start=self._executor.start,
             release=self._executor.requeue,
@@ -696,6 +704,8 @@ class Worker:
 
     def _on_batch_done(self, batch: Sequence[RunningJob]) -> None:
         self._monitor.unregister(batch)
+        if self._prefetch is not None:
+            self._prefetch.note_finished(batch)
         errors = self._executor.telemetry.errors(batch) if self._executor.telemetry.open else ()
         if self._on_outcome is not None:
             for job in batch:

@@ -21,6 +21,7 @@ from telha_queue.worker.execution.invoker import Invoker, job_context, log_ignor
 from telha_queue.worker.execution.outcome import (
     CANCELLED,
     DONE,
+    Done,
     Failed,
     Outcome,
     Requeued,
@@ -339,7 +340,7 @@ class Executor:
             for job, outcome in zip(holder.jobs, outcomes, strict=True):
                 self._submit_outcome(job, outcome)
                 del self._batch_of[job]
-        elif outcomes[0] is DONE and holder.finish_if_plain(DONE):
+        elif type(outcomes[0]) is Done and holder.finish_if_plain(outcomes[0], self._queue._max_payload_bytes):
             self._slots.outcomes.append(holder)
         else:
             holder.is_finishing = True
@@ -362,11 +363,13 @@ class Executor:
             outcome = self._add_backoff(job, limit_result_size(outcome, self._queue.config.max_payload_bytes))
         job.set_outcome(outcome)
         self._slots.outcomes.append(job)
+        if self._slots.throttled and self._slots.held:  # a cooldown must not wait for them
+            self._writer.wake()
 
     def _on_idle(self) -> None:
         """Pass on the finished jobs from a thread that has nothing else to do."""
         if self._slots.finished:
-            if self._slots.refills:
+            if self._slots.refills and not self._slots.held:
                 self._writer.write_here()
             else:
                 self._continue()
@@ -384,9 +387,11 @@ class Executor:
 
     def _hand_off_finished(self) -> list[RunningJob]:
         """Wake the writer, and free the slots unless it does. Returns the prefetched jobs that take them over."""
-        next_jobs = []
+        next_jobs = self._slots.hand_over() if self._slots.held else []
+        if next_jobs and not self._slots.finished:
+            return next_jobs  # the outcomes wait for those of the held jobs
         if not self._slots.refills:
-            next_jobs = self._slots.release_finished()
+            next_jobs += self._slots.release_finished()
             self._on_capacity()
         self._writer.wake()  # last: another thread may rely on this call for a job that it has just finished
         return next_jobs

@@ -38,6 +38,7 @@ from telha_queue.worker.execution.outcome import DONE, REJECTIONS, Done, Failed,
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.execution.stop_deadline import StopDeadline
 from telha_queue.worker.leasing.poller import Refill
+from telha_queue.worker.leasing.releasing import release_together
 
 log = logging.getLogger("telha_queue.worker")
 
@@ -181,11 +182,12 @@ class OutcomeWriter:
             if job.write_result is None and type(job.outcome) is not Requeued and not job.is_completed
         ]
         self._write([job for job in unwritten if job._released is None], self._finish, self._maybe_applied)
+        self._write([job for job in batch if _is_plain_release(job)], self._release_together)
         for job in batch:
             if job.is_completed and type(job.write_result) is not JobRecord:
                 job.set_outcome(DONE)  # `Job.completing` has committed; ignore any later error or timeout
                 job.write_result = job._completed or self._read_back(job)
-            elif isinstance(job.outcome, Requeued) and job._released is None:
+            elif isinstance(job.outcome, Requeued) and job._released is None and job.write_result is None:
                 self._write([job], self._release)
             if job._release_ended is not None and isinstance(job.write_result, LeaseConflict):
                 job._release_ended.wait()  # a commit of `Job.releasing` that has yet to return may be the cause
@@ -217,6 +219,10 @@ class OutcomeWriter:
         [job] = jobs
         assert isinstance(job.outcome, Requeued)
         job.write_result = requeue(self._queue, job.record, job.outcome)
+        self._on_answer()
+
+    def _release_together(self, jobs: Sequence[RunningJob]) -> None:
+        set_write_results(jobs, release_together(self._queue, [job.record for job in jobs]))
         self._on_answer()
 
     def _write(self, jobs: Sequence[RunningJob], write: WriteFunction, maybe_applied: bool = False) -> None:
@@ -310,6 +316,10 @@ def requeue(queue: Queue, record: JobRecord, outcome: Requeued) -> JobRecord:
                 record.job_id, record.kind,
             )  # fmt: skip
     return queue.release(record, delay_secs=outcome.delay_secs)
+
+
+def _is_plain_release(job: RunningJob) -> bool:
+    return job.outcome == Requeued() and job._released is None and not job.is_completed
 
 
 def _may_have_applied(error: BaseException) -> bool:

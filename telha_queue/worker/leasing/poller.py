@@ -32,8 +32,10 @@ from telha_queue.worker.execution.batch_collector import BatchCollector
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.execution.stop_deadline import StopDeadline
 from telha_queue.worker.lanes import Share
+from telha_queue.worker.leasing.auto_prefetch import AutoPrefetch
 from telha_queue.worker.leasing.lease_monitor import UNBOUNDED_SECS, LeaseMonitor
 from telha_queue.worker.leasing.lease_recovery import LeaseRecovery
+from telha_queue.worker.leasing.releasing import release_all
 from telha_queue.worker.periodic import PeriodicScheduler
 from telha_queue.worker.slots import Slots
 from telha_queue.worker.task import AnyTask
@@ -75,6 +77,7 @@ class Poller:
         worker_id: str,
         lease_ttl_secs: Callable[[], float | None],
         recovery: LeaseRecovery | None,
+        prefetch: AutoPrefetch | None,
         reaps: bool,
         start: Callable[[Sequence[RunningJob]], None],
         release: Callable[[RunningJob], None],
@@ -91,6 +94,7 @@ class Poller:
         self._worker_id = worker_id
         self._lease_ttl_secs = lease_ttl_secs
         self._recovery = recovery
+        self._prefetch = prefetch
         self._reaps = reaps
         self._scheduler = scheduler
         self._scheduled_at = self._limits_read_at = float("-inf")
@@ -297,6 +301,8 @@ class Poller:
         with self._leasing:
             if self._slots.prefetches:
                 self._admit(share, [])  # start prefetched jobs first
+            elif self._slots.held:
+                self._start_jobs(self._slots.hand_over())
             limit, kinds = self._slots.lease_capacity(share)
             if not limit or self._stopping.is_set():
                 return 0, (), 0
@@ -344,7 +350,9 @@ class Poller:
         """
         if not self._slots.refills:
             self._slots.resume_refills()
-        if not (self._slots.refills and self._slots.finished):
+        if self._slots.held:
+            self._start_jobs(self._slots.hand_over(is_writing=True))
+        if self._slots.held or not (self._slots.refills and self._slots.finished):
             return None
         is_due = self._recovery is not None and self._recovery.is_due()
         if self._refillable and not is_due and self._leasing.acquire(timeout=_REFILL_WAIT_SECS):
@@ -354,6 +362,8 @@ class Poller:
                 if limit:
                     n = min(limit, share.free)  # only the poller borrows, after offering each lane its permits
                     arguments = {**self._lease_options(), "scope": self._scope, "n": n, "kinds": kinds}
+                    if self._prefetch is not None and share is not self._slots.spare:
+                        arguments |= self._prefetch.arguments(n)
                     self._open_refills.append(refill := Refill(share, arguments, needs_poll))
                     return refill
             self._leasing.release()
@@ -371,8 +381,8 @@ class Poller:
             if self._stopping.is_set():
                 self._give_back(records)
             else:
-                self._admit(share, self._track(share, records))
-                is_full = len(records) == refill.arguments["n"]
+                self._admit_refill(share, self._track(share, records), refill.arguments["n"])
+                is_full = len(records) >= refill.arguments["n"]
         except JobError:  # the next poll hits the same error and reports it
             self._give_back(records)
         finally:
@@ -400,12 +410,20 @@ class Poller:
         return True
 
     def _give_back(self, records: Sequence[JobRecord]) -> None:
-        for record in records:
-            try:
-                self._queue.release(record)
-            except JobError as error:
-                log.warning("job %s: could not release it, so its lease will expire: %s", record.job_id, error)
-            self._deadline.note_answer()
+        if not records:
+            return
+        for record, result in zip(records, release_all(self._queue, records), strict=True):
+            if isinstance(result, JobError):
+                log.warning("job %s: could not release it, so its lease will expire: %s", record.job_id, result)
+        self._deadline.note_answer()
+
+    def _admit_refill(self, share: Share, jobs: Sequence[RunningJob], n: int) -> None:
+        """Start the first `n` jobs. The others are held before that, so that no finished job misses them."""
+        started = self._slots.add(share, jobs[:n])
+        if self._prefetch is not None and len(jobs) > n:
+            self._prefetch.hold(jobs[n:])
+            started += self._slots.hand_over()
+        self._start_jobs(started)
 
     def _admit(self, share: Share, jobs: Sequence[RunningJob]) -> None:
         if self._batches is not None:

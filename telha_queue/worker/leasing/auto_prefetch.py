@@ -1,0 +1,120 @@
+"""`prefetch="auto"`: while jobs are short, a refill also leases the jobs that the worker will soon have slots for.
+
+These *held* jobs take over the slots of finished ones without a call to the queue. The outcomes accumulate, and are
+written by the refill that follows the last held job. The engine decides which jobs may be held.
+"""
+
+from __future__ import annotations
+
+import threading
+import time
+from collections.abc import Callable, Sequence
+from typing import Any
+
+from telha_queue._internal._worker import longest_run_secs
+from telha_queue.config import CONTROL_KINDS, MAX_BATCH_JOBS
+from telha_queue.engines.rules.prefetch import MIN_ATTEMPTS
+from telha_queue.job import Exact, JobRecord
+from telha_queue.queue import Queue
+from telha_queue.worker.execution.outcome import Requeued
+from telha_queue.worker.execution.running_job import RunningJob
+from telha_queue.worker.leasing.releasing import release_all
+from telha_queue.worker.slots import MAX_HELD_BYTES, Slots
+from telha_queue.worker.task import AnyTask
+
+WORK_SECS = 0.05
+"""How much work is held. A job is short if it takes less."""
+MIN_SHORT_JOBS = 256
+MAX_HELD_JOBS = 240
+"""A crash uses an attempt of each."""
+HOLD_SECS = 0.25
+"""A job that has not started by then is released. That leaves as long again for the lease and the release."""
+_TICK_SECS = 0.025
+
+
+class AutoPrefetch:
+    """Decides how many jobs to hold. Its thread bounds how long they, and the outcomes before them, can wait."""
+
+    def __init__(
+        self,
+        queue: Queue,
+        slots: Slots,
+        tasks: Sequence[AnyTask],
+        put_outcome: Callable[[RunningJob, Requeued], None],
+        wake_writer: Callable[[], None],
+    ) -> None:
+        self._queue = queue
+        self._slots = slots
+        self._put_outcome = put_outcome
+        self._wake_writer = wake_writer
+        self._kinds = tuple(Exact(task.kind) for task in tasks if _may_hold(task))
+        self._short_jobs = 0
+        """The number in a row."""
+        self._counted_since = self._held_at = time.monotonic()
+        self._counted_jobs = 0
+        self._jobs_per_sec = 0.0
+        self._lock = threading.Lock()
+        self._is_watching = False
+
+    def note_finished(self, jobs: Sequence[RunningJob]) -> None:
+        """Count the jobs of a write."""
+        self._counted_jobs += len(jobs)
+        self._short_jobs = self._short_jobs + len(jobs) if longest_run_secs(jobs) < WORK_SECS else 0
+
+    def arguments(self, n: int) -> dict[str, Any]:
+        """Return the further arguments of `Queue.finish_many` for a refill of `n` slots."""
+        count = min(int(self._measure_rate() * WORK_SECS), MAX_HELD_JOBS, MAX_BATCH_JOBS - n)
+        if count > n:
+            count -= count % n  # slots that are freed together then run out of jobs together
+        if self._short_jobs < MIN_SHORT_JOBS or not (count and self._kinds and self._slots.may_hold):
+            return {}
+        return {"prefetch": count, "prefetch_bytes": MAX_HELD_BYTES, "prefetch_kinds": self._kinds}
+
+    def hold(self, jobs: Sequence[RunningJob]) -> None:
+        """Keep leased jobs for the next free slots, or release them if no thread can watch them."""
+        with self._lock:
+            try:
+                if not self._is_watching:
+                    threading.Thread(target=self._watch, name="telha-prefetch", daemon=True).start()
+                    self._is_watching = True
+            except RuntimeError:
+                self._give_back(jobs)
+            else:
+                self._held_at = time.monotonic()
+                self._slots.hold(jobs, self._held_at + HOLD_SECS)
+
+    def _measure_rate(self) -> float:
+        """Return the recent jobs per second. It includes idle time, so an earlier burst does not count."""
+        now = time.monotonic()
+        if (elapsed_secs := now - self._counted_since) >= _TICK_SECS:
+            self._jobs_per_sec = self._counted_jobs / elapsed_secs
+            self._counted_since, self._counted_jobs = now, 0
+        return self._jobs_per_sec
+
+    def _watch(self) -> None:
+        while True:
+            time.sleep(_TICK_SECS)
+            if overdue := self._slots.take_overdue():
+                self._give_back(overdue)
+            with self._lock:
+                held_secs = time.monotonic() - self._held_at
+                is_over = held_secs > HOLD_SECS and not self._slots.held
+                if held_secs > WORK_SECS and self._slots.outcomes:
+                    self._wake_writer()
+                if is_over:
+                    self._is_watching = False
+                    return
+
+    def _give_back(self, jobs: Sequence[RunningJob]) -> None:
+        """Release the jobs here, since the writer may be waiting for a locked row. It retries those that remain."""
+        self._short_jobs = 0
+        for job, result in zip(jobs, release_all(self._queue, [job.record for job in jobs]), strict=True):
+            job.write_result = result if isinstance(result, JobRecord) else None
+            self._put_outcome(job, Requeued())
+
+
+def _may_hold(task: AnyTask) -> bool:
+    limits = task.limits
+    if task.kind in CONTROL_KINDS or task.recurrence or limits.is_workflow or limits.is_process or limits.concurrency:
+        return False
+    return limits.default_max_attempts is None or limits.default_max_attempts >= MIN_ATTEMPTS

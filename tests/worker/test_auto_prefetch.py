@@ -1,0 +1,155 @@
+"""With `prefetch="auto"`, a worker holds jobs only while they are short, and gives back those that do not start."""
+
+import asyncio
+import threading
+from types import SimpleNamespace
+
+import pytest
+
+from telha_queue import JobState, Scope
+from telha_queue.errors import ConfigError, StorageError
+from telha_queue.testing import memory_queue
+from telha_queue.worker import Lane, Worker, slots, task
+from telha_queue.worker.leasing import auto_prefetch, outcome_writer, poller
+from tests.polling import TIMEOUT_SECS
+
+ACME = Scope.named("acme")
+HELD = 8
+
+
+@pytest.fixture(autouse=True)
+def untimed(monkeypatch):
+    """Every job counts as short, and no deadline passes unless a test moves it."""
+    settings = {"WORK_SECS": 1000, "HOLD_SECS": 1000, "MIN_SHORT_JOBS": 0, "MAX_HELD_JOBS": HELD}
+    for name, value in settings.items():
+        monkeypatch.setattr(auto_prefetch, name, value)
+    monkeypatch.setattr(auto_prefetch.AutoPrefetch, "_measure_rate", lambda self: 1000)
+    monkeypatch.setattr(outcome_writer, "_OVERDUE_SECS", 1000)
+    monkeypatch.setattr(poller, "_REFILL_WAIT_SECS", TIMEOUT_SECS)
+
+
+@pytest.fixture(params=["def", "async"])
+def blocked(request, queue, start_worker, wait_until):
+    """A worker whose two slots have long jobs, and which holds the next ones."""
+    proceed, started = threading.Event(), []
+
+    def run(job):
+        started.append(job.job_id)
+        assert not job.payload or proceed.wait(TIMEOUT_SECS)
+
+    async def run_async(job):
+        await asyncio.to_thread(run, job)
+
+    x = task("x")(run if request.param == "def" else run_async)
+    jobs = queue.enqueue_many(ACME, [x.spec(b"long"), x.spec(), *[x.spec(b"long")] * 20])
+    worker = start_worker(x, concurrency=2, prefetch="auto")
+    wait_until(lambda: len(started) == 3)
+    assert worker.load()["general"] == (2, 2, HELD)
+    yield SimpleNamespace(worker=worker, proceed=proceed, started=started, ids=[job.job_id for job in jobs])
+    proceed.set()
+
+
+def expire(worker):
+    worker._slots._held_until = 0
+
+
+def test_held_jobs_run_once(queue, blocked):
+    assert queue.counts()[JobState.LEASED] == 2 + HELD
+    blocked.proceed.set()
+    assert blocked.worker.wait_idle()
+    assert sorted(blocked.started) == blocked.ids
+    assert {(job.state, job.lease_generation) for job in queue.list()} == {(JobState.COMPLETED, 1)}
+
+
+def test_overdue_jobs_go_to_other_workers_in_one_call(queue, blocked, wait_until, monkeypatch):
+    monkeypatch.setattr(queue, "release", None)
+    expire(blocked.worker)
+    wait_until(lambda: blocked.worker.counters.total("released") == HELD)
+    others = queue.lease_many(ACME, 100, worker_id="other")
+    assert [(job.job_id, job.attempts) for job in others] == [(each, 0) for each in blocked.ids[3:]]
+
+
+def test_cancelled_job_does_not_start_after_the_deadline(queue, blocked):
+    queue.cancel(ACME, cancelled := blocked.ids.pop(5))
+    expire(blocked.worker)
+    blocked.proceed.set()
+    assert blocked.worker.wait_idle()
+    assert sorted(blocked.started) == blocked.ids
+    assert queue.get(ACME, cancelled).dead_reason == "cancelled"
+
+
+def test_failed_release_is_retried(queue, blocked, wait_until, monkeypatch):
+    transaction, errors = queue.transaction, [StorageError("the disk is full")] * 2
+
+    def fail_twice():
+        if errors:
+            raise errors.pop()
+        return transaction()
+
+    monkeypatch.setattr(queue, "transaction", fail_twice)
+    expire(blocked.worker)
+    wait_until(lambda: queue.counts()[JobState.LEASED] == 2)
+    assert not errors
+
+
+def test_stop_releases_held_jobs(queue, blocked):
+    blocked.worker.stop(0)
+    assert [job.attempts for job in queue.list(state=JobState.PENDING)] == [0] * 21
+    assert len(blocked.started) == 3
+
+
+@pytest.mark.parametrize("cause", ["time", "size"])
+def test_outcome_does_not_wait_for_long_held_jobs(queue, start_worker, wait_until, monkeypatch, cause):
+    proceed = threading.Event()
+    x = task("x", keeps_result=True)(lambda job: bytes(100 if not job.payload or proceed.wait(TIMEOUT_SECS) else 0))
+    queue.enqueue_many(ACME, [x.spec(b"long"), x.spec(), x.spec(), *[x.spec(b"long")] * 20])
+    if cause == "size":
+        monkeypatch.setattr(slots, "MAX_HELD_BYTES", 99)
+    worker = start_worker(x, concurrency=2, prefetch="auto")
+    wait_until(lambda: worker.load()["general"].waiting == HELD - 1)
+    if cause == "time":
+        monkeypatch.setattr(auto_prefetch, "WORK_SECS", 0)
+    wait_until(lambda: queue.counts()[JobState.COMPLETED] == 2)
+    proceed.set()
+
+
+def most_held(task_options=(), max_jobs=None, **options):
+    """Drain a backlog, and return the most jobs that a handler saw waiting in the worker."""
+    waiting = []
+    x = task("x", **dict(task_options))(lambda job: waiting.append(worker.load()["general"].waiting))
+    with memory_queue() as queue:
+        queue.enqueue_many(ACME, [x.spec()._replace(max_attempts=None)] * 40)
+        worker = Worker(queue, tasks=[x], **{"concurrency": 4, "prefetch": "auto", **options})
+        assert worker.run(until_idle=True, max_jobs=max_jobs) == 0
+    return max(waiting)
+
+
+def test_holding_starts_after_enough_short_jobs(monkeypatch):
+    monkeypatch.setattr(auto_prefetch, "MIN_SHORT_JOBS", 40)
+    assert most_held() == 0
+    monkeypatch.setattr(auto_prefetch, "MIN_SHORT_JOBS", 10)
+    assert 0 < most_held() <= HELD
+    monkeypatch.setattr(auto_prefetch, "longest_run_secs", lambda jobs: 1000)
+    assert most_held() == 0
+
+
+@pytest.mark.parametrize(
+    "options",
+    [
+        {"prefetch": 0},
+        {"concurrency": 1},
+        {"lanes": [Lane("lane", ["x"], 1)]},
+        {"max_jobs": 40},
+        {"task_options": {"concurrency": 8}},
+        {"task_options": {"batch": 2}},
+        {"task_options": {"max_attempts": 2}, "applies_max_attempts": True},
+    ],
+    ids=str,
+)
+def test_nothing_is_held(options):
+    assert most_held(**options) == 0
+
+
+def test_unknown_word_is_rejected():
+    with pytest.raises(ConfigError, match="'auto' or an integer"):
+        most_held(prefetch="fast")
