@@ -41,6 +41,7 @@ cdef extern from "python/postgres_binary.hpp" namespace "telha::postgres" nogil:
 cdef enum:
     PLACE_AT = 33  # in a key, after the scope and the state
     PLACE_BYTES = 25
+    MIN_PREFETCH_ATTEMPTS = 3
 
 # The states under which `count_delta` keeps running totals of what workers have reported.
 COMPLETIONS = -1
@@ -77,6 +78,10 @@ cdef class Row:
         """The bytes that the job may retain, including a separately stored payload once it is loaded."""
         cdef const RecordView* view = _view_of(self.job)
         return self.job._row.value().size + (view.payload_bytes if is_nil(view.payload) else 0)
+
+    def attach_payload(self, bytes payload not None):
+        with cython.critical_section(self.job):
+            self.job._payload = payload
 
 
 def read_row(values, source):
@@ -132,7 +137,7 @@ cdef class JobWrites:
         self.version = version
 
     cpdef insert(self, JobRecord job):
-        self.inserted.append(self._store(job, 0))
+        self.inserted.append(self._store(job, _prefetch_mark(_view_of(job))))
 
     cpdef update(self, Row before, JobRecord job, bint has_failed=False):
         cdef const RecordView* old = _view_of(_job_of(before))
@@ -304,6 +309,20 @@ cdef Derived _derive(const RecordView* view) noexcept:
     out.expires_at = view.expires_at if view.state == keys.PENDING else -1
     out.ready = is_unblocked and out.not_before <= out.moved_at
     return out
+
+
+cdef int _prefetch_mark(const RecordView* job) noexcept:
+    """Return the mark of functions/prefetch.sql for a new row, or 0. It follows `may_prefetch`."""
+    cdef Bytes child = text(b"child ")
+    if job.state != keys.PENDING or job.lease_generation or job.attempts:
+        return 0
+    if not is_nil(job.unique_key) or job.expires_at >= 0:
+        return 0
+    if equal(_span(job.idempotency_key.data, min(job.idempotency_key.size, child.size)), child):
+        return 0
+    if job.max_attempts < 0:
+        return 1
+    return 2 if job.max_attempts >= MIN_PREFETCH_ATTEMPTS else 0
 
 
 cdef bytes _apply_stamp(record, worker, int64_t leased_at, ttl_us, floor):

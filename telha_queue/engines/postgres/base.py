@@ -38,6 +38,7 @@ _MAX_LEAD_US = 4_000_000
 _INDEXED_PLANS = """
     SELECT set_config(name, 'off', true)
     FROM unnest('{enable_seqscan,enable_bitmapscan,enable_sort,enable_incremental_sort,jit}'::text[]) name"""
+_HAS_CLAIM_V2 = "SELECT to_regproc('{schema}.claim_v2') IS NOT NULL"
 _log = logging.getLogger("telha_queue.postgres")
 
 
@@ -56,6 +57,8 @@ class EngineBase(ABC):
         self._last_created_us = self.last_seen_us()
         self._writes_since_tidy = 0
         self._knows_migrated = False
+        [(self._has_claim_v2,)] = database.read(_HAS_CLAIM_V2)
+        """Whether the schema has version 4. `tidy` notices an upgrade."""
         self._tries_insert_one = True
         """False until the next `tidy` once `INSERT_ONE` has not applied, because it is then slower than `write_v1`."""
         self._reset_process_state()
@@ -189,6 +192,8 @@ class EngineBase(ABC):
     def tidy(self, now_us: int = 0) -> None:
         """Fold the count differences and lane updates, and delete expired receipts, old starts and old changes."""
         self._writes_since_tidy, self._tries_insert_one = 0, True
+        if not self._has_claim_v2:
+            [(self._has_claim_v2,)] = self.database.read(_HAS_CLAIM_V2)
         self.database.write("SELECT true FROM {schema}.tidy_v1()")
         self.database.write("SELECT true FROM {schema}.tidy_scheduler_v1($1)", (now_us,))
         self.trim_changes()

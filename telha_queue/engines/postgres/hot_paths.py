@@ -106,7 +106,7 @@ class HotPaths(Leasing):
         commands, results = endings(len(tokens), results, failures, accept_late)
         if terms is None:
             return self._fenced_many(tokens, commands, False, now_us, results), []
-        claim = Claim(terms[0], n, MAX_LEASE_BYTES, *terms[1:4], now_us)
+        claim = Claim(terms[0], n, MAX_LEASE_BYTES, *terms[1:4], now_us, terms[4] if tokens else None)
         return self._finish_and_claim(tokens, commands, results, False, claim)
 
     def transact(
@@ -193,7 +193,7 @@ class HotPaths(Leasing):
             self._leases.update((), [token.job_id for token in tokens])
         outcomes = self.update_with_rules(fenced_many(tokens, commands, results), atomic, claim.now_us)
         with suppress(JobError):
-            return outcomes, self.lease_many(*claim)
+            return outcomes, self._lease(claim)
         return outcomes, []
 
     def _stage(

@@ -1,4 +1,4 @@
-"""Leasing: calls of the SQL function `claim_v1`, and the release of leases that no caller received."""
+"""Leasing: calls of the SQL function `claim_v2`, and the release of leases that no caller received."""
 
 from __future__ import annotations
 
@@ -14,23 +14,28 @@ from operator import itemgetter
 from typing import Any, NamedTuple
 
 from telha_queue._internal._facade import token
-from telha_queue.engines.interface import JobRecords, Kinds
+from telha_queue.config import MAX_INLINE_BYTES
+from telha_queue.engines.interface import JobRecords, Kinds, Prefetch
 from telha_queue.engines.postgres.base import placeholders
 from telha_queue.engines.postgres.database import CLOSE_STEP_SECS, Database, statement
 from telha_queue.engines.postgres.failures import is_transient
 from telha_queue.engines.postgres.operations import Operations
-from telha_queue.engines.postgres.parameters import bytea_array
-from telha_queue.engines.postgres.rows import ROW_COLUMNS, read_row
+from telha_queue.engines.postgres.parameters import bytea_array, kind_bounds
+from telha_queue.engines.postgres.rows import ROW_COLUMNS, Row, read_row
 from telha_queue.engines.postgres.scan_bounds import ClaimBounds
 from telha_queue.engines.postgres.session import OwnedSession, Rows, log
 from telha_queue.engines.postgres.write import Write, new_version
+from telha_queue.engines.rules.prefetch import MIN_ATTEMPTS
 from telha_queue.engines.rules.updates import fenced_many
 from telha_queue.errors import CorruptRecord, JobError, StoreClosed, TooBusy, UnsupportedVersion
 from telha_queue.job import JobRecord
 from telha_queue.model.transitions import Command, Operation
 
-_CLAIM = f"SELECT {ROW_COLUMNS} FROM {{schema}}.claim_v1({placeholders(1, 15)})"
 _CLAIMED = f"SELECT {ROW_COLUMNS} FROM {{schema}}.job WHERE state = 1 AND claim = $1"
+# Not prepared, because a plan that was made for a small table would go on reading all of it.
+_PAYLOADS = "SELECT id, value FROM {schema}.blob WHERE id = ANY ($1::bytea[]) AND NOT is_result"
+_MAX_LOADED_BYTES = 4 * 1024 * 1024
+"""A claim loads large payloads up to this total. The others are loaded on first access."""
 _UNFINISHED = b""
 """The id in the row of `unfinished_claim_v1`."""
 _MAX_SMALL_JOBS = 16
@@ -54,7 +59,7 @@ _POLL_SECS = 0.01
 
 
 class Claim(NamedTuple):
-    """The arguments of `lease_many`."""
+    """The arguments of `lease_many`, and what `finish_many` may add."""
 
     scope: bytes | None
     n: int
@@ -63,6 +68,7 @@ class Claim(NamedTuple):
     worker_id: str
     ttl_us: int
     now_us: int
+    prefetch: Prefetch | None = None
 
 
 class Leasing(Operations):
@@ -77,24 +83,27 @@ class Leasing(Operations):
     def lease_many(
         self, scope: bytes | None, n: int, max_bytes: int, kinds: Kinds, worker_id: str, ttl_us: int, now_us: int
     ) -> JobRecords:
-        claim = Claim(scope, n, max_bytes, kinds, worker_id, ttl_us, now_us)
+        return self._lease(Claim(scope, n, max_bytes, kinds, worker_id, ttl_us, now_us))
+
+    def _lease(self, claim: Claim) -> JobRecords:
         with self._unreceived.guard() as sent:
-            return self._collect(claim, self._send(sent, claim, _CLAIM), sent)
+            return self._collect(claim, self._send(sent, claim), sent)
 
     def _reset_process_state(self) -> None:
         super()._reset_process_state()
         self._claim_bounds = ClaimBounds(self.database)
         self._unreceived = UnreceivedLeases(self.database, self._release_claim)
 
-    def _send(
-        self, sent: list[ClaimId], claim: Claim, sql: str, extra: Sequence[Any] = (), continues: bool = False
-    ) -> Rows:
-        """Run a statement that contains a claim, and add that to `sent`. `extra` follows the claim's arguments."""
-        arguments = [*self._claim_arguments(claim, continues), *extra]
+    def _send(self, sent: list[ClaimId], claim: Claim, write: Sequence[Any] = (), continues: bool = False) -> Rows:
+        """Run a claim, and add it to `sent`. `write` holds the arguments of a write that must succeed first."""
+        prefetch = self._prefetch_arguments(claim)
+        sql = _claim_statement(self._has_claim_v2, len(write), bool(prefetch))
+        arguments = [*self._claim_arguments(claim, continues), *write, *prefetch]
         claim_id = ClaimId(*arguments[1:3])
         if self.database.in_transaction:
             return self.database.write(sql, arguments, prepare=True)
-        execute = statement(sql, arguments, prepare=True, is_large=claim.n > _MAX_SMALL_JOBS)
+        most_jobs = claim.n + (prefetch[0] if prefetch else 0)
+        execute = statement(sql, arguments, prepare=True, is_large=most_jobs > _MAX_SMALL_JOBS)
         is_sealed = False
 
         def attempt(session: OwnedSession) -> Rows:
@@ -113,9 +122,9 @@ class Leasing(Operations):
                 self._unreceived.release([claim_id])
             raise
         # A sealed claim leases nothing new, so if it has no jobs, the caller must make another.
-        if is_sealed and not extra and not rows:
+        if is_sealed and not write and not rows:
             return [(_UNFINISHED,)]
-        if is_sealed and extra and rows and rows[0][1] is None:
+        if is_sealed and write and rows and rows[0][1] is None:
             return [(rows[0][0], _UNFINISHED)]
         return rows
 
@@ -135,7 +144,7 @@ class Leasing(Operations):
                     break
                 bytes_left = claim.max_bytes - sum(job.payload_bytes for job in jobs)
                 claim = claim._replace(n=claim.n - len(jobs), max_bytes=bytes_left)
-                rows = self._send(sent, claim, _CLAIM, continues=bool(leased))
+                rows = self._send(sent, claim, continues=bool(leased))
         except JobError:
             if not leased:  # otherwise the caller must get the jobs that it now holds
                 raise
@@ -145,7 +154,7 @@ class Leasing(Operations):
         """Apply a write that only updates jobs, and lease in the same statement. Returns None if it lost a race."""
         arguments = self._arguments_of(write)
         with self._unreceived.guard() as sent:
-            rows = self._send(sent, claim, _write_and_claim_statement(len(arguments)), arguments)
+            rows = self._send(sent, claim, arguments)
             if not rows:
                 return None
             self._after_commit(write, rows[0][0])
@@ -167,7 +176,7 @@ class Leasing(Operations):
         return claim.scope is None and self._config.fairness == "fair"
 
     def _claim_arguments(self, claim: Claim, continues: bool = False) -> list[Any]:
-        scope, n, max_bytes, kinds, worker_id, ttl_us, now_us = claim
+        scope, n, max_bytes, kinds, worker_id, ttl_us, now_us, _ = claim
         return [
             n,
             self._new_call(),
@@ -185,6 +194,14 @@ class Leasing(Operations):
             continues,
         ]
 
+    def _prefetch_arguments(self, claim: Claim) -> list[Any]:
+        """Return the fields of `prefetch_v1`, or none if the settings or the schema allow no prefetching."""
+        config = self._config
+        if claim.prefetch is None or not self._has_claim_v2 or config.fairness == "fair" or config.max_crashes:
+            return []
+        count, max_bytes, kinds = claim.prefetch
+        return [count, max_bytes, kind_bounds(kinds), 1 if config.max_attempts >= MIN_ATTEMPTS else 2]
+
     def _accept(self, claim: Claim, rows: Sequence[Sequence[Any]]) -> JobRecords:
         """Decode and cache claimed rows, and return their jobs in lease order. Sets corrupt rows aside."""
         if rows[-1][0] == _UNFINISHED and not (rows := rows[:-1]):
@@ -199,21 +216,42 @@ class Leasing(Operations):
                 with suppress(JobError):  # the other jobs are leased, and the reaper will find this one
                     self.set_aside(*values[:2])
         self._leases.update(leased)
+        self._load_payloads(leased)
         self._renew_requests(leased, claim.now_us, bool(leased))
         self._claim_bounds.count_leased((claim.scope, claim.kinds), len(rows))
         self._last_seen_us = max(self._last_seen_us, claim.now_us)
         return [row.job for row in leased]
 
+    def _load_payloads(self, leased: Sequence[Row]) -> None:
+        """Load several large payloads in one query. The claim would have to copy them while it holds its locks."""
+        wanted, room_bytes = {}, _MAX_LOADED_BYTES
+        for row in leased:
+            if MAX_INLINE_BYTES < row.job.payload_bytes <= room_bytes:
+                wanted[row.id] = row
+                room_bytes -= row.job.payload_bytes
+        if len(wanted) > 1:
+            with suppress(JobError):  # the caller must get its leases
+                for job_id, payload in self.database.read(_PAYLOADS, (list(wanted),)):
+                    wanted[job_id].attach_payload(payload)
+
 
 @cache
-def _write_and_claim_statement(write_arguments: int) -> str:
-    """Return a statement that yields no row if the write lost a race, and a job of nulls if no job was ready.
+def _claim_statement(has_claim_v2: bool, write_arguments: int, prefetches: bool) -> str:
+    """Return the statement whose parameters are those of the claim, of the write and of `prefetch_v1`.
 
-    Multiplying the number of jobs by the result makes the claim run after the write, and lease nothing if that lost.
+    With a write, it yields no row if that lost a race, and a job of nulls if no job was ready. The numbers of jobs
+    depend on the write's result, which makes the claim run after the write, and lease nothing if that lost.
     """
+    claim = "{schema}.claim_v2" if has_claim_v2 else "{schema}.claim_v1"
+    arguments = placeholders(2, 14)
+    if prefetches:
+        room = f"ROW({placeholders(16 + write_arguments, 4)})::{{schema}}.prefetch_v1"
+        arguments += f", CASE WHEN result > 0 THEN {room} END" if write_arguments else f", {room}"
+    if not write_arguments:
+        return f"SELECT {ROW_COLUMNS} FROM {claim}($1, {arguments})"
     return f"""
 SELECT result, {ROW_COLUMNS} FROM {{schema}}.write_v1({placeholders(16, write_arguments)}) result
-LEFT JOIN LATERAL {{schema}}.claim_v1($1::bigint * least(result, 1), {placeholders(2, 14)}) ON true WHERE result > 0
+LEFT JOIN LATERAL {claim}($1::bigint * least(result, 1), {arguments}) ON true WHERE result > 0
 """
 
 

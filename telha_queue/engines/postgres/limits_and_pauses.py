@@ -1,4 +1,4 @@
-"""Storing what holds jobs back: limits, overrides, cooldowns, weights and pauses. `claim_v1` enforces them."""
+"""Storing what holds jobs back: limits, overrides, cooldowns, weights and pauses. `claim_v2` enforces them."""
 
 from __future__ import annotations
 

@@ -82,17 +82,20 @@ BEGIN
 END $$;"""
 _STEP = re.compile(
     r"^(?:CREATE INDEX (?P<created>\w+)\s+ON \{schema\}\.\w+|DROP INDEX \{schema\}\.(?P<dropped>\w+)"
-    r"|ALTER TABLE \{schema\}\.(?P<altered>\w+) REPLICA IDENTITY FULL)[^;]*;",
+    r"|ALTER TABLE \{schema\}\.(?P<altered>\w+) REPLICA IDENTITY FULL"
+    r"|ALTER TABLE \{schema\}\.(?P<table>\w+) ALTER (?P<column>\w+) SET COMPRESSION lz4)[^;]*;",
     re.MULTILINE,
 )
+HAS_LZ4 = "(SELECT 'lz4' = ANY (enumvals) FROM pg_settings WHERE name = 'default_toast_compression')"
 
 
 class Step(NamedTuple):
     """A statement that locks an existing table, and that the engine can work without. An upgrade runs it separately."""
 
     action: str
-    """CREATE or DROP for an index, or ALTER for a table's replica identity."""
+    """CREATE or DROP for an index, or ALTER for a table's replica identity or a column's compression."""
     name: str
+    """The index, the table, or `table.column`."""
     sql: str
 
 
@@ -115,7 +118,7 @@ class Migration(NamedTuple):
                 "CREATE OR REPLACE FUNCTION {schema}.schema_version() RETURNS integer LANGUAGE sql "
                 f"AS 'SELECT {self.version}';"
             )
-        text = _STEP.sub("", self.text()) if omits_steps else self.text()
+        text = _STEP.sub(lambda match: "" if omits_steps else _step(match).sql, self.text())
         return "\n".join([f"-- {self.path.name}", *[_BOOTSTRAP] * (self.version == 1), record, text])
 
 
@@ -137,11 +140,8 @@ def functions() -> str:
 
 def steps(after: int = 1) -> list[Step]:
     """Return the last step for each object in the migrations that follow a version. Never reuse an index's name."""
-    found = {}
-    for match in _STEP.finditer("\n".join(migration.text() for migration in migrations(after))):
-        name = match["created"] or match["dropped"] or match["altered"]
-        found[name] = Step(match[0].split()[0], name, match[0])
-    return list(found.values())
+    matches = _STEP.finditer("\n".join(migration.text() for migration in migrations(after)))
+    return list({step.name: step for step in map(_step, matches)}.values())
 
 
 def transaction(after: int, *, includes_steps: bool) -> str:
@@ -167,6 +167,13 @@ END $$;"""
     start = f"BEGIN;\n{NO_TIME_LIMITS};\nSET LOCAL lock_timeout = 0;"
     settings = [LOCK_TIMEOUT, "SET LOCAL search_path = {schema}, pg_temp;"]
     return "\n".join([start, LOCK, check, *settings, *body, "COMMIT;\n"])
+
+
+def _step(match: re.Match[str]) -> Step:
+    if match["column"]:
+        sql = f"DO $$ BEGIN IF {HAS_LZ4} THEN\n    {match[0]}\nEND IF; END $$;"
+        return Step("ALTER", f"{match['table']}.{match['column']}", sql)
+    return Step(match[0].split()[0], match["created"] or match["dropped"] or match["altered"], match[0])
 
 
 def _read(files: Iterable[Path]) -> str:

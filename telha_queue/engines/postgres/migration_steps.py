@@ -16,7 +16,7 @@ from typing import TypeVar
 from telha_queue._internal.platform import after_fork
 from telha_queue.engines.postgres.address import Address
 from telha_queue.engines.postgres.failures import ROLLED_BACK, sqlstate
-from telha_queue.engines.postgres.migration_script import LOCK_TIMEOUT, NAMESPACE, Step, steps
+from telha_queue.engines.postgres.migration_script import HAS_LZ4, LOCK_TIMEOUT, NAMESPACE, Step, steps
 from telha_queue.engines.postgres.session import OwnedSession, Session, log
 from telha_queue.engines.postgres.timeouts import KEEPALIVES, NO_TIME_LIMITS, set_statement
 from telha_queue.errors import JobError
@@ -29,9 +29,13 @@ _FIRST_PAUSE_SECS = 0.05
 _MAX_PAUSE_SECS = 2
 _LOCK_CONFLICTS = ("55P03", *ROLLED_BACK)
 
+# A compression method that an administrator has chosen is left alone.
 _RELATIONS = f"""
 SELECT relname::text, coalesce(indisvalid, relreplident = 'f') FROM pg_class LEFT JOIN pg_index ON indexrelid = oid
-WHERE relnamespace = {NAMESPACE}"""
+WHERE relnamespace = {NAMESPACE}
+UNION ALL SELECT relname || '.' || attname, attcompression <> '' OR NOT {HAS_LZ4}
+FROM pg_class JOIN pg_attribute ON attrelid = oid
+WHERE relnamespace = {NAMESPACE} AND relkind = 'r' AND attlen < 0"""
 # Two concurrent builds on one table deadlock. A build continues on the server after its client has been killed.
 _TAKE_TURN = f"""
 SELECT pg_try_advisory_xact_lock(hashtextextended('telha steps {{schema}}', 0)) AND NOT EXISTS (
@@ -108,7 +112,7 @@ def _try_to_finish(address: Address) -> bool:
 def _run(session: Session, step: Step) -> None:
     if step.action == "ALTER":
         # The first lock blocks no writer, so it can wait until autovacuum yields.
-        lock = f"LOCK TABLE {{schema}}.{step.name} IN SHARE UPDATE EXCLUSIVE MODE;"
+        lock = f"LOCK TABLE {{schema}}.{step.name.partition('.')[0]} IN SHARE UPDATE EXCLUSIVE MODE;"
         session.script(f"BEGIN; SET LOCAL lock_timeout = '3s'; {lock} {LOCK_TIMEOUT} {step.sql} COMMIT")
         return
     session.script(f"DROP INDEX CONCURRENTLY IF EXISTS {{schema}}.{step.name}")  # a failed build leaves an invalid one

@@ -14,15 +14,15 @@ INSERT_ONE = f"""
 WITH new AS (
     INSERT INTO {{schema}}.receipt SELECT $1 FROM {{schema}}.meta
     WHERE is_only_row AND changes_kept = 0 AND limited_kinds IS NULL AND NOT bounds_backlog
-        AND {{schema}}.schema_version() = 3 AND NOT ($4 AND $3 > {{schema}}.clock_v1() + 5000000)
+        AND {{schema}}.schema_version() <= 4 AND NOT ($4 AND $3 > {{schema}}.clock_v1() + 5000000)
     ON CONFLICT DO NOTHING RETURNING ($6::{{schema}}.job_v1[])[1] AS j
 ), stored AS (
     INSERT INTO {{schema}}.job (
         version, id, scope, place, state, archived, ready, moved_at, payload_bytes, kind, record,
-        not_before, expires_at, deadline, requeued, job_group, grouped
+        not_before, expires_at, deadline, requeued, job_group, grouped, stamp_floor
     )
     SELECT $2, (j).id, (j).scope, (j).place, 0, false, (j).ready, (j).moved_at, (j).payload_bytes, (j).kind, (j).record,
-        (j).not_before, (j).expires_at, NULL, false, (j).job_group, (j).job_group <> ''
+        (j).not_before, (j).expires_at, NULL, false, (j).job_group, (j).job_group <> '', nullif((j).expected_version, 0)
     FROM new
 ), arrived AS (
     INSERT INTO {{schema}}.arrival (scope, kind, place, not_before)

@@ -180,7 +180,7 @@ RETURN json_populate_record(NULL::{schema}.claimed_v1, '{"id": ""}');
 
 -- Leases up to p_n jobs and returns their rows, in order only if scheduled. A call that was already applied returns
 -- those of its jobs that still have that lease. For the settings, see write_v1.
-CREATE OR REPLACE FUNCTION {schema}.claim_v1(
+CREATE OR REPLACE FUNCTION {schema}.claim_v2(
     p_n bigint,
     p_call bytea,
     p_version bigint,
@@ -195,7 +195,8 @@ CREATE OR REPLACE FUNCTION {schema}.claim_v1(
     p_after bytea,  -- a scan bound; or a place to try first, which clients of schema 2 send; or empty
     p_due_after bigint,  -- ignored with a scan bound
     p_filter bytea,  -- identifies the kind filter if scopes take turns, and is NULL otherwise
-    p_continues boolean  -- the batch already has jobs, so even the first one must fit in p_max_bytes
+    p_continues boolean,  -- the batch already has jobs, so even the first one must fit in p_max_bytes
+    p_prefetch {schema}.prefetch_v1 = NULL
 ) RETURNS SETOF {schema}.claimed_v1 LANGUAGE plpgsql
 SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_bitmapscan = off SET enable_sort = off
 SET jit = off AS $$
@@ -219,8 +220,9 @@ DECLARE
     v_changes_kept bigint;
     v_limited_kinds bytea[];
     v_is_scheduled boolean := p_filter IS NOT NULL OR p_continues;
+    v_prefetches boolean := p_prefetch.jobs IS NOT NULL AND NOT v_is_scheduled;
 BEGIN
-    IF p_n = 0 THEN
+    IF p_n = 0 AND NOT v_prefetches THEN
         RETURN;
     END IF;
     -- Waits for an earlier attempt. Inserting the receipt first would also do, but an idle poll must not write.
@@ -242,8 +244,9 @@ BEGIN
             SELECT true FROM {schema}.job WHERE NOT ready AND not_before BETWEEN p_due_after AND p_now
             ORDER BY not_before LIMIT 1
         ),
-        EXISTS (SELECT FROM {schema}.pause)
-    INTO v_floor, v_changes_kept, v_limited_kinds, v_is_repeat, v_has_due, v_has_pauses FROM {schema}.meta;
+        EXISTS (SELECT FROM {schema}.pause), v_prefetches AND limited_kinds IS NULL AND NOT bounds_backlog
+    INTO v_floor, v_changes_kept, v_limited_kinds, v_is_repeat, v_has_due, v_has_pauses, v_prefetches
+    FROM {schema}.meta;
 
     IF v_is_repeat THEN
         -- The update makes this call wait for a synchronous standby, as in write_v1.
@@ -251,6 +254,8 @@ BEGIN
         RETURN QUERY
         SELECT id, version, scope, state, place, archived, moved_at, record, stamp_worker, stamp_ttl, stamp_floor
         FROM {schema}.job WHERE state = 1 AND claim = p_version;
+        RETURN;
+    ELSIF p_n = 0 AND NOT v_prefetches THEN
         RETURN;
     END IF;
     IF v_has_pauses THEN
@@ -315,7 +320,7 @@ BEGIN
     END IF;
     IF v_is_long THEN
         v_ready_kinds := p_kinds;
-        IF cardinality(p_kinds) > 8 AND p_scope IS NOT NULL AND NOT (v_is_scheduled OR v_has_pauses) THEN
+        IF cardinality(p_kinds) > 8 AND p_scope IS NOT NULL AND NOT (v_is_scheduled OR v_has_pauses OR v_prefetches) THEN
             v_rows := {schema}.lock_head_v1(p_scope, v_exact_kinds, p_prefixes, v_after, p_n, p_max_bytes, p_now);
         END IF;
         IF v_rows IS NULL THEN
@@ -342,7 +347,9 @@ BEGIN
     END IF;
 
     -- One kind needs no merge. A job that exceeds its share of p_max_bytes yields NULL, for lock_ready_v1 to decide.
-    IF cardinality(p_kinds) = 1 AND p_scope IS NOT NULL THEN
+    IF p_n = 0 THEN
+        v_rows := '{}';
+    ELSIF cardinality(p_kinds) = 1 AND p_scope IS NOT NULL THEN
         v_rows := ARRAY(
             SELECT CASE WHEN p_n = 1 OR payload_bytes <= p_max_bytes / p_n THEN ctid END FROM {schema}.job
             WHERE ready AND scope = p_scope AND kind = p_kinds[1] AND NOT grouped AND place > v_after
@@ -362,11 +369,17 @@ BEGIN
             ORDER BY place LIMIT p_n FOR NO KEY UPDATE SKIP LOCKED
         );
     END IF;
-    IF v_rows[1] IS NULL OR array_position(v_rows, NULL) > 0 THEN
+    IF p_n > 0 AND (v_rows[1] IS NULL OR array_position(v_rows, NULL) > 0) THEN
         v_rows := {schema}.lock_ready_v1(p_scope, p_kinds, v_after, p_n, p_max_bytes, p_now, v_skips_scopes);
         IF cardinality(v_rows) = 0 AND v_after <> '' AND v_bound.kinds IS NULL THEN
             v_rows := {schema}.lock_ready_v1(p_scope, p_kinds, '', p_n, p_max_bytes, p_now, v_skips_scopes);
         END IF;
+    END IF;
+    IF v_prefetches AND cardinality(v_rows) = p_n THEN
+        v_rows := v_rows || {schema}.lock_plain_v1(
+            p_scope, p_kinds, coalesce((SELECT place FROM {schema}.job WHERE ctid = v_rows[p_n]), v_after), p_now,
+            v_skips_scopes, p_prefetch
+        );
     END IF;
     v_count := cardinality(v_rows);
     IF v_count = 0 THEN
@@ -386,9 +399,9 @@ BEGIN
             );
         END IF;
         IF v_has_news THEN
-            RETURN QUERY SELECT * FROM {schema}.claim_v1(
+            RETURN QUERY SELECT * FROM {schema}.claim_v2(
                 p_n, p_call, p_version, p_now, p_checks_clock, p_scope, v_exact_kinds, p_prefixes, p_max_bytes,
-                p_worker, p_ttl, p_after, coalesce(p_due_after, 0), p_filter, p_continues
+                p_worker, p_ttl, p_after, coalesce(p_due_after, 0), p_filter, p_continues, p_prefetch
             );
         END IF;
         RETURN;
@@ -415,4 +428,14 @@ BEGIN
         stamp_worker = p_worker, stamp_ttl = p_ttl, stamp_floor = v_floor
     WHERE ctid = ANY (v_rows)
     RETURNING id, version, scope, state, place, archived, moved_at, record, stamp_worker, stamp_ttl, stamp_floor;
+END $$;
+
+-- For the releases before schema 4.
+CREATE OR REPLACE FUNCTION {schema}.claim_v1(
+    p_n bigint, p_call bytea, p_version bigint, p_now bigint, p_checks_clock boolean, p_scope bytea, p_kinds bytea[],
+    p_prefixes bytea[], p_max_bytes bigint, p_worker bytea, p_ttl bigint, p_after bytea, p_due_after bigint,
+    p_filter bytea, p_continues boolean
+) RETURNS SETOF {schema}.claimed_v1 LANGUAGE plpgsql AS $$
+BEGIN
+    RETURN QUERY SELECT * FROM {schema}.claim_v2($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15);
 END $$;

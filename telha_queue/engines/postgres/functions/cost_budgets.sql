@@ -1,5 +1,5 @@
 -- Cost budgets (`cost_rate`). A lease checks each job with check_budgets_v1, at the end of this file.
--- Unless noted, these functions require the settings of claim_v1.
+-- Unless noted, these functions require the settings of claim_v2.
 
 -- Returns at most one row. The planner inlines this function, and the next.
 CREATE OR REPLACE FUNCTION {schema}.candidate_at_v1(p_place bytea)

@@ -1,5 +1,5 @@
 -- A job is oversized if it costs more than a whole budget. A lease parks it, so that no later lease reads it.
--- Unless noted, these functions require the settings of claim_v1.
+-- Unless noted, these functions require the settings of claim_v2.
 
 -- Parks the run of oversized jobs that starts at x, except those that are locked. Returns whether it has parked x.
 -- Requires the scheduler lock.

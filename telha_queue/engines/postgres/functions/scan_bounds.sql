@@ -43,7 +43,7 @@ CREATE OR REPLACE FUNCTION {schema}.pauses_digest_v1() RETURNS bytea LANGUAGE sq
     SELECT sha256(string_agg(sha256(scope) || sha256(kind), '' ORDER BY scope, kind)) FROM {schema}.pause
 $$;
 
--- Returns the bound lowered by later arrivals, or NULL if it can no longer be used. Requires the settings of claim_v1.
+-- Returns the bound lowered by later arrivals, or NULL if it can no longer be used. Requires the settings of claim_v2.
 CREATE OR REPLACE FUNCTION {schema}.lower_bound_v1(b {schema}.scan_bound_v1) RETURNS {schema}.scan_bound_v1
 LANGUAGE plpgsql STABLE SET stats_fetch_consistency = none AS $$
 DECLARE

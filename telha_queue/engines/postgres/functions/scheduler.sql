@@ -1,4 +1,4 @@
--- Leasing under limits and fairness. These functions require the scheduler lock and the settings of claim_v1.
+-- Leasing under limits and fairness. These functions require the scheduler lock and the settings of claim_v2.
 -- substr(place, 10) is a job's id. "Ready" refers to the column, which ignores pauses and limits.
 --
 -- The search finds the first job that passes every other rule, and only that job is checked against its budgets, in
@@ -271,7 +271,7 @@ BEGIN
     RETURN false;
 END $$;
 
--- Leases jobs one at a time, so that each counts against the next, and returns them in that order. See claim_v1.
+-- Leases jobs one at a time, so that each counts against the next, and returns them in that order. See claim_v2.
 -- p_filter is NULL unless the lease is fair.
 CREATE OR REPLACE FUNCTION {schema}.schedule_v1(
     p_n bigint, p_call bytea, p_version bigint, p_now bigint, p_scope bytea, p_kinds bytea[], p_max_bytes bigint,

@@ -141,7 +141,7 @@ CREATE OR REPLACE FUNCTION {schema}.write_v1(
     p_now bigint,
     p_checks_clock boolean,
     p_versions {schema}.version_v1[],  -- of all existing jobs; may be NULL if they are all updated and no key is set
-    p_inserted {schema}.job_v1[],
+    p_inserted {schema}.job_v1[],  -- `expected_version` holds the mark of prefetch.sql, or 0
     p_updated {schema}.job_v1[],
     p_counts {schema}.count_v1[],
     p_deleted {schema}.version_v1[] = NULL,
@@ -213,10 +213,10 @@ BEGIN
     IF p_inserted IS NOT NULL THEN
         INSERT INTO {schema}.job (
             version, id, scope, place, state, archived, ready, moved_at, payload_bytes, kind, record,
-            not_before, expires_at, deadline, requeued, job_group, grouped
+            not_before, expires_at, deadline, requeued, job_group, grouped, stamp_floor
         )
         SELECT p_version, id, scope, place, state, archived, ready, moved_at, payload_bytes, kind, record,
-            not_before, expires_at, deadline, requeued, job_group, job_group <> ''
+            not_before, expires_at, deadline, requeued, job_group, job_group <> '', nullif(expected_version, 0)
         FROM unnest(p_inserted);
     END IF;
     IF cardinality(v_jobs) > 1 THEN

@@ -1,0 +1,4421 @@
+SET statement_timeout = 0;
+SET lock_timeout = 0;
+SET idle_in_transaction_session_timeout = 0;
+SET client_encoding = 'UTF8';
+SET standard_conforming_strings = on;
+SELECT pg_catalog.set_config('search_path', '', false);
+SET check_function_bodies = false;
+SET xmloption = content;
+SET client_min_messages = warning;
+SET row_security = off;
+CREATE SCHEMA stored_queue;
+CREATE TYPE stored_queue.blob_v1 AS (
+	id bytea,
+	is_result boolean,
+	value bytea
+);
+CREATE TYPE stored_queue.budget_v1 AS (
+	name bytea,
+	key bytea,
+	level integer,
+	per text,
+	kind_bounds bytea[],
+	cost_count bigint,
+	cost_us bigint,
+	used bigint
+);
+CREATE TYPE stored_queue.candidate_v1 AS (
+	place bytea,
+	scope bytea,
+	kind bytea,
+	job_group bytea,
+	cost bigint,
+	version bigint,
+	expires_at bigint,
+	requeued boolean
+);
+CREATE TYPE stored_queue.change_v1 AS (
+	scope bytea,
+	id bytea,
+	kind bytea,
+	state bigint,
+	at bigint,
+	transition bytea
+);
+CREATE TYPE stored_queue.claimed_v1 AS (
+	id bytea,
+	version bigint,
+	scope bytea,
+	state smallint,
+	place bytea,
+	archived boolean,
+	moved_at bigint,
+	record bytea,
+	stamp_worker bytea,
+	stamp_ttl bigint,
+	stamp_floor bigint
+);
+CREATE TYPE stored_queue.count_v1 AS (
+	scope bytea,
+	kind bytea,
+	state smallint,
+	delta bigint
+);
+CREATE TYPE stored_queue.data_v1 AS (
+	key bytea,
+	value bytea
+);
+CREATE TYPE stored_queue.job_v1 AS (
+	id bytea,
+	expected_version bigint,
+	scope bytea,
+	place bytea,
+	state smallint,
+	archived boolean,
+	ready boolean,
+	moved_at bigint,
+	payload_bytes bigint,
+	not_before bigint,
+	expires_at bigint,
+	deadline bigint,
+	kind bytea,
+	transition bytea,
+	record bytea,
+	job_group bytea,
+	requeued boolean
+);
+CREATE TYPE stored_queue.key_v1 AS (
+	scope bytea,
+	is_unique boolean,
+	key bytea,
+	expected bytea,
+	id bytea
+);
+CREATE TYPE stored_queue.lane_v1 AS (
+	scope bytea,
+	kind bytea,
+	job_group bytea
+);
+CREATE TYPE stored_queue.link_v1 AS (
+	dependency bytea,
+	dependent bytea,
+	is_added boolean
+);
+CREATE TYPE stored_queue.outlook_v1 AS (
+	ready_since bigint,
+	opens_at bigint,
+	blocked_level integer,
+	place bytea,
+	refused_level integer
+);
+CREATE TYPE stored_queue.prefetch_v1 AS (
+	jobs bigint,
+	bytes bigint,
+	kind_bounds bytea[],
+	min_mark bigint
+);
+CREATE TYPE stored_queue.release_v1 AS (
+	id bytea,
+	at bigint
+);
+CREATE TYPE stored_queue.scan_bound_v1 AS (
+	scope bytea,
+	kind_bounds bytea[],
+	server_start double precision,
+	stats_reset double precision,
+	pauses bytea,
+	next_xid bigint,
+	running_xids bigint[],
+	kinds bytea[],
+	after bytea,
+	not_before bigint
+);
+SET default_tablespace = '';
+SET default_table_access_method = heap;
+CREATE TABLE stored_queue.job_limit (
+    name bytea NOT NULL,
+    scope bytea,
+    kinds bytea[],
+    per text NOT NULL,
+    running bigint,
+    rate_count bigint,
+    rate_us bigint,
+    ordered boolean NOT NULL,
+    waiting bigint,
+    kind_bounds bytea[] NOT NULL,
+    CONSTRAINT job_limit_per_check CHECK ((per = ANY (ARRAY['group'::text, 'scope'::text, 'kind'::text, 'all'::text])))
+);
+CREATE TYPE stored_queue.search_v1 AS (
+	now bigint,
+	yields_at timestamp with time zone,
+	limits stored_queue.job_limit[],
+	has_pauses boolean,
+	skipped_places bytea[],
+	skipped_keys bytea[]
+);
+CREATE TYPE stored_queue.spend_v1 AS (
+	name bytea,
+	key bytea,
+	at bigint,
+	cost bigint,
+	id bytea,
+	counted_after bigint,
+	total bigint
+);
+CREATE TYPE stored_queue.usage_v1 AS (
+	running bigint,
+	starts bigint,
+	full_until bigint,
+	holder bytea
+);
+CREATE TYPE stored_queue.verdict_v1 AS (
+	budgets stored_queue.budget_v1[],
+	cost bigint,
+	version bigint,
+	skipped_key bytea,
+	oversized bytea,
+	has_corrected boolean
+);
+CREATE TYPE stored_queue.version_v1 AS (
+	id bytea,
+	version bigint
+);
+CREATE FUNCTION stored_queue.add_time_v1(p_at bigint, p_us bigint) RETURNS bigint
+    LANGUAGE sql IMMUTABLE
+    RETURN (LEAST(p_at, ('9223372036854775807'::bigint - p_us)) + p_us);
+CREATE FUNCTION stored_queue.advance_bound_v1(p_scope bytea, p_kind_bounds bytea[], p_previous bytea, p_min_buffers integer) RETURNS bytea
+    LANGUAGE plpgsql STABLE
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_bitmapscan TO 'off'
+    SET enable_sort TO 'off'
+    SET jit TO 'off'
+    SET extra_float_digits TO '1'
+    SET stats_fetch_consistency TO 'none'
+    AS $$
+DECLARE
+    b "stored_queue".scan_bound_v1 := "stored_queue".lower_bound_v1(convert_from(p_previous, 'UTF8')::"stored_queue".scan_bound_v1);
+    v_buffers bigint := "stored_queue".buffers_read_v1();
+    v_snapshot pg_snapshot := pg_current_snapshot();
+    v_skips_scopes boolean := p_scope IS NULL AND EXISTS (SELECT FROM "stored_queue".pause WHERE scope <> '');
+BEGIN
+    IF b.kinds IS NULL THEN
+        IF EXISTS (SELECT FROM "stored_queue".upgrade_wait) THEN
+            PERFORM "stored_queue".update_upgrade_wait_v1();  -- only a later snapshot is sure to see their jobs
+            RETURN NULL;
+        END IF;
+        b.kinds := "stored_queue".ready_kinds_v1(p_scope, '');
+        b.after := '';
+        b.not_before := 0;
+    END IF;
+    b.scope := p_scope;
+    b.kind_bounds := p_kind_bounds;
+    b.server_start := date_part('epoch', pg_postmaster_start_time());
+    b.stats_reset := date_part('epoch', pg_stat_get_bgwriter_stat_reset_time());
+    b.pauses := "stored_queue".pauses_digest_v1();
+    -- Not the snapshot's xmax: after a crash, the ids above the last durable commit are used again.
+    b.next_xid := coalesce((
+        SELECT xid + 1 FROM "stored_queue".arrival WHERE xid < pg_snapshot_xmax(v_snapshot)::text::bigint
+        ORDER BY xid DESC LIMIT 1
+    ), 0);
+    b.running_xids := ARRAY(SELECT pg_snapshot_xip(v_snapshot)::text::bigint);
+    b.not_before := (
+        SELECT not_before FROM "stored_queue".job WHERE NOT ready AND not_before >= b.not_before ORDER BY not_before LIMIT 1
+    );
+    SELECT coalesce(array_agg(kind), '{}'), substr((min(head))[1], 1, 24) INTO b.kinds, b.after FROM (
+        SELECT kind, CASE WHEN v_skips_scopes THEN "stored_queue".unpaused_candidates_v1(ARRAY[kind], b.after, 1, 0)
+            ELSE "stored_queue".candidates_v1(p_scope, ARRAY[kind], b.after, 1, 0) END
+        FROM unnest("stored_queue".unpaused_v1(p_scope, b.kinds)) kind WHERE width_bucket(kind, p_kind_bounds) % 2 = 1
+        OFFSET 0
+    ) heads (kind, head) WHERE cardinality(head) > 0;
+    IF p_previous IS NULL AND "stored_queue".buffers_read_v1() - v_buffers < p_min_buffers THEN
+        RETURN NULL;
+    END IF;
+    RETURN convert_to(b::text, 'UTF8');
+END $$;
+CREATE FUNCTION stored_queue.advance_feed_v1(p_batch bigint, p_waits boolean, OUT numbered bigint, OUT deleted bigint) RETURNS record
+    LANGUAGE plpgsql
+    SET enable_seqscan TO 'off'
+    SET enable_bitmapscan TO 'off'
+    SET jit TO 'off'
+    AS $$
+DECLARE
+    v_oldest bigint := (SELECT oldest FROM "stored_queue".feed);
+    v_newest bigint;
+    v_kept bigint;
+    v_row tid;
+BEGIN
+    numbered := 0;
+    deleted := 0;
+    IF NOT EXISTS (SELECT FROM "stored_queue".change WHERE seq IS NULL)
+        AND NOT EXISTS (SELECT FROM "stored_queue".change WHERE seq <= v_oldest)
+    THEN
+        RETURN;
+    ELSIF p_waits THEN
+        SELECT oldest, newest INTO v_oldest, v_newest FROM "stored_queue".feed FOR UPDATE;
+    ELSE
+        SELECT oldest, newest INTO v_oldest, v_newest FROM "stored_queue".feed FOR UPDATE SKIP LOCKED;
+        IF NOT FOUND THEN
+            RETURN;
+        END IF;
+    END IF;
+    FOR v_row IN SELECT ctid FROM "stored_queue".change WHERE seq IS NULL ORDER BY arrival LIMIT p_batch LOOP
+        numbered := numbered + 1;
+        UPDATE "stored_queue".change SET seq = v_newest + numbered WHERE ctid = v_row;
+    END LOOP;
+    v_newest := v_newest + numbered;
+    v_kept := (SELECT changes_kept FROM "stored_queue".meta);
+    IF v_newest - v_oldest > v_kept + v_kept / 4 THEN
+        v_oldest := v_newest - v_kept;
+    END IF;
+    UPDATE "stored_queue".feed SET oldest = v_oldest, newest = v_newest;
+    DELETE FROM "stored_queue".change
+    WHERE ctid = ANY(ARRAY(SELECT ctid FROM "stored_queue".change WHERE seq <= v_oldest ORDER BY seq LIMIT p_batch));
+    GET DIAGNOSTICS deleted = ROW_COUNT;
+END $$;
+CREATE FUNCTION stored_queue.apply_limits_v1() RETURNS void
+    LANGUAGE plpgsql
+    SET lock_timeout TO '3s'
+    SET jit TO 'off'
+    AS $$
+DECLARE
+    v_before "stored_queue".meta;
+    v_bounds_backlog boolean := EXISTS (SELECT FROM "stored_queue".job_limit WHERE waiting IS NOT NULL);
+    v_kinds bytea[];
+    v_first record;
+    v_name bytea := '';
+BEGIN
+    SELECT * INTO v_before FROM "stored_queue".meta FOR UPDATE;
+    DELETE FROM "stored_queue".limit_budget b WHERE NOT EXISTS (
+        SELECT FROM "stored_queue".job_limit
+        WHERE (name, scope, per, kind_bounds) IS NOT DISTINCT FROM (b.name, b.scope, b.per, b.kind_bounds)
+    );
+    LOOP  -- one probe for each limit, which may have millions of overrides
+        SELECT name, per INTO v_first FROM "stored_queue".key_setting WHERE name > v_name ORDER BY name LIMIT 1;
+        EXIT WHEN NOT FOUND;
+        v_name := v_first.name;
+        CONTINUE WHEN EXISTS (SELECT FROM "stored_queue".job_limit WHERE name = v_name AND per = v_first.per);
+        DELETE FROM "stored_queue".key_setting WHERE name = v_name;
+    END LOOP;
+    WITH limits AS (SELECT kind_bounds FROM "stored_queue".lease_limits_v1())
+    SELECT array_agg(bound ORDER BY bound) INTO v_kinds FROM (
+        SELECT bound, is_inside <> lag(is_inside, 1, false) OVER (ORDER BY bound) AS is_edge FROM (
+            SELECT DISTINCT bound, EXISTS (SELECT FROM limits WHERE width_bucket(bound, kind_bounds) % 2 = 1)
+            FROM limits, unnest(kind_bounds) bound
+        ) bounds (bound, is_inside)
+    ) edges WHERE is_edge;
+    IF EXISTS (
+        SELECT FROM unnest(v_kinds || v_before.limited_kinds) bound
+        WHERE width_bucket(bound, v_kinds) % 2 > coalesce(width_bucket(bound, v_before.limited_kinds) % 2, 0)
+    ) THEN
+        LOCK TABLE "stored_queue".job IN SHARE MODE;
+        INSERT INTO "stored_queue".lane_update
+        SELECT scope, kind, job_group, (min(ARRAY[place]))[1] FROM "stored_queue".job
+        WHERE ready AND width_bucket(kind, v_kinds) % 2 > coalesce(width_bucket(kind, v_before.limited_kinds) % 2, 0)
+        GROUP BY scope, kind, job_group;
+    END IF;
+    PERFORM "stored_queue".reconsider_v1(NULL, NULL, NULL, true);
+    v_name := '';
+    LOOP
+        SELECT name INTO v_name FROM "stored_queue".limit_total WHERE name > v_name ORDER BY name LIMIT 1;
+        EXIT WHEN NOT FOUND;
+        CONTINUE WHEN EXISTS (SELECT FROM "stored_queue".limit_budget WHERE name = v_name);
+        PERFORM "stored_queue".drop_spends_v1(v_name);
+    END LOOP;
+    UPDATE "stored_queue".meta SET limited_kinds = v_kinds, bounds_backlog = v_bounds_backlog;
+    DELETE FROM "stored_queue".lane_update WHERE coalesce(width_bucket(kind, v_kinds), 0) % 2 = 0;
+    DELETE FROM "stored_queue".lane WHERE coalesce(width_bucket(kind, v_kinds), 0) % 2 = 0;
+    DELETE FROM "stored_queue".scope_head WHERE coalesce(width_bucket(kind, v_kinds), 0) % 2 = 0;
+END $$;
+CREATE FUNCTION stored_queue.backlog_keys_v1(p_jobs stored_queue.lane_v1[]) RETURNS TABLE(l stored_queue.job_limit, key bytea, added bigint)
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT l, k.* FROM "stored_queue".job_limit l, LATERAL (
+        SELECT "stored_queue".limit_key_v1(l.per, j.scope, j.kind, j.job_group), count(*) FROM unnest(p_jobs) j
+        WHERE "stored_queue".backlog_matches_v1(l, j.scope, j.kind, j.job_group <> '') GROUP BY 1
+    ) k
+    WHERE l.waiting IS NOT NULL
+$$;
+CREATE FUNCTION stored_queue.backlog_matches_v1(l stored_queue.job_limit, p_scope bytea, p_kind bytea, p_grouped boolean) RETURNS boolean
+    LANGUAGE sql IMMUTABLE
+    AS $$
+    SELECT (l.scope IS NULL OR l.scope = p_scope) AND width_bucket(p_kind, l.kind_bounds) % 2 = 1
+        AND (p_grouped OR l.per <> 'group')
+$$;
+CREATE FUNCTION stored_queue.buffers_read_v1() RETURNS bigint
+    LANGUAGE sql
+    AS $$
+    SELECT pg_stat_get_xact_blocks_fetched('"stored_queue".job'::regclass)
+        + pg_stat_get_xact_blocks_fetched('"stored_queue".job_ready'::regclass)
+        + pg_stat_get_xact_blocks_fetched('"stored_queue".job_ready_in_scope'::regclass)
+        + pg_stat_get_xact_blocks_fetched('"stored_queue".job_delayed'::regclass)
+$$;
+CREATE FUNCTION stored_queue.candidate_at_v1(p_place bytea) RETURNS SETOF stored_queue.candidate_v1
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT place, scope, kind, job_group, coalesce((SELECT cost FROM "stored_queue".job_cost WHERE id = j.id), 1), version,
+        expires_at, requeued
+    FROM "stored_queue".job j WHERE id = substr(p_place, 10)
+$$;
+CREATE FUNCTION stored_queue.candidates_v1(p_scope bytea, p_kinds bytea[], p_after bytea, p_n bigint, p_now bigint) RETURNS bytea[]
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    IF p_scope IS NULL THEN
+        RETURN ARRAY(
+            SELECT head.place FROM unnest(p_kinds) k (kind), LATERAL (
+                SELECT j.place FROM "stored_queue".job j
+                WHERE j.ready AND j.state = 0 AND j.kind = k.kind AND j.place > p_after
+                    AND coalesce(j.expires_at > p_now, true)
+                ORDER BY j.place LIMIT p_n
+            ) head
+            ORDER BY head.place LIMIT p_n
+        );
+    END IF;
+    RETURN ARRAY(
+        SELECT head.place FROM unnest(p_kinds) k (kind), (VALUES (false), (true)) g (grouped), LATERAL (
+            SELECT j.place FROM "stored_queue".job j
+            WHERE j.ready AND j.scope = p_scope AND j.kind = k.kind AND j.grouped = g.grouped AND j.place > p_after
+                AND coalesce(j.expires_at > p_now, true)
+            ORDER BY j.place LIMIT p_n
+        ) head
+        ORDER BY head.place LIMIT p_n
+    );
+END $$;
+CREATE FUNCTION stored_queue.check_budgets_v1(s stored_queue.search_v1, p_place bytea, p_names_scope boolean, p_is_fair boolean, p_oversized bytea[], p_skipped_flows bytea[], p_spends stored_queue.spend_v1[], p_spend_keys bytea[]) RETURNS stored_queue.verdict_v1
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_max_rows CONSTANT integer := 256;
+    v "stored_queue".verdict_v1;
+    x "stored_queue".candidate_v1;
+    v_places bytea[];
+    v_first bytea;
+    v_kept_cost bigint;
+    v_may_get_holder boolean;
+    v_kept "stored_queue".candidate_v1;
+    v_oversized "stored_queue".candidate_v1;
+    b "stored_queue".budget_v1;
+    v_budgets "stored_queue".budget_v1[];
+    v_own_spends integer[];
+    v_latest "stored_queue".spend_v1;
+    v_is_holder boolean := false;
+    v_takes_turns boolean;
+    v_need bigint;
+    v_until bigint;
+BEGIN
+    SELECT * INTO x FROM "stored_queue".candidate_at_v1(p_place);
+    v_budgets := ARRAY(
+        SELECT budget FROM "stored_queue".lane_budgets_v1(x.scope, x.kind, x.job_group) budget ORDER BY level DESC, name
+    );
+    FOREACH b IN ARRAY v_budgets LOOP
+        IF x.cost > b.cost_count THEN
+            v_oversized := x;
+        END IF;
+    END LOOP;
+    IF x.requeued THEN  -- it has passed its ordered limits, so it holds their keys
+        v_is_holder := EXISTS (
+            SELECT FROM unnest(s.limits) l
+            WHERE l.ordered AND "stored_queue".limit_matches_v1(l, x.scope, x.kind, x.job_group <> '')
+        );
+    END IF;
+    v := (ARRAY[]::"stored_queue".budget_v1[], x.cost, x.version, NULL::bytea, NULL::bytea, false);
+    v_until := x.expires_at;
+    FOREACH b IN ARRAY v_budgets LOOP
+        EXIT WHEN v_oversized.place IS NOT NULL;
+        v_own_spends := array_positions(p_spend_keys, sha256(b.name) || b.key);
+        IF cardinality(v_own_spends) = 0 THEN
+            b.used := "stored_queue".spent_v1(b.name, b.key, s.now - b.cost_us);
+        ELSE  -- the total's window stays, because an override can change it without the scheduler lock
+            v_latest := p_spends[v_own_spends[cardinality(v_own_spends)]];
+            b.used := v_latest.total;
+            b.cost_us := s.now - v_latest.counted_after;
+        END IF;
+        v_need := x.cost;
+        v_takes_turns := p_is_fair AND b.level = 0;
+        v_places := '{}';
+        v_first := NULL;
+        v_may_get_holder := false;
+        IF NOT v_is_holder THEN
+            v_places := "stored_queue".kept_places_v1(b, x, p_names_scope, s.now, p_oversized);
+            IF v_takes_turns THEN  -- a scope can lose its turn, so room is also kept for the key's first job
+                v_first := "stored_queue".first_waiting_v1(
+                    NULL, x.kind, NULL, NULL, coalesce(v_places[1], x.place), s.now, p_oversized
+                );
+                v_places := array_remove(v_places || v_first, NULL);
+            END IF;
+        END IF;
+        FOR i IN 1..cardinality(v_places) LOOP
+            SELECT * INTO v_kept FROM "stored_queue".candidate_at_v1(v_places[i]);
+            IF v_kept.cost > "stored_queue".max_cost_v1(v_kept.scope, v_kept.kind, v_kept.job_group) THEN
+                v_oversized := v_kept;
+                EXIT;
+            END IF;
+            v_kept_cost := "stored_queue".kept_cost_v1(v_kept, s.limits, s.now);
+            IF v_places[i] = v_first THEN
+                v_need := greatest(v_need, CASE WHEN v_kept.cost > x.cost THEN x.cost + v_kept_cost END);
+            ELSIF v_need - x.cost + v_kept_cost <= b.cost_count THEN
+                v_need := v_need + v_kept_cost;
+            END IF;
+            v_until := least(v_until, v_kept.expires_at);
+            v_may_get_holder := v_may_get_holder OR EXISTS (
+                SELECT FROM unnest(s.limits) l WHERE l.ordered AND "stored_queue".level_of_v1(l.per, l.scope) < b.level
+                    AND "stored_queue".limit_matches_v1(l, v_kept.scope, v_kept.kind, v_kept.job_group <> '')
+            );
+        END LOOP;
+        EXIT WHEN v_oversized.place IS NOT NULL;
+        v.budgets := v.budgets || b;
+        CONTINUE WHEN b.used + least(v_need, CASE WHEN v_takes_turns THEN b.cost_count END) <= b.cost_count;
+        v.budgets := NULL;
+        v.skipped_key := sha256(b.name) || b.key || CASE WHEN v_takes_turns THEN '' ELSE sha256(x.kind) END;
+        PERFORM "stored_queue".record_spends_v1(p_spends);
+        UPDATE "stored_queue".limit_total SET counted_after = s.now - b.cost_us, total = b.used
+        WHERE name = b.name AND key = b.key AND total <> b.used;
+        -- An ordered key that is wider than the row can get a holder, which frees the kept room, without opening it.
+        IF v_may_get_holder THEN
+            v_need := x.cost;
+        END IF;
+        IF b.level > 0 AND b.used + v_need > b.cost_count AND x.scope || x.kind <> ALL (p_skipped_flows) THEN
+            -- If they exceed the budget together, x waits for another to be leased and to leave the window.
+            v_until := least(v_until, CASE WHEN v_need > b.cost_count THEN "stored_queue".add_time_v1(s.now, b.cost_us)
+                ELSE "stored_queue".fits_at_v1(b, v_need, s.now, v_max_rows) END);
+            IF b.level = 2 THEN
+                UPDATE "stored_queue".lane SET closed_until = v_until
+                WHERE (scope, job_group, kind) = (x.scope, x.job_group, x.kind) AND (closed_until IS NULL) IS TRUE;
+            ELSE
+                UPDATE "stored_queue".scope_head SET closed_until = v_until
+                WHERE (scope, kind) = (x.scope, x.kind) AND (closed_until IS NULL) IS TRUE;
+            END IF;
+            v.has_corrected := FOUND;
+        END IF;
+        RETURN v;
+    END LOOP;
+    IF v_oversized.place IS NOT NULL THEN
+        v.budgets := NULL;
+        v.has_corrected := "stored_queue".park_v1(v_oversized, s.now);
+        v.oversized := CASE WHEN NOT v.has_corrected THEN v_oversized.place END;
+    END IF;
+    RETURN v;
+END $$;
+CREATE FUNCTION stored_queue.check_limits_v1(s stored_queue.search_v1, p_level integer, p_scope bytea, p_kind bytea, p_group bytea, OUT is_open boolean, OUT only_place bytea, OUT closed_until bigint) RETURNS record
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_never CONSTANT bigint := 9223372036854775807;
+    l "stored_queue".job_limit;
+    u "stored_queue".usage_v1;
+    v_key bytea;
+    v_holder "stored_queue".job;
+BEGIN
+    is_open := false;
+    FOREACH l IN ARRAY s.limits LOOP
+        CONTINUE WHEN p_level <> "stored_queue".level_of_v1(l.per, l.scope)
+            OR NOT "stored_queue".limit_matches_v1(l, p_scope, p_kind, p_group <> '');
+        v_key := "stored_queue".limit_key_v1(l.per, p_scope, p_kind, p_group);
+        u := "stored_queue".key_usage_v1(l, v_key, s.now);
+        closed_until := CASE WHEN u.running >= l.running THEN v_never ELSE u.full_until END;
+        IF closed_until IS NOT NULL OR "stored_queue".is_skipped_v1(s, l.name, v_key, p_kind) THEN
+            RETURN;
+        ELSIF u.holder IS NOT NULL THEN
+            SELECT * INTO v_holder FROM "stored_queue".job WHERE id = substr(u.holder, 10);
+            IF NOT v_holder.ready OR v_holder.kind <> p_kind OR v_holder.scope <> p_scope THEN
+                closed_until := v_never;
+            ELSIF "stored_queue".is_eligible_v1(s, v_holder) THEN
+                only_place := u.holder;
+            END IF;
+            RETURN;
+        END IF;
+    END LOOP;
+    is_open := true;
+END $$;
+CREATE FUNCTION stored_queue.claim_v1(p_n bigint, p_call bytea, p_version bigint, p_now bigint, p_checks_clock boolean, p_scope bytea, p_kinds bytea[], p_prefixes bytea[], p_max_bytes bigint, p_worker bytea, p_ttl bigint, p_after bytea, p_due_after bigint, p_filter bytea, p_continues boolean) RETURNS SETOF stored_queue.claimed_v1
+    LANGUAGE plpgsql
+    AS $_$
+BEGIN
+    RETURN QUERY SELECT * FROM "stored_queue".claim_v2($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15);
+END $_$;
+CREATE FUNCTION stored_queue.claim_v2(p_n bigint, p_call bytea, p_version bigint, p_now bigint, p_checks_clock boolean, p_scope bytea, p_kinds bytea[], p_prefixes bytea[], p_max_bytes bigint, p_worker bytea, p_ttl bigint, p_after bytea, p_due_after bigint, p_filter bytea, p_continues boolean, p_prefetch stored_queue.prefetch_v1 DEFAULT NULL::stored_queue.prefetch_v1) RETURNS SETOF stored_queue.claimed_v1
+    LANGUAGE plpgsql
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_bitmapscan TO 'off'
+    SET enable_sort TO 'off'
+    SET jit TO 'off'
+    AS $$
+DECLARE
+    v_is_repeat boolean;
+    v_has_due boolean;
+    v_has_pauses boolean;
+    v_skips_scopes boolean := false;
+    v_exact_kinds bytea[] := p_kinds;
+    -- A long filter is sorted. It is applied to the kinds that have ready jobs, and its bound may include other kinds.
+    v_is_long boolean := cardinality(p_kinds) + cardinality(p_prefixes) > 64;
+    v_ready_kinds bytea[];
+    v_stored "stored_queue".scan_bound_v1;
+    v_bound "stored_queue".scan_bound_v1;  -- v_stored, lowered by later arrivals
+    v_after bytea := p_after;
+    v_has_news boolean;
+    v_prefix bytea;
+    v_rows tid[];
+    v_count bigint;
+    v_floor bigint;
+    v_changes_kept bigint;
+    v_limited_kinds bytea[];
+    v_is_scheduled boolean := p_filter IS NOT NULL OR p_continues;
+    v_prefetches boolean := p_prefetch.jobs IS NOT NULL AND NOT v_is_scheduled;
+BEGIN
+    IF p_n = 0 AND NOT v_prefetches THEN
+        RETURN;
+    END IF;
+    -- Waits for an earlier attempt. Inserting the receipt first would also do, but an idle poll must not write.
+    PERFORM pg_advisory_xact_lock(p_version);
+    -- A call that was delayed or sent again must not grant a lease that is already partly over.
+    IF p_checks_clock AND p_now - "stored_queue".clock_v1() NOT BETWEEN -250000 AND 5000000 THEN
+        p_now := "stored_queue".clock_v1();
+    END IF;
+    -- Enabling the feed and raising the floor lock `job` to wait for running writes, so lock it before reading them.
+    LOCK TABLE "stored_queue".job IN ROW EXCLUSIVE MODE;
+    IF length(p_after) > 25 THEN
+        v_stored := convert_from(p_after, 'UTF8')::"stored_queue".scan_bound_v1;
+        v_bound := "stored_queue".lower_bound_v1(v_stored);
+        v_after := '';
+        p_due_after := CASE WHEN v_bound.kinds IS NULL THEN 0 ELSE v_bound.not_before END;
+    END IF;
+    SELECT generation_floor, changes_kept, limited_kinds, EXISTS (SELECT FROM "stored_queue".receipt WHERE call = p_call),
+        (
+            SELECT true FROM "stored_queue".job WHERE NOT ready AND not_before BETWEEN p_due_after AND p_now
+            ORDER BY not_before LIMIT 1
+        ),
+        EXISTS (SELECT FROM "stored_queue".pause), v_prefetches AND limited_kinds IS NULL AND NOT bounds_backlog
+    INTO v_floor, v_changes_kept, v_limited_kinds, v_is_repeat, v_has_due, v_has_pauses, v_prefetches
+    FROM "stored_queue".meta;
+    IF v_is_repeat THEN
+        -- The update makes this call wait for a synchronous standby, as in write_v1.
+        UPDATE "stored_queue".receipt SET leased = leased WHERE call = p_call;
+        RETURN QUERY
+        SELECT id, version, scope, state, place, archived, moved_at, record, stamp_worker, stamp_ttl, stamp_floor
+        FROM "stored_queue".job WHERE state = 1 AND claim = p_version;
+        RETURN;
+    ELSIF p_n = 0 AND NOT v_prefetches THEN
+        RETURN;
+    END IF;
+    IF v_has_pauses THEN
+        IF "stored_queue".end_pauses_v1(p_now) THEN  -- the bound has left out their jobs
+            v_bound := NULL;
+            p_due_after := 0;
+        END IF;
+    END IF;
+    IF v_limited_kinds IS NOT NULL AND NOT v_is_scheduled THEN
+        v_is_scheduled := EXISTS (
+            SELECT FROM unnest(p_kinds || p_prefixes) kind WHERE width_bucket(kind, v_limited_kinds) % 2 = 1
+            UNION ALL
+            SELECT FROM unnest(p_prefixes) prefix, unnest(v_limited_kinds) bound
+            WHERE position(prefix IN bound) = 1 AND width_bucket(bound, v_limited_kinds) % 2 = 1
+        );
+    END IF;
+    -- If two calls marked due jobs at once, one could lease a job of an ordered key ahead of the other's.
+    IF v_is_scheduled OR (v_has_due AND v_limited_kinds IS NOT NULL) THEN
+        PERFORM "stored_queue".lock_scheduler_v1();
+        IF p_checks_clock THEN  -- the wait must not count as part of a rate window
+            p_now := greatest(p_now, "stored_queue".clock_v1());
+        END IF;
+        v_has_due := (
+            SELECT true FROM "stored_queue".job WHERE NOT ready AND not_before <= p_now ORDER BY not_before LIMIT 1
+        );
+        p_due_after := 0;
+    END IF;
+    IF v_has_due THEN
+        -- The record does not change, so neither does the version.
+        WITH due AS (
+            UPDATE "stored_queue".job SET ready = true WHERE id = ANY (ARRAY(
+                SELECT id FROM "stored_queue".job WHERE NOT ready AND not_before BETWEEN p_due_after AND p_now
+                ORDER BY not_before LIMIT 10000 FOR NO KEY UPDATE SKIP LOCKED
+            ))
+            RETURNING scope, kind, job_group, place
+        ), noted AS (
+            INSERT INTO "stored_queue".lane_update SELECT * FROM due WHERE width_bucket(kind, v_limited_kinds) % 2 = 1
+        ), arrived AS (
+            INSERT INTO "stored_queue".arrival (scope, kind, place)
+            SELECT scope, kind, (min(ARRAY[place]))[1] FROM due GROUP BY scope, kind
+        )
+        SELECT least(v_after, substr((min(ARRAY[place]))[1], 1, 9)), count(*) INTO v_after, v_count FROM due;
+    END IF;
+    -- The lanes are updated before the kinds are listed, so that the list includes the kinds of all lanes.
+    IF v_is_scheduled AND v_limited_kinds IS NOT NULL AND (NOT "stored_queue".update_lanes_v1(p_now) OR v_count = 10000) THEN
+        RETURN NEXT "stored_queue".unfinished_claim_v1();
+        RETURN;
+    END IF;
+    IF v_bound.kinds IS NOT NULL AND (v_has_due OR v_is_scheduled) THEN
+        v_bound := "stored_queue".lower_bound_v1(v_stored);
+    END IF;
+    IF v_bound.kinds IS NOT NULL THEN
+        p_kinds := v_bound.kinds;
+        v_after := v_bound.after;
+    ELSIF v_is_long THEN
+        p_kinds := "stored_queue".ready_kinds_v1(p_scope, '');
+    ELSE
+        FOREACH v_prefix IN ARRAY p_prefixes LOOP
+            p_kinds := p_kinds || "stored_queue".ready_kinds_v1(p_scope, v_prefix);
+        END LOOP;
+    END IF;
+    IF v_is_long THEN
+        v_ready_kinds := p_kinds;
+        IF cardinality(p_kinds) > 8 AND p_scope IS NOT NULL AND NOT (v_is_scheduled OR v_has_pauses OR v_prefetches) THEN
+            v_rows := "stored_queue".lock_head_v1(p_scope, v_exact_kinds, p_prefixes, v_after, p_n, p_max_bytes, p_now);
+        END IF;
+        IF v_rows IS NULL THEN
+            p_kinds := ARRAY(
+                SELECT kind FROM unnest(p_kinds) kind WHERE "stored_queue".is_listed_v1(kind, v_exact_kinds, p_prefixes)
+            );
+        END IF;
+    END IF;
+    IF v_has_pauses THEN
+        p_kinds := "stored_queue".unpaused_v1(p_scope, p_kinds);
+        v_skips_scopes := p_scope IS NULL AND EXISTS (SELECT FROM "stored_queue".pause WHERE scope <> '');
+    END IF;
+    IF v_is_scheduled THEN
+        RETURN QUERY SELECT * FROM "stored_queue".schedule_v1(
+            p_n, p_call, p_version, p_now, p_scope, p_kinds, p_max_bytes, p_worker, p_ttl, p_filter, p_continues,
+            v_has_pauses
+        );
+        RETURN;
+    END IF;
+    IF cardinality(p_kinds) = 0 THEN
+        RETURN;
+    END IF;
+    -- One kind needs no merge. A job that exceeds its share of p_max_bytes yields NULL, for lock_ready_v1 to decide.
+    IF p_n = 0 THEN
+        v_rows := '{}';
+    ELSIF cardinality(p_kinds) = 1 AND p_scope IS NOT NULL THEN
+        v_rows := ARRAY(
+            SELECT CASE WHEN p_n = 1 OR payload_bytes <= p_max_bytes / p_n THEN ctid END FROM "stored_queue".job
+            WHERE ready AND scope = p_scope AND kind = p_kinds[1] AND NOT grouped AND place > v_after
+                AND NOT EXISTS (  -- jobs with groups must be merged in
+                    SELECT FROM "stored_queue".job
+                    WHERE ready AND scope = p_scope AND kind = p_kinds[1] AND grouped AND place > v_after
+                    ORDER BY place DESC OFFSET 0
+                )
+                AND (not_before > p_now OR expires_at <= greatest(p_now, moved_at)) IS NOT TRUE
+            ORDER BY place LIMIT p_n FOR NO KEY UPDATE SKIP LOCKED
+        );
+    ELSIF cardinality(p_kinds) = 1 AND NOT v_skips_scopes THEN
+        v_rows := ARRAY(
+            SELECT CASE WHEN p_n = 1 OR payload_bytes <= p_max_bytes / p_n THEN ctid END FROM "stored_queue".job
+            WHERE ready AND state = 0 AND kind = p_kinds[1] AND place > v_after
+                AND (not_before > p_now OR expires_at <= greatest(p_now, moved_at)) IS NOT TRUE
+            ORDER BY place LIMIT p_n FOR NO KEY UPDATE SKIP LOCKED
+        );
+    END IF;
+    IF p_n > 0 AND (v_rows[1] IS NULL OR array_position(v_rows, NULL) > 0) THEN
+        v_rows := "stored_queue".lock_ready_v1(p_scope, p_kinds, v_after, p_n, p_max_bytes, p_now, v_skips_scopes);
+        IF cardinality(v_rows) = 0 AND v_after <> '' AND v_bound.kinds IS NULL THEN
+            v_rows := "stored_queue".lock_ready_v1(p_scope, p_kinds, '', p_n, p_max_bytes, p_now, v_skips_scopes);
+        END IF;
+    END IF;
+    IF v_prefetches AND cardinality(v_rows) = p_n THEN
+        v_rows := v_rows || "stored_queue".lock_plain_v1(
+            p_scope, p_kinds, coalesce((SELECT place FROM "stored_queue".job WHERE ctid = v_rows[p_n]), v_after), p_now,
+            v_skips_scopes, p_prefetch
+        );
+    END IF;
+    v_count := cardinality(v_rows);
+    IF v_count = 0 THEN
+        -- While others took these jobs, one may have arrived that is of another kind or ahead of the bound.
+        IF v_bound.kinds IS NOT NULL THEN
+            v_stored := "stored_queue".lower_bound_v1(v_stored);
+            v_has_news := (v_stored.kinds <@ v_bound.kinds AND v_stored.after >= v_after) IS NOT TRUE;
+        ELSIF v_is_long THEN
+            v_has_news := EXISTS (
+                SELECT FROM unnest("stored_queue".ready_kinds_v1(p_scope, '')) kind
+                WHERE kind <> ALL (v_ready_kinds) AND "stored_queue".is_listed_v1(kind, v_exact_kinds, p_prefixes)
+            );
+        ELSE
+            v_has_news := EXISTS (
+                SELECT FROM unnest(p_prefixes) prefix
+                WHERE NOT "stored_queue".unpaused_v1(p_scope, "stored_queue".ready_kinds_v1(p_scope, prefix)) <@ p_kinds
+            );
+        END IF;
+        IF v_has_news THEN
+            RETURN QUERY SELECT * FROM "stored_queue".claim_v2(
+                p_n, p_call, p_version, p_now, p_checks_clock, p_scope, v_exact_kinds, p_prefixes, p_max_bytes,
+                p_worker, p_ttl, p_after, coalesce(p_due_after, 0), p_filter, p_continues, p_prefetch
+            );
+        END IF;
+        RETURN;
+    END IF;
+    INSERT INTO "stored_queue".receipt VALUES (p_call, v_count);
+    IF cardinality(p_kinds) = 1 AND p_scope IS NOT NULL THEN
+        INSERT INTO "stored_queue".count_delta
+        VALUES (p_scope, p_kinds[1], 0, -v_count, p_now), (p_scope, p_kinds[1], 1, v_count, p_now);
+    ELSE
+        INSERT INTO "stored_queue".count_delta
+        SELECT scope, kind, unnest('{0,1}'::smallint[]), unnest(ARRAY[-count(*), count(*)]), p_now
+        FROM (SELECT scope, kind FROM "stored_queue".job WHERE ctid = ANY (v_rows) OFFSET 0) locked GROUP BY scope, kind;
+    END IF;
+    IF v_changes_kept > 0 THEN
+        INSERT INTO "stored_queue".change (scope, id, kind, state, at, transition)
+        SELECT scope, id, kind, 1, greatest(p_now, moved_at), 'leased' FROM "stored_queue".job
+        WHERE ctid = ANY (v_rows) ORDER BY place;
+    END IF;
+    RETURN QUERY UPDATE "stored_queue".job SET
+        version = p_version, claim = p_version, state = 1, ready = false, requeued = false, not_before = NULL,
+        expires_at = NULL, moved_at = greatest(p_now, moved_at),
+        deadline = least(greatest(p_now, moved_at), 9223372036854775807 - p_ttl) + p_ttl,
+        stamp_worker = p_worker, stamp_ttl = p_ttl, stamp_floor = v_floor
+    WHERE ctid = ANY (v_rows)
+    RETURNING id, version, scope, state, place, archived, moved_at, record, stamp_worker, stamp_ttl, stamp_floor;
+END $$;
+CREATE FUNCTION stored_queue.clock_v1() RETURNS bigint
+    LANGUAGE sql
+    RETURN ((date_part('epoch'::text, clock_timestamp()) * (1000000)::double precision))::bigint;
+CREATE FUNCTION stored_queue.cost_above_v1(p_place bytea, p_max_cost bigint) RETURNS SETOF bigint
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT cost FROM "stored_queue".job_cost WHERE id = substr(p_place, 10) AND cost > p_max_cost OFFSET 0
+$$;
+CREATE FUNCTION stored_queue.created_at_v1(place bytea) RETURNS bigint
+    LANGUAGE sql IMMUTABLE
+    AS $$
+    SELECT ('x' || encode(substr(place, 2, 8), 'hex'))::bit(64)::bigint
+$$;
+CREATE FUNCTION stored_queue.drop_spends_v1(p_name bytea) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    DELETE FROM "stored_queue".limit_spend WHERE name = p_name;
+    DELETE FROM "stored_queue".limit_total WHERE name = p_name;
+END $$;
+CREATE FUNCTION stored_queue.end_pauses_v1(p_now bigint) RETURNS boolean
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    PERFORM FROM "stored_queue".pause_end e WHERE until <= p_now
+        AND at = (SELECT at FROM "stored_queue".pause WHERE scope = e.scope AND kind = e.kind) LIMIT 1;
+    IF NOT FOUND THEN
+        RETURN false;
+    END IF;
+    BEGIN
+        LOCK TABLE "stored_queue".pause IN SHARE ROW EXCLUSIVE MODE;  -- waits for a call that extends one; leases only read
+        DELETE FROM "stored_queue".pause p USING "stored_queue".pause_end e
+        WHERE (p.scope, p.kind, p.at) = (e.scope, e.kind, e.at) AND e.until <= p_now;
+    EXCEPTION WHEN insufficient_privilege OR read_only_sql_transaction THEN
+        RETURN false;  -- a client that only reads sees the pause until another one ends it
+    END;
+    RETURN true;
+END $$;
+CREATE FUNCTION stored_queue.estimate_archived_v1(p_exact bigint) RETURNS bigint
+    LANGUAGE sql STABLE
+    SET enable_sort TO 'off'
+    SET jit TO 'off'
+    AS $$
+    SELECT CASE WHEN count(*) < p_exact THEN count(*) ELSE greatest(
+        count(*),
+        pg_stat_get_live_tuples(max(tableoid))
+            - (SELECT coalesce(sum(delta), 0)::bigint FROM "stored_queue".count_delta WHERE state >= 0)
+    ) END FROM (SELECT tableoid FROM "stored_queue".job WHERE archived ORDER BY scope LIMIT p_exact) sample
+$$;
+CREATE FUNCTION stored_queue.first_eligible_v1(s stored_queue.search_v1, p_scope bytea, p_limited bytea[], p_free bytea[]) RETURNS bytea
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_best bytea;
+    v_kind bytea;
+    v_after bytea := '';
+    v_check record;
+    v_head record;
+BEGIN
+    IF s.has_pauses THEN
+        p_free := "stored_queue".unpaused_v1(p_scope, p_free);
+    END IF;
+    WHILE cardinality(p_free) > 0 LOOP
+        v_best := (CASE WHEN s.has_pauses AND p_scope IS NULL
+            THEN "stored_queue".unpaused_candidates_v1(p_free, v_after, 1, s.now)
+            ELSE "stored_queue".candidates_v1(p_scope, p_free, v_after, 1, s.now) END)[1];
+        EXIT WHEN v_best IS NULL OR v_best <> ALL (s.skipped_places);
+        v_after := v_best;
+    END LOOP;
+    FOREACH v_kind IN ARRAY p_limited LOOP
+        v_check := "stored_queue".check_limits_v1(s, 0, p_scope, v_kind, '');
+        v_best := least(v_best, v_check.only_place);
+        CONTINUE WHEN NOT v_check.is_open;
+        v_after := '';
+        LOOP
+            IF p_scope IS NULL THEN
+                SELECT ctid, h, place, closed_until INTO v_head FROM "stored_queue".scope_head h
+                WHERE closed_until IS NULL AND kind = v_kind AND place > v_after ORDER BY place LIMIT 1;
+            ELSE
+                SELECT ctid, h, place, closed_until INTO v_head FROM "stored_queue".scope_head h
+                WHERE scope = p_scope AND kind = v_kind;
+            END IF;
+            EXIT WHEN NOT FOUND OR v_head.closed_until IS NOT NULL OR v_head.place >= v_best;
+            v_after := v_head.place;
+            v_best := least(v_best, "stored_queue".search_lanes_v1(s, v_head.ctid, v_head.h));
+            EXIT WHEN p_scope IS NOT NULL OR v_best <= v_after;
+        END LOOP;
+    END LOOP;
+    RETURN v_best;
+END $$;
+CREATE FUNCTION stored_queue.first_in_turn_v1(s stored_queue.search_v1, p_from bytea, p_limited bytea[], p_free bytea[]) RETURNS bytea
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_scope bytea;
+    v_place bytea;
+    v_kind bytea;
+    v_check record;
+BEGIN
+    LOOP
+        v_scope := NULL;
+        FOREACH v_kind IN ARRAY p_limited LOOP
+            v_check := "stored_queue".check_limits_v1(s, 0, NULL, v_kind, '');
+            IF v_check.is_open THEN
+                v_scope := least(v_scope, (
+                    SELECT scope FROM "stored_queue".scope_head
+                    WHERE closed_until IS NULL AND kind = v_kind AND scope >= p_from ORDER BY scope, place LIMIT 1
+                ));
+            ELSIF v_check.only_place IS NOT NULL THEN
+                v_scope := least(v_scope, (
+                    SELECT CASE WHEN scope >= p_from THEN scope END FROM "stored_queue".job
+                    WHERE id = substr(v_check.only_place, 10)
+                ));
+            END IF;
+        END LOOP;
+        IF cardinality(p_free) > 0 THEN
+            v_scope := least(v_scope, "stored_queue".next_ready_scope_v1(p_from, v_scope, p_free));
+        END IF;
+        EXIT WHEN v_scope IS NULL;
+        v_place := "stored_queue".first_eligible_v1(s, v_scope, p_limited, p_free);
+        EXIT WHEN v_place IS NOT NULL;
+        p_from := v_scope || decode('00', 'hex');
+    END LOOP;
+    RETURN v_place;
+END $$;
+CREATE FUNCTION stored_queue.first_waiting_v1(p_scope bytea, p_kind bytea, p_group bytea, p_excluded bytea, p_before bytea, p_now bigint, p_oversized bytea[]) RETURNS bytea
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_head_size CONSTANT integer := 256;
+    v_head record;
+    v_first bytea;
+    v_max_cost bigint;
+BEGIN
+    IF p_scope IS NULL THEN  -- usually no job precedes, which one probe shows
+        PERFORM FROM "stored_queue".job WHERE ready AND state = 0 AND kind = p_kind AND place < p_before
+        ORDER BY place LIMIT 1;
+        IF NOT FOUND THEN
+            RETURN NULL;
+        END IF;
+    END IF;
+    IF p_scope = p_excluded OR "stored_queue".is_paused_v1(coalesce(p_scope, ''), p_kind) THEN
+        RETURN NULL;
+    ELSIF p_scope IS NOT NULL AND p_oversized IS NULL THEN  -- the budgets of the jobs without a group apply to all
+        v_max_cost := "stored_queue".max_cost_v1(p_scope, p_kind, coalesce(p_group, ''));
+    END IF;
+    IF p_group IS NOT NULL THEN
+        RETURN (
+            SELECT place FROM "stored_queue".lane_jobs_v1(p_scope, p_kind, p_group, '', p_now)
+            WHERE place < p_before AND is_due AND CASE
+                WHEN v_max_cost IS NOT NULL AND EXISTS (SELECT FROM "stored_queue".cost_above_v1(place, v_max_cost))
+                THEN false ELSE "stored_queue".may_keep_v1(place, p_oversized)
+            END LIMIT 1
+        );
+    ELSIF p_scope IS NOT NULL THEN
+        RETURN (
+            SELECT (min(ARRAY[place]))[1] FROM (VALUES (false), (true)) g (grouped), LATERAL (
+                SELECT place FROM "stored_queue".marked_jobs_v1(p_scope, p_kind, grouped, p_now)
+                WHERE place < p_before AND CASE
+                    WHEN v_max_cost IS NOT NULL AND EXISTS (SELECT FROM "stored_queue".cost_above_v1(place, v_max_cost))
+                    THEN false ELSE "stored_queue".may_keep_v1(place, p_oversized)
+                END LIMIT 1
+            ) head
+        );
+    END IF;
+    SELECT * INTO v_head FROM (
+        SELECT place, row_number() OVER (ORDER BY place ROWS UNBOUNDED PRECEDING) AS n, CASE
+            WHEN scope = p_excluded OR NOT "stored_queue".is_due_v1(not_before, expires_at, moved_at, p_now) THEN false
+            ELSE NOT "stored_queue".is_paused_v1(scope, kind) AND "stored_queue".may_keep_v1(place, p_oversized)
+        END AS is_kept
+        FROM "stored_queue".job WHERE ready AND state = 0 AND kind = p_kind AND place < p_before
+    ) head WHERE is_kept OR n = v_head_size LIMIT 1;
+    IF NOT FOUND OR v_head.is_kept THEN
+        RETURN v_head.place;
+    END IF;
+    p_scope := "stored_queue".next_ready_scope_v1('', NULL, ARRAY[p_kind]);  -- as in unpaused_candidates_v1
+    WHILE p_scope IS NOT NULL LOOP
+        v_first := least(v_first, "stored_queue".first_waiting_v1(
+            p_scope, p_kind, NULL, p_excluded, coalesce(v_first, p_before), p_now, p_oversized
+        ));
+        p_scope := "stored_queue".next_ready_scope_v1(p_scope || decode('00', 'hex'), NULL, ARRAY[p_kind]);
+    END LOOP;
+    RETURN v_first;
+END $$;
+CREATE FUNCTION stored_queue.fits_at_v1(b stored_queue.budget_v1, p_cost bigint, p_now bigint, p_max_rows integer) RETURNS bigint
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    RETURN (
+        SELECT "stored_queue".add_time_v1(at, b.cost_us) FROM (
+            SELECT at, sum(cost) OVER so_far AS freed, row_number() OVER so_far AS n FROM "stored_queue".limit_spend
+            WHERE name = b.name AND key = b.key AND at > p_now - b.cost_us
+            WINDOW so_far AS (ORDER BY at, number ROWS UNBOUNDED PRECEDING)
+        ) leaving WHERE freed >= b.used + p_cost - b.cost_count OR n = p_max_rows LIMIT 1
+    );
+END $$;
+CREATE FUNCTION stored_queue.is_control_v1(p_kind bytea) RETURNS boolean
+    LANGUAGE sql IMMUTABLE
+    RETURN (p_kind = ANY ('{"\\x74656c68612e7363686564756c65","\\x74656c68612e7369676e616c","\\x74656c68612e77616b65"}'::bytea[]));
+CREATE FUNCTION stored_queue.is_due_v1(p_not_before bigint, p_expires_at bigint, p_moved_at bigint, p_now bigint) RETURNS boolean
+    LANGUAGE sql IMMUTABLE
+    RETURN (((p_not_before > p_now) OR (p_expires_at <= GREATEST(p_now, p_moved_at))) IS NOT TRUE);
+CREATE TABLE stored_queue.job (
+    version bigint NOT NULL,
+    moved_at bigint NOT NULL,
+    payload_bytes bigint NOT NULL,
+    not_before bigint,
+    expires_at bigint,
+    deadline bigint,
+    stamp_ttl bigint,
+    stamp_floor bigint,
+    claim bigint,
+    state smallint NOT NULL,
+    archived boolean NOT NULL,
+    ready boolean NOT NULL,
+    requeued boolean NOT NULL,
+    grouped boolean NOT NULL,
+    id bytea NOT NULL,
+    scope bytea NOT NULL,
+    kind bytea NOT NULL,
+    job_group bytea NOT NULL,
+    place bytea NOT NULL,
+    stamp_worker bytea,
+    record bytea NOT NULL
+)
+WITH (fillfactor='80', autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='50000', vacuum_index_cleanup='on', vacuum_truncate='false');
+ALTER TABLE ONLY stored_queue.job ALTER COLUMN record SET COMPRESSION lz4;
+CREATE FUNCTION stored_queue.is_eligible_v1(s stored_queue.search_v1, j stored_queue.job) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    RETURN "stored_queue".is_due_v1(j.not_before, j.expires_at, j.moved_at, s.now)
+        AND j.place <> ALL (s.skipped_places) AND NOT "stored_queue".is_paused_v1(j.scope, j.kind)
+        AND NOT EXISTS (
+            SELECT FROM unnest(s.limits) l, "stored_queue".limit_key_v1(l.per, j.scope, j.kind, j.job_group) key,
+                "stored_queue".key_usage_v1(l, key, s.now) u
+            WHERE "stored_queue".limit_matches_v1(l, j.scope, j.kind, j.grouped)
+                AND (u.running >= l.running OR u.full_until IS NOT NULL OR u.holder <> j.place
+                    OR "stored_queue".is_skipped_v1(s, l.name, key, j.kind))
+        );
+END $$;
+CREATE TABLE stored_queue.lane_update (
+    scope bytea NOT NULL,
+    kind bytea NOT NULL,
+    job_group bytea NOT NULL,
+    place bytea
+)
+WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='10000', vacuum_truncate='false');
+ALTER TABLE ONLY stored_queue.lane_update REPLICA IDENTITY FULL;
+CREATE FUNCTION stored_queue.is_lane_full_v1(p_lane stored_queue.lane_update, p_now bigint) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_key CONSTANT bytea := p_lane.scope || p_lane.job_group;
+    l "stored_queue".job_limit;
+    u "stored_queue".usage_v1;
+    v_may_have_holder boolean := false;
+    v_room bigint;
+    v_place bytea;
+BEGIN
+    IF p_lane.job_group = '' THEN
+        RETURN false;
+    END IF;
+    FOR l IN
+        SELECT * FROM "stored_queue".lease_limits_v1() spec
+        WHERE "stored_queue".limit_matches_v1(spec, p_lane.scope, p_lane.kind, true)
+    LOOP
+        v_may_have_holder := v_may_have_holder OR l.ordered;
+        CONTINUE WHEN l.per <> 'group';
+        u := "stored_queue".key_usage_v1(l, v_key, p_now);
+        IF u.running >= l.running OR u.full_until IS NOT NULL THEN
+            RETURN true;
+        END IF;
+    END LOOP;
+    IF v_may_have_holder THEN  -- which goes first, wherever it is in the lane
+        IF EXISTS (SELECT FROM "stored_queue".job WHERE requeued AND scope || job_group = v_key) THEN
+            RETURN false;
+        END IF;
+    END IF;
+    SELECT min(cost_count - "stored_queue".spent_v1(name, key, p_now - cost_us)) INTO v_room
+    FROM "stored_queue".lane_budgets_v1(p_lane.scope, p_lane.kind, p_lane.job_group) WHERE level = 2;
+    IF v_room IS NULL THEN
+        RETURN false;
+    END IF;
+    v_place := "stored_queue".lane_next_v1(p_lane, p_now);
+    RETURN coalesce((SELECT cost FROM "stored_queue".job_cost WHERE id = substr(v_place, 10)), 1) > v_room;
+END $$;
+CREATE FUNCTION stored_queue.is_listed_v1(p_kind bytea, p_kinds bytea[], p_prefixes bytea[]) RETURNS boolean
+    LANGUAGE sql IMMUTABLE
+    RETURN ((((p_kinds)[width_bucket(p_kind, p_kinds)] = p_kind) OR (POSITION(((p_prefixes)[width_bucket(p_kind, p_prefixes)]) IN (p_kind)) = 1)) IS TRUE);
+CREATE FUNCTION stored_queue.is_oversized_v1(p_place bytea) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    RETURN EXISTS (
+        SELECT FROM "stored_queue".candidate_at_v1(p_place)
+        WHERE CASE WHEN cost > 1 THEN cost > "stored_queue".max_cost_v1(scope, kind, job_group) END
+    );
+END $$;
+CREATE FUNCTION stored_queue.is_paused_v1(p_scope bytea, p_kind bytea) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    RETURN EXISTS (SELECT FROM "stored_queue".pause WHERE scope IN ('', p_scope) AND kind IN ('', p_kind));
+END $$;
+CREATE FUNCTION stored_queue.is_skipped_v1(s stored_queue.search_v1, p_name bytea, p_key bytea, p_kind bytea) RETURNS boolean
+    LANGUAGE sql IMMUTABLE
+    RETURN ((cardinality((s).skipped_keys) > 0) AND ((s).skipped_keys && ARRAY[(sha256(p_name) || p_key), ((sha256(p_name) || p_key) || sha256(p_kind))]));
+CREATE FUNCTION stored_queue.is_wanted_v1(p_kind bytea, p_kinds bytea[]) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    RETURN width_bucket(p_kind, p_kinds) % 2 = 1
+        AND NOT EXISTS (SELECT FROM "stored_queue".pause WHERE scope = '' AND kind = p_kind);
+END $$;
+CREATE FUNCTION stored_queue.job_blocks_v1(p_place bytea, p_names_scope boolean, p_now bigint, p_max_rows integer) RETURNS TABLE(limit_name bytea, limit_level integer, reason text, until bigint, other bytea)
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    x "stored_queue".candidate_v1;
+    v_limits "stored_queue".job_limit[];
+    l "stored_queue".job_limit;
+    u "stored_queue".usage_v1;
+    b "stored_queue".budget_v1;
+    v_key bytea;
+    v_is_holder boolean := false;
+    v_need bigint;
+    v_kept record;
+    v_expires_at bigint;
+BEGIN
+    SELECT * INTO x FROM "stored_queue".candidate_at_v1(p_place);
+    v_limits := ARRAY(SELECT spec FROM "stored_queue".lease_limits_v1() spec ORDER BY name);
+    FOREACH l IN ARRAY v_limits LOOP
+        CONTINUE WHEN v_is_holder OR NOT (l.ordered AND x.requeued)
+            OR NOT "stored_queue".limit_matches_v1(l, x.scope, x.kind, x.job_group <> '');
+        u := "stored_queue".key_usage_v1(l, "stored_queue".limit_key_v1(l.per, x.scope, x.kind, x.job_group), p_now);
+        v_is_holder := u.holder = x.place;
+    END LOOP;
+    FOREACH l IN ARRAY v_limits LOOP
+        CONTINUE WHEN NOT "stored_queue".limit_matches_v1(l, x.scope, x.kind, x.job_group <> '');
+        limit_name := l.name;
+        limit_level := "stored_queue".level_of_v1(l.per, l.scope);
+        v_key := "stored_queue".limit_key_v1(l.per, x.scope, x.kind, x.job_group);
+        u := "stored_queue".key_usage_v1(l, v_key, p_now);
+        IF u.running >= l.running THEN
+            RETURN QUERY VALUES (l.name, limit_level, 'running', NULL::bigint, NULL::bytea);
+        END IF;
+        IF u.full_until IS NOT NULL AND l.rate_count IS NOT NULL THEN
+            RETURN QUERY SELECT l.name, limit_level, 'rate', full_until, NULL::bytea
+            FROM "stored_queue".rate_usage_v1("stored_queue".limit_of_key_v1(l, v_key), v_key, p_now) WHERE full_until IS NOT NULL;
+        END IF;
+        IF u.holder <> x.place THEN
+            RETURN QUERY VALUES (l.name, limit_level, 'ordered', NULL::bigint, u.holder);
+        END IF;
+        SELECT * INTO b FROM "stored_queue".lane_budgets_v1(x.scope, x.kind, x.job_group) WHERE name = l.name;
+        IF x.cost > b.cost_count THEN
+            RETURN QUERY VALUES (l.name, limit_level, 'oversized', NULL::bigint, NULL::bytea);
+        ELSIF FOUND THEN
+            b.used := "stored_queue".spent_v1(b.name, b.key, p_now - b.cost_us);
+            other := NULL;
+            v_need := x.cost;
+            v_expires_at := x.expires_at;
+            FOR v_kept IN
+                SELECT (h).place, (h).expires_at, "stored_queue".kept_cost_v1(h, v_limits, p_now) AS cost
+                FROM unnest(CASE WHEN v_is_holder IS NOT TRUE THEN
+                    "stored_queue".kept_places_v1(b, x, p_names_scope, p_now, NULL)
+                END) head, LATERAL (SELECT h FROM "stored_queue".candidate_at_v1(head) h OFFSET 0) job (h)
+            LOOP
+                IF v_kept.cost BETWEEN 1 AND b.cost_count - (v_need - x.cost) THEN
+                    other := coalesce(other, v_kept.place);
+                    v_need := v_need + v_kept.cost;
+                END IF;
+                v_expires_at := least(v_expires_at, v_kept.expires_at);
+            END LOOP;
+            IF b.used + v_need > b.cost_count THEN
+                reason := 'cost';
+                -- A fair lease needs at most the whole budget.
+                until := CASE WHEN v_need <= b.cost_count OR (p_max_rows IS NOT NULL AND b.used > 0)
+                    THEN "stored_queue".fits_at_v1(b, least(v_need, b.cost_count), p_now, p_max_rows) END;
+                IF p_max_rows IS NOT NULL THEN  -- once one of these jobs expires, another may fit
+                    until := least(until, v_expires_at);
+                END IF;
+                RETURN NEXT;
+            END IF;
+        END IF;
+        IF u.full_until IS NOT NULL THEN
+            RETURN QUERY SELECT l.name, limit_level, 'cooldown', cooldown_until, NULL::bytea FROM "stored_queue".key_setting
+            WHERE name = l.name AND key = v_key AND (cooldown_until > p_now) IS TRUE;
+        END IF;
+    END LOOP;
+END $$;
+CREATE FUNCTION stored_queue.job_outlook_v1(p_place bytea, p_scope bytea, p_kinds bytea[], p_now bigint, p_names_scope boolean, p_is_waiter boolean) RETURNS stored_queue.outlook_v1
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_max_rows CONSTANT integer := CASE WHEN p_is_waiter THEN 256 ELSE 1 END;
+    o "stored_queue".outlook_v1;
+    v_blocks record;
+    v_since bigint;
+BEGIN
+    FOR v_is_holder IN 0..1 LOOP
+        SELECT greatest("stored_queue".created_at_v1(place), not_before) INTO v_since FROM "stored_queue".job
+        WHERE id = substr(p_place, 10) AND CASE WHEN ready OR not_before IS NOT NULL THEN
+            "stored_queue".is_due_v1(not_before, expires_at, moved_at, p_now) AND scope = coalesce(p_scope, scope)
+            AND width_bucket(kind, p_kinds) % 2 = 1 AND NOT "stored_queue".is_paused_v1(scope, kind)
+        END;
+        EXIT WHEN NOT FOUND;
+        SELECT count(*) AS blocks, count(until) AS timed, max(until) AS until,
+            min(limit_level) FILTER (WHERE reason NOT IN ('cost', 'oversized')) AS blocked_level,
+            max(limit_level) FILTER (WHERE reason = 'cost') AS refused_level,
+            count(*) FILTER (WHERE reason <> 'cost') = 0 AS is_in_line,
+            (array_agg(other ORDER BY limit_level) FILTER (WHERE reason = 'ordered'))[1] AS holder
+        INTO v_blocks FROM "stored_queue".job_blocks_v1(p_place, p_names_scope, p_now, v_max_rows);
+        o.ready_since := CASE WHEN v_blocks.blocks = 0 THEN v_since END;
+        o.opens_at := CASE WHEN v_blocks.timed = v_blocks.blocks THEN v_blocks.until END;
+        o.blocked_level := coalesce(o.blocked_level, v_blocks.blocked_level);
+        IF v_blocks.is_in_line THEN
+            o.place := p_place;
+            o.refused_level := v_blocks.refused_level;
+        END IF;
+        p_place := v_blocks.holder;
+        EXIT WHEN p_place IS NULL;
+    END LOOP;
+    RETURN o;
+END $$;
+CREATE FUNCTION stored_queue.keep_changes_v1(p_kept bigint, OUT after bigint) RETURNS bigint
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    PERFORM FROM "stored_queue".feed FOR UPDATE;
+    IF (SELECT changes_kept = 0 FROM "stored_queue".meta) <> (p_kept = 0) THEN
+        PERFORM "stored_queue".restart_feed_v1(0);
+    END IF;
+    UPDATE "stored_queue".meta SET changes_kept = p_kept;
+    UPDATE "stored_queue".feed SET oldest = greatest(oldest, newest - p_kept) RETURNING oldest INTO after;
+END $$;
+CREATE FUNCTION stored_queue.kept_arrivals_v1() RETURNS bigint
+    LANGUAGE sql IMMUTABLE
+    RETURN 50000;
+CREATE FUNCTION stored_queue.kept_cost_v1(h stored_queue.candidate_v1, p_limits stored_queue.job_limit[], p_now bigint) RETURNS bigint
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    l "stored_queue".job_limit;
+BEGIN
+    FOREACH l IN ARRAY p_limits LOOP
+        CONTINUE WHEN NOT l.ordered OR NOT "stored_queue".limit_matches_v1(l, h.scope, h.kind, h.job_group <> '');
+        IF ("stored_queue".key_usage_v1(l, "stored_queue".limit_key_v1(l.per, h.scope, h.kind, h.job_group), p_now)).holder
+            <> h.place
+        THEN
+            RETURN 0;
+        END IF;
+    END LOOP;
+    RETURN coalesce(h.cost, 0);
+END $$;
+CREATE FUNCTION stored_queue.kept_places_v1(b stored_queue.budget_v1, x stored_queue.candidate_v1, p_names_scope boolean, p_now bigint, p_oversized bytea[]) RETURNS bytea[]
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_kind bytea := b.kind_bounds[cardinality(b.kind_bounds)];
+    v_kinds bytea[] := '{}';
+    v_places bytea[] := '{}';
+BEGIN
+    IF p_names_scope AND b.level = 0 THEN
+        v_kinds := ARRAY[x.kind];
+        v_places := ARRAY["stored_queue".first_waiting_v1(NULL, x.kind, NULL, x.scope, x.place, p_now, p_oversized)];
+    END IF;
+    WHILE b.per <> 'kind' LOOP  -- in descending order, as in ready_kinds_v1
+        IF b.level = 2 THEN
+            SELECT kind INTO v_kind FROM "stored_queue".job
+            WHERE grouped AND state = 0 AND scope || job_group = b.key AND kind >= b.kind_bounds[1] AND kind < v_kind
+            ORDER BY kind DESC, ready::integer DESC LIMIT 1;
+        ELSIF b.level = 1 THEN
+            SELECT kind INTO v_kind FROM "stored_queue".job
+            WHERE ready AND scope = x.scope AND kind >= b.kind_bounds[1] AND kind < v_kind ORDER BY kind DESC LIMIT 1;
+        ELSE
+            SELECT kind INTO v_kind FROM "stored_queue".job
+            WHERE ready AND state = 0 AND kind >= b.kind_bounds[1] AND kind < v_kind ORDER BY kind DESC LIMIT 1;
+        END IF;
+        EXIT WHEN NOT FOUND;
+        CONTINUE WHEN v_kind = x.kind;
+        CONTINUE WHEN width_bucket(v_kind, b.kind_bounds) % 2 = 0 OR "stored_queue".is_control_v1(v_kind);
+        v_kinds := v_kinds || v_kind;
+        v_places := v_places || "stored_queue".first_waiting_v1(
+            CASE WHEN b.level > 0 THEN x.scope END, v_kind, CASE WHEN b.level = 2 THEN x.job_group END, NULL,
+            x.place, p_now, p_oversized
+        );
+    END LOOP;
+    IF p_oversized IS NULL THEN  -- a lease would first have marked these jobs as ready
+        SELECT v_kinds || array_agg(kind), v_places || array_agg(place) INTO v_kinds, v_places
+        FROM "stored_queue".unmarked_jobs_v1(CASE WHEN b.level > 0 THEN x.scope END, b.kind_bounds, p_now)
+        WHERE place < x.place AND "stored_queue".limit_key_v1(b.per, scope, kind, job_group) = b.key
+            AND (kind <> x.kind OR (p_names_scope AND scope <> x.scope)) AND NOT "stored_queue".is_control_v1(kind)
+            AND NOT "stored_queue".is_oversized_v1(place);
+    END IF;
+    IF cardinality(array_remove(v_places, NULL)) < 2 THEN
+        RETURN array_remove(v_places, NULL);
+    END IF;
+    RETURN ARRAY(
+        SELECT (min(ARRAY[place]))[1] FROM unnest(v_kinds, v_places) heads (kind, place)
+        WHERE place IS NOT NULL GROUP BY kind ORDER BY 1
+    );
+END $$;
+CREATE FUNCTION stored_queue.key_usage_v1(l stored_queue.job_limit, p_key bytea, p_now bigint) RETURNS stored_queue.usage_v1
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_low bytea := CASE WHEN l.per IN ('group', 'scope') THEN p_key ELSE coalesce(l.scope, '') END;
+    v_high bytea := CASE l.per WHEN 'group' THEN v_low ELSE v_low || decode(repeat('ff', 33), 'hex') END;
+    v_kinds bytea[] := CASE l.per WHEN 'kind' THEN ARRAY[p_key, p_key || decode('00', 'hex')] ELSE l.kind_bounds END;
+    v_running CONSTANT bigint := l.running;
+    o "stored_queue".key_setting;
+    u "stored_queue".usage_v1;
+BEGIN
+    SELECT * INTO o FROM "stored_queue".key_setting WHERE name = l.name AND key = p_key;
+    IF FOUND THEN
+        l := "stored_queue".overridden_v1(l, o);
+    END IF;
+    IF l.running IS NOT NULL THEN
+        SELECT count(*) - l.running + v_running INTO u.running FROM (
+            (
+                SELECT FROM "stored_queue".job
+                WHERE state = 1 AND scope || job_group BETWEEN v_low AND v_high AND width_bucket(kind, v_kinds) % 2 = 1
+                    AND NOT "stored_queue".is_control_v1(kind)
+                ORDER BY scope || job_group
+            ) UNION ALL (
+                SELECT FROM "stored_queue".reserved_slot
+                WHERE scope || job_group BETWEEN v_low AND v_high AND width_bucket(kind, v_kinds) % 2 = 1
+                    AND NOT "stored_queue".is_control_v1(kind)
+                    AND (ends_at > p_now) IS TRUE  -- hidden from the index on ends_at
+            ) LIMIT l.running
+        ) taken;
+    END IF;
+    IF l.rate_count IS NOT NULL THEN
+        SELECT * INTO u.starts, u.full_until FROM "stored_queue".rate_usage_v1(l, p_key, p_now);
+    END IF;
+    IF o.cooldown_until > p_now THEN
+        u.full_until := greatest(u.full_until, o.cooldown_until);
+    END IF;
+    IF l.ordered AND l.per = 'group' THEN
+        SELECT place INTO u.holder FROM "stored_queue".job
+        WHERE requeued AND scope || job_group = p_key AND width_bucket(kind, v_kinds) % 2 = 1
+            AND NOT "stored_queue".is_control_v1(kind)
+        ORDER BY place LIMIT 1;
+    ELSIF l.ordered THEN
+        SELECT place INTO u.holder FROM "stored_queue".job
+        WHERE requeued AND scope || job_group BETWEEN v_low AND v_high AND width_bucket(kind, v_kinds) % 2 = 1
+            AND NOT "stored_queue".is_control_v1(kind)
+        ORDER BY place LIMIT 1;
+    END IF;
+    RETURN u;
+END $$;
+CREATE FUNCTION stored_queue.lane_budgets_v1(p_scope bytea, p_kind bytea, p_group bytea) RETURNS SETOF stored_queue.budget_v1
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT b.name, "stored_queue".limit_key_v1(b.per, p_scope, p_kind, p_group), "stored_queue".level_of_v1(b.per, b.scope), b.per,
+        b.kind_bounds, coalesce(o.cost_count, b.cost_count), coalesce(o.cost_us, b.cost_us), NULL::bigint
+    FROM "stored_queue".limit_budget b LEFT JOIN LATERAL (
+        SELECT cost_count, cost_us FROM "stored_queue".key_setting
+        WHERE name = b.name AND key = "stored_queue".limit_key_v1(b.per, p_scope, p_kind, p_group) OFFSET 0
+    ) o ON true
+    WHERE (b.scope IS NULL OR b.scope = p_scope) AND width_bucket(p_kind, b.kind_bounds) % 2 = 1
+        AND (p_group <> '' OR b.per <> 'group') AND NOT "stored_queue".is_control_v1(p_kind)
+$$;
+CREATE FUNCTION stored_queue.lane_front_v1(p_lane stored_queue.lane_update, p_now bigint) RETURNS bytea
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_max_cost bigint := "stored_queue".max_cost_v1(p_lane.scope, p_lane.kind, p_lane.job_group);
+BEGIN
+    RETURN (
+        SELECT place FROM "stored_queue".lane_jobs_v1(p_lane.scope, p_lane.kind, p_lane.job_group, p_lane.place, p_now)
+        WHERE CASE WHEN is_due THEN NOT EXISTS (SELECT FROM "stored_queue".cost_above_v1(place, v_max_cost)) END LIMIT 1
+    );
+END $$;
+CREATE FUNCTION stored_queue.lane_jobs_v1(p_scope bytea, p_kind bytea, p_group bytea, p_from bytea, p_now bigint) RETURNS TABLE(place bytea, is_due boolean)
+    LANGUAGE sql STABLE
+    AS $$
+    (
+        SELECT place, "stored_queue".is_due_v1(not_before, expires_at, moved_at, p_now) FROM "stored_queue".job
+        WHERE p_group = '' AND ready AND scope = p_scope AND kind = p_kind AND NOT grouped AND place >= p_from
+        ORDER BY place
+    ) UNION ALL (
+        SELECT place, "stored_queue".is_due_v1(not_before, expires_at, moved_at, p_now) FROM "stored_queue".job
+        WHERE p_group <> '' AND grouped AND state = 0 AND scope || job_group = p_scope || p_group AND kind = p_kind
+            AND ready::integer = 1 AND place >= p_from  -- a plain `ready` would also allow the index job_ready
+        ORDER BY place
+    )
+$$;
+CREATE FUNCTION stored_queue.lane_kinds_v1(p_scope bytea, p_kinds bytea[]) RETURNS SETOF bytea
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT kind FROM unnest("stored_queue".ready_kinds_v1(p_scope, '')) kind, "stored_queue".meta
+    WHERE width_bucket(kind, p_kinds) % 2 = 1 AND width_bucket(kind, limited_kinds) % 2 = 1
+$$;
+CREATE FUNCTION stored_queue.lane_next_v1(p_lane stored_queue.lane_update, p_now bigint) RETURNS bytea
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_few CONSTANT integer := 64;
+    v_has_all boolean := false;
+    v_places bytea[];
+    v_place bytea;
+BEGIN
+    IF p_lane.job_group <> '' THEN
+        SELECT count(*) < v_few, array_agg(place) FILTER (WHERE is_due) INTO v_has_all, v_places FROM (
+            SELECT place, not_before <= p_now AND "stored_queue".is_due_v1(not_before, expires_at, moved_at, p_now) AS is_due
+            FROM "stored_queue".job
+            WHERE grouped AND state = 0 AND scope || job_group = p_lane.scope || p_lane.job_group
+                AND kind = p_lane.kind AND ready::integer = 0
+            ORDER BY place LIMIT v_few
+        ) delayed;
+    END IF;
+    IF NOT v_has_all THEN
+        SELECT array_agg(place) INTO v_places
+        FROM "stored_queue".unmarked_jobs_v1(p_lane.scope, "stored_queue".only_kind_v1(p_lane.kind), p_now)
+        WHERE job_group = p_lane.job_group;
+    END IF;
+    IF v_places IS NOT NULL THEN
+        SELECT place INTO v_place FROM (SELECT place FROM unnest(v_places) place ORDER BY place OFFSET 0) due
+        WHERE NOT "stored_queue".is_oversized_v1(place) LIMIT 1;
+    END IF;
+    RETURN least(v_place, "stored_queue".lane_front_v1(p_lane, p_now));
+END $$;
+CREATE FUNCTION stored_queue.lane_outlook_v1(p_lane stored_queue.lane_update, p_now bigint, p_names_scope boolean) RETURNS stored_queue.outlook_v1
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    RETURN "stored_queue".job_outlook_v1(
+        "stored_queue".lane_next_v1(p_lane, p_now), p_lane.scope, "stored_queue".only_kind_v1(p_lane.kind), p_now, p_names_scope,
+        false
+    );
+END $$;
+CREATE FUNCTION stored_queue.lane_prefix_v1(p_scope bytea, p_kind bytea, p_group bytea, p_from bytea, p_now bigint) RETURNS SETOF bytea
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_max_cost bigint := "stored_queue".max_cost_v1(p_scope, p_kind, p_group);
+    v_room bigint := v_max_cost;
+    v_most bigint;
+    v_job record;
+BEGIN
+    SELECT min(least(own.running, own.rate_count)) INTO v_most FROM "stored_queue".job_limit l,
+        "stored_queue".limit_of_key_v1(l, "stored_queue".limit_key_v1(l.per, p_scope, p_kind, p_group)) own
+    WHERE "stored_queue".limit_matches_v1(l, p_scope, p_kind, p_group <> '');
+    IF v_max_cost IS NULL THEN
+        RETURN QUERY
+        SELECT place FROM "stored_queue".lane_jobs_v1(p_scope, p_kind, p_group, p_from, p_now) WHERE is_due LIMIT v_most;
+        RETURN;
+    END IF;
+    FOR v_job IN
+        SELECT place, coalesce((SELECT cost FROM "stored_queue".job_cost WHERE id = substr(place, 10)), 1) AS cost
+        FROM "stored_queue".lane_jobs_v1(p_scope, p_kind, p_group, p_from, p_now) WHERE is_due
+    LOOP
+        CONTINUE WHEN v_job.cost > v_max_cost;
+        RETURN NEXT v_job.place;
+        v_room := v_room - v_job.cost;
+        v_most := v_most - 1;
+        EXIT WHEN v_room < 0 OR v_most < 0;
+    END LOOP;
+END $$;
+CREATE FUNCTION stored_queue.lease_limits_v1() RETURNS SETOF stored_queue.job_limit
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT * FROM "stored_queue".job_limit l
+    WHERE coalesce(running, rate_count) IS NOT NULL OR (SELECT true FROM "stored_queue".limit_budget WHERE name = l.name)
+$$;
+CREATE FUNCTION stored_queue.level_of_v1(p_per text, p_scope bytea) RETURNS integer
+    LANGUAGE sql IMMUTABLE
+    RETURN CASE p_per WHEN 'group'::text THEN 2 WHEN 'scope'::text THEN 1 ELSE num_nonnulls(p_scope) END;
+CREATE FUNCTION stored_queue.limit_key_v1(p_per text, p_scope bytea, p_kind bytea, p_group bytea) RETURNS bytea
+    LANGUAGE sql IMMUTABLE
+    RETURN CASE p_per WHEN 'group'::text THEN (p_scope || p_group) WHEN 'scope'::text THEN p_scope WHEN 'kind'::text THEN p_kind ELSE '\x'::bytea END;
+CREATE FUNCTION stored_queue.limit_matches_v1(l stored_queue.job_limit, p_scope bytea, p_kind bytea, p_grouped boolean) RETURNS boolean
+    LANGUAGE sql IMMUTABLE
+    AS $$
+    SELECT "stored_queue".backlog_matches_v1(l, p_scope, p_kind, p_grouped) AND NOT "stored_queue".is_control_v1(p_kind)
+$$;
+CREATE FUNCTION stored_queue.limit_of_key_v1(l stored_queue.job_limit, p_key bytea) RETURNS stored_queue.job_limit
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    RETURN coalesce(
+        (SELECT "stored_queue".overridden_v1(l, o) FROM "stored_queue".key_setting o WHERE name = l.name AND key = p_key), l
+    );
+END $$;
+CREATE FUNCTION stored_queue.list_bands_v1(p_scope bytea, p_state smallint, OUT band_scope bytea, OUT priority bytea) RETURNS SETOF record
+    LANGUAGE plpgsql STABLE
+    SET enable_sort TO 'off'
+    SET jit TO 'off'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+DECLARE
+    v_state smallint := p_state;
+    v_place bytea := '';
+BEGIN
+    band_scope := coalesce(p_scope, '');
+    LOOP
+        SELECT scope, state, place INTO band_scope, v_state, v_place FROM "stored_queue".job
+        WHERE (archived, scope, state, place) > (false, band_scope, v_state, v_place) AND archived <= false
+        ORDER BY archived, scope, state, place LIMIT 1;
+        EXIT WHEN NOT FOUND OR band_scope <> p_scope;
+        IF v_state = p_state THEN
+            priority := substr(v_place, 1, 1);
+            v_place := priority || decode('ff', 'hex');  -- above every created_at
+            RETURN NEXT;
+        ELSE
+            v_state := CASE WHEN v_state < p_state THEN p_state ELSE 5 END;  -- 5 is above every state
+            v_place := '';
+        END IF;
+    END LOOP;
+END $$;
+CREATE FUNCTION stored_queue.list_finished_v1(p_scope bytea, p_state smallint, p_archived boolean, p_since bigint, p_before_at bigint, p_before_id bytea, p_limit bigint) RETURNS SETOF stored_queue.job
+    LANGUAGE plpgsql STABLE
+    SET enable_sort TO 'off'
+    SET enable_incremental_sort TO 'off'
+    SET jit TO 'off'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+BEGIN
+    IF p_scope IS NULL THEN
+        RETURN QUERY SELECT * FROM "stored_queue".job
+        WHERE state >= 2 AND archived = p_archived AND state = p_state
+            AND moved_at >= p_since AND (moved_at, id) < (p_before_at, p_before_id)
+        ORDER BY moved_at DESC, id DESC LIMIT p_limit;
+    ELSE
+        RETURN QUERY SELECT * FROM "stored_queue".job
+        WHERE state NOT IN (0, 1) AND scope = p_scope AND archived = p_archived AND state = p_state
+            AND moved_at >= p_since AND (moved_at, id) < (p_before_at, p_before_id)
+        ORDER BY moved_at DESC, id DESC LIMIT p_limit;
+    END IF;
+END $$;
+CREATE FUNCTION stored_queue.list_jobs_v1(p_archived boolean, p_scope bytea, p_states smallint[], p_kinds bytea[], p_group bytea, v_scope bytea, v_state smallint, v_place bytea, v_wanted bigint) RETURNS SETOF stored_queue.job
+    LANGUAGE plpgsql STABLE
+    SET enable_sort TO 'off'
+    SET jit TO 'off'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+DECLARE
+    v_listed smallint;
+    v_found bigint;
+BEGIN
+    IF v_scope < p_scope THEN
+        SELECT p_scope, 0, '' INTO v_scope, v_state, v_place;
+    END IF;
+    WHILE v_scope = coalesce(p_scope, v_scope) LOOP
+        FOREACH v_listed IN ARRAY p_states LOOP
+            CONTINUE WHEN v_listed < v_state;
+            RETURN QUERY SELECT * FROM "stored_queue".job
+            WHERE archived = p_archived AND scope = v_scope AND state = v_listed
+                AND place > CASE WHEN v_listed = v_state THEN v_place ELSE '' END
+                AND width_bucket(kind, p_kinds) % 2 = 1 AND job_group = coalesce(p_group, job_group)
+            ORDER BY place LIMIT v_wanted;
+            GET DIAGNOSTICS v_found = ROW_COUNT;
+            v_wanted := v_wanted - v_found;
+        END LOOP;
+        EXIT WHEN v_wanted = 0 OR p_scope IS NOT NULL;
+        SELECT scope, 0, '' INTO v_scope, v_state, v_place FROM "stored_queue".job
+        WHERE (archived, scope) > (p_archived, v_scope) AND archived <= p_archived ORDER BY archived, scope LIMIT 1;
+    END LOOP;
+END $$;
+CREATE FUNCTION stored_queue.list_scopes_v1() RETURNS SETOF bytea
+    LANGUAGE plpgsql STABLE
+    SET enable_sort TO 'off'
+    SET jit TO 'off'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+DECLARE
+    v_archived boolean := false;
+    v_scope bytea := '';
+BEGIN
+    LOOP
+        SELECT archived, scope INTO v_archived, v_scope FROM "stored_queue".job
+        WHERE (archived, scope) > (v_archived, v_scope) ORDER BY archived, scope LIMIT 1;
+        EXIT WHEN NOT FOUND;
+        RETURN NEXT v_scope;
+    END LOOP;
+END $$;
+CREATE FUNCTION stored_queue.list_unfinished_v1(p_scope bytea, p_state smallint, p_low bytea, p_high bytea, p_limit bigint) RETURNS SETOF stored_queue.job
+    LANGUAGE plpgsql STABLE
+    SET enable_sort TO 'off'
+    SET jit TO 'off'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+BEGIN
+    RETURN QUERY
+    WITH band AS (
+        SELECT band_scope, priority FROM "stored_queue".list_bands_v1(p_scope, p_state), LATERAL (
+            SELECT place FROM "stored_queue".job
+            WHERE NOT archived AND scope = band_scope AND state = p_state
+                AND place >= priority || p_low AND place < priority || p_high
+            ORDER BY place DESC LIMIT 1
+        ) newest
+        ORDER BY substr(place, 2) DESC LIMIT p_limit
+    )
+    SELECT page.* FROM band, LATERAL (
+        SELECT * FROM "stored_queue".job
+        WHERE NOT archived AND scope = band_scope AND state = p_state
+            AND place >= priority || p_low AND place < priority || p_high
+        ORDER BY place DESC LIMIT p_limit
+    ) page
+    ORDER BY substr(page.place, 2) DESC LIMIT p_limit;
+END $$;
+CREATE FUNCTION stored_queue.load_v1(ids bytea[], scopes bytea[], are_unique boolean[], keys bytea[]) RETURNS TABLE(key_number bigint, job_id bytea, release_at bigint, generation_floor bigint, found_job stored_queue.job)
+    LANGUAGE plpgsql STABLE
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET jit TO 'off'
+    AS $$
+BEGIN
+    RETURN QUERY
+    WITH wanted AS MATERIALIZED (
+        SELECT NULL::bigint AS number, id FROM unnest(ids) id
+        UNION ALL
+        SELECT w.number, (
+            SELECT k.id FROM "stored_queue".job_key k WHERE (k.scope, k.is_unique, k.key) = (w.scope, w.is_unique, w.key)
+        )
+        FROM unnest(scopes, are_unique, keys) WITH ORDINALITY w (scope, is_unique, key, number)
+    )
+    SELECT w.number, w.id, (SELECT r.at FROM "stored_queue".pending_release r WHERE r.id = w.id),
+        (SELECT m.generation_floor FROM "stored_queue".meta m), (SELECT j FROM "stored_queue".job j WHERE j.id = w.id)
+    FROM wanted w;
+END
+$$;
+CREATE FUNCTION stored_queue.lock_backlogs_v1(p_jobs stored_queue.lane_v1[]) RETURNS TABLE(spec stored_queue.job_limit, key bytea, pending bigint, fits boolean)
+    LANGUAGE plpgsql
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_bitmapscan TO 'off'
+    SET enable_sort TO 'off'
+    SET jit TO 'off'
+    AS $$
+DECLARE
+    k record;
+BEGIN
+    INSERT INTO "stored_queue".backlog_lock
+    SELECT DISTINCT hashtext(encode((b.l).name || b.key, 'hex')) & 65535 FROM "stored_queue".backlog_keys_v1(p_jobs) b
+    ORDER BY 1 ON CONFLICT (bucket) DO UPDATE SET bucket = excluded.bucket WHERE false;  -- only locks the row
+    FOR k IN SELECT * FROM "stored_queue".backlog_keys_v1(p_jobs) LOOP
+        spec := "stored_queue".limit_of_key_v1(k.l, k.key);
+        key := k.key;
+        IF spec.per = 'group' THEN
+            SELECT count(*) INTO pending FROM (
+                SELECT kind FROM "stored_queue".job WHERE grouped AND state = 0 AND scope || job_group = key
+                ORDER BY kind, ready::integer
+            ) j WHERE width_bucket(kind, spec.kind_bounds) % 2 = 1;
+        ELSE
+            SELECT coalesce(sum(delta), 0) INTO pending FROM "stored_queue".count_delta
+            WHERE state = 0 AND "stored_queue".limit_key_v1(spec.per, scope, kind, '') = key
+                AND "stored_queue".backlog_matches_v1(spec, scope, kind, false);
+        END IF;
+        fits := pending + k.added <= spec.waiting;
+        RETURN NEXT;
+    END LOOP;
+END $$;
+CREATE FUNCTION stored_queue.lock_head_v1(p_scope bytea, p_kinds bytea[], p_prefixes bytea[], p_after bytea, p_n bigint, p_max_bytes bigint, p_now bigint) RETURNS tid[]
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_rows tid[] := ARRAY(
+        SELECT CASE WHEN p_n = 1 OR locked.payload_bytes <= p_max_bytes / p_n THEN locked.ctid END FROM (
+            SELECT id, kind, place, ready FROM "stored_queue".job
+            WHERE NOT archived AND scope = p_scope AND state = 0 AND place > p_after
+            ORDER BY place LIMIT 2 * p_n + 256
+        ) head, LATERAL (
+            SELECT j.ctid, j.payload_bytes FROM "stored_queue".job j
+            WHERE j.id = head.id AND CASE WHEN j.ready AND j.place = head.place THEN
+                (j.not_before > p_now OR j.expires_at <= greatest(p_now, j.moved_at)) IS NOT TRUE
+            END
+            FOR NO KEY UPDATE SKIP LOCKED
+        ) locked
+        WHERE head.ready AND "stored_queue".is_listed_v1(head.kind, p_kinds, p_prefixes) LIMIT p_n
+    );
+BEGIN
+    RETURN CASE WHEN cardinality(array_remove(v_rows, NULL)) = p_n THEN v_rows END;
+END $$;
+CREATE FUNCTION stored_queue.lock_jobs_v1(p_versions stored_queue.version_v1[]) RETURNS boolean
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    RETURN cardinality(p_versions) = (
+        SELECT count(*) FROM unnest(p_versions) v,
+        LATERAL (SELECT FROM "stored_queue".job j WHERE j.id = v.id AND j.version = v.version FOR NO KEY UPDATE) locked
+    );
+END $$;
+CREATE FUNCTION stored_queue.lock_plain_v1(p_scope bytea, p_kinds bytea[], p_after bytea, p_now bigint, p_skips_scopes boolean, p_room stored_queue.prefetch_v1) RETURNS tid[]
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_rows tid[] := '{}';
+    v_places bytea[];
+    v_plain tid[];
+    v_locked tid[];
+    v_bytes bigint;
+    v_job record;
+BEGIN
+    LOOP
+        IF p_skips_scopes THEN
+            v_places := "stored_queue".unpaused_candidates_v1(p_kinds, p_after, p_room.jobs, p_now);
+        ELSE
+            v_places := "stored_queue".candidates_v1(p_scope, p_kinds, p_after, p_room.jobs, p_now);
+        END IF;
+        -- Reads before it locks, because a lock on a job that it leaves would hide that job from other claims.
+        v_plain := '{}';
+        v_bytes := 0;
+        FOR v_job IN
+            SELECT c.place, j.* FROM unnest(v_places) c (place), LATERAL (
+                SELECT ctid, payload_bytes,
+                    stamp_floor >= p_room.min_mark AND width_bucket(kind, p_room.kind_bounds) % 2 = 1 AS is_plain
+                FROM "stored_queue".job WHERE id = substr(c.place, 10) AND CASE WHEN ready THEN true END OFFSET 0
+            ) j
+        LOOP
+            v_bytes := v_bytes + v_job.payload_bytes;
+            EXIT WHEN v_job.is_plain IS NOT TRUE OR v_bytes > p_room.bytes;
+            v_plain := array_append(v_plain, v_job.ctid);
+            p_after := v_job.place;
+        END LOOP;
+        SELECT coalesce(array_agg(ctid), '{}'), coalesce(sum(payload_bytes), 0) INTO v_locked, v_bytes FROM (
+            SELECT ctid, payload_bytes FROM "stored_queue".job
+            WHERE ctid = ANY (v_plain)
+                AND CASE WHEN ready AND stamp_floor IS NOT NULL THEN coalesce(not_before <= p_now, true) END
+            FOR NO KEY UPDATE SKIP LOCKED
+        ) locked;
+        v_rows := v_rows || v_locked;
+        EXIT WHEN cardinality(v_locked) = cardinality(v_plain);  -- otherwise another claim has taken some
+        p_room.jobs := p_room.jobs - cardinality(v_locked);
+        p_room.bytes := p_room.bytes - v_bytes;
+    END LOOP;
+    RETURN v_rows;
+END $$;
+CREATE FUNCTION stored_queue.lock_ready_v1(p_scope bytea, p_kinds bytea[], p_after bytea, p_n bigint, p_max_bytes bigint, p_now bigint, p_skips_scopes boolean) RETURNS tid[]
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_rows tid[] := '{}';
+    v_wanted bigint := p_n + 2;
+    v_start CONSTANT bytea := p_after;
+    v_places bytea[];
+    v_seen bytea[] := '{}';
+    v_seen_before bytea[] := '{}';
+    v_job record;
+BEGIN
+    LOOP
+        IF p_skips_scopes THEN
+            v_places := "stored_queue".unpaused_candidates_v1(p_kinds, p_after, v_wanted, p_now);
+        ELSE
+            v_places := "stored_queue".candidates_v1(p_scope, p_kinds, p_after, v_wanted, p_now);
+        END IF;
+        FOR v_job IN
+            SELECT locked.* FROM unnest(v_places) c (place), LATERAL (
+                SELECT j.ctid, j.payload_bytes FROM "stored_queue".job j
+                -- CASE hides the conditions from the planner, which leaves it only the primary key.
+                WHERE j.id = substr(c.place, 10) AND CASE WHEN j.ready AND j.place = c.place THEN
+                    coalesce(j.not_before <= p_now, true) AND coalesce(j.expires_at > greatest(p_now, j.moved_at), true)
+                END
+                FOR NO KEY UPDATE SKIP LOCKED
+            ) locked
+            LIMIT p_n - cardinality(v_rows)
+        LOOP
+            p_max_bytes := p_max_bytes - v_job.payload_bytes;
+            IF p_max_bytes < 0 AND cardinality(v_rows) > 0 THEN
+                RETURN v_rows;
+            END IF;
+            v_rows := v_rows || v_job.ctid;
+        END LOOP;
+        EXIT WHEN cardinality(v_rows) = p_n;
+        v_seen := v_seen || v_places;
+        IF cardinality(v_places) = v_wanted THEN
+            p_after := v_places[v_wanted];
+            v_wanted := least(v_wanted * 2, p_n + 256);
+        ELSE
+            -- If others took every candidate, newer jobs may have arrived meanwhile. Look again until none has.
+            EXIT WHEN cardinality(v_rows) > 0 OR v_seen <@ v_seen_before;
+            v_seen_before := v_seen;
+            v_seen := '{}';
+            p_after := v_start;
+        END IF;
+    END LOOP;
+    RETURN v_rows;
+END $$;
+CREATE FUNCTION stored_queue.lock_scheduler_v1() RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    PERFORM pg_advisory_xact_lock(tableoid::integer, 1818324581) FROM "stored_queue".meta;  -- "lane"
+END $$;
+CREATE FUNCTION stored_queue.lower_bound_v1(b stored_queue.scan_bound_v1) RETURNS stored_queue.scan_bound_v1
+    LANGUAGE plpgsql STABLE
+    SET stats_fetch_consistency TO 'none'
+    AS $$
+DECLARE
+    v_kept_from bigint;
+    v_kinds bytea[];
+    v_first bytea[];
+    v_not_before bigint;
+BEGIN
+    IF b.server_start IS DISTINCT FROM date_part('epoch', pg_postmaster_start_time())
+        OR b.stats_reset IS DISTINCT FROM date_part('epoch', pg_stat_get_bgwriter_stat_reset_time())
+    THEN
+        RETURN NULL;
+    END IF;
+    IF b.pauses IS NOT NULL THEN
+        IF b.pauses IS DISTINCT FROM "stored_queue".pauses_digest_v1() THEN
+            RETURN NULL;
+        END IF;
+    END IF;
+    SELECT greatest(max(xid), b.next_xid - 1) - "stored_queue".kept_arrivals_v1(), min(not_before),
+        min(ARRAY[place]) FILTER (WHERE is_wanted), array_agg(kind) FILTER (WHERE is_wanted AND kind <> ALL (b.kinds))
+    INTO v_kept_from, v_not_before, v_first, v_kinds
+    FROM (
+        SELECT * FROM "stored_queue".arrival WHERE xid >= b.next_xid
+        UNION ALL SELECT * FROM "stored_queue".arrival WHERE xid = ANY (b.running_xids)
+    ) unseen, LATERAL (
+        SELECT place IS NOT NULL AND scope = coalesce(b.scope, scope) AND width_bucket(kind, b.kind_bounds) % 2 = 1
+    ) wanted (is_wanted);
+    IF least(b.next_xid, b.running_xids[1]) < v_kept_from THEN
+        IF b.next_xid < v_kept_from OR EXISTS (
+            SELECT FROM unnest(b.running_xids) xid
+            WHERE xid < v_kept_from AND pg_visible_in_snapshot(xid::text::xid8, pg_current_snapshot())
+        ) THEN
+            RETURN NULL;
+        END IF;
+    END IF;
+    IF cardinality(v_kinds) > 1 THEN
+        v_kinds := ARRAY(SELECT DISTINCT unnest(v_kinds));
+    END IF;
+    b.kinds := b.kinds || v_kinds;
+    b.after := least(b.after, substr(v_first[1], 1, 24));  -- a prefix sorts before the place
+    b.not_before := least(b.not_before, v_not_before);
+    RETURN b;
+END $$;
+CREATE FUNCTION stored_queue.marked_jobs_v1(p_scope bytea, p_kind bytea, p_grouped boolean, p_now bigint) RETURNS TABLE(place bytea, job_group bytea)
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT place, job_group FROM "stored_queue".job
+    WHERE ready AND scope = p_scope AND kind = p_kind AND grouped = p_grouped
+        AND "stored_queue".is_due_v1(not_before, expires_at, moved_at, p_now)
+    ORDER BY place
+$$;
+CREATE FUNCTION stored_queue.max_cost_v1(p_scope bytea, p_kind bytea, p_group bytea) RETURNS bigint
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    RETURN (SELECT min(cost_count) FROM "stored_queue".lane_budgets_v1(p_scope, p_kind, p_group));
+END $$;
+CREATE FUNCTION stored_queue.may_keep_v1(p_place bytea, p_oversized bytea[]) RETURNS boolean
+    LANGUAGE sql STABLE
+    RETURN CASE WHEN (p_oversized IS NULL) THEN (NOT stored_queue.is_oversized_v1(p_place)) ELSE (p_place <> ALL (p_oversized)) END;
+CREATE FUNCTION stored_queue.next_due_v1(p_scope bytea, p_kinds bytea[], p_now bigint) RETURNS bigint
+    LANGUAGE plpgsql STABLE
+    SET enable_sort TO 'off'
+    SET jit TO 'off'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+BEGIN
+    RETURN (
+        SELECT min((
+            SELECT not_before FROM "stored_queue".scheduled_jobs_v1(p_scope, wanted, p_now)
+            WHERE not_before > p_now ORDER BY not_before LIMIT 1
+        ))
+        FROM "stored_queue".scheduled_kinds_v1(p_kinds) wanted
+    );
+END $$;
+CREATE FUNCTION stored_queue.next_in_line_v1(p_scope bytea, p_kind bytea, p_now bigint, p_names_scope boolean) RETURNS stored_queue.outlook_v1
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_head_size CONSTANT integer := 32;
+    v_kinds CONSTANT bytea[] := "stored_queue".only_kind_v1(p_kind);
+    v_level CONSTANT integer := num_nonnulls(p_scope);
+    v_place bytea;
+    v_lane "stored_queue".lane_update;
+    o "stored_queue".outlook_v1;
+    v_next "stored_queue".outlook_v1;
+BEGIN
+    FOR v_place IN  -- it is usually among the first jobs, which saves listing the lanes
+        SELECT unnest("stored_queue".candidates_v1(p_scope, ARRAY[p_kind], '', v_head_size, p_now))
+        UNION ALL SELECT place FROM "stored_queue".unmarked_jobs_v1(p_scope, v_kinds, p_now) ORDER BY 1 LIMIT v_head_size
+    LOOP
+        EXIT WHEN "stored_queue".is_oversized_v1(v_place);
+        o := "stored_queue".job_outlook_v1(v_place, p_scope, v_kinds, p_now, p_names_scope, false);
+        EXIT WHEN o.refused_level > v_level;
+        IF o.place = v_place OR o.blocked_level <= v_level THEN
+            RETURN o;
+        END IF;
+    END LOOP;
+    FOR v_lane IN
+        SELECT * FROM (
+            SELECT DISTINCT ON (scope, CASE WHEN v_level = 1 THEN job_group END) *
+            FROM "stored_queue".open_lanes_v1(p_scope, p_kind, p_now, NULL)
+            ORDER BY scope, CASE WHEN v_level = 1 THEN job_group END, place
+        ) parts ORDER BY place
+    LOOP
+        EXIT WHEN v_lane.place >= v_next.place;
+        CONTINUE WHEN v_level = 1 AND "stored_queue".is_lane_full_v1(v_lane, p_now);
+        o := CASE v_level WHEN 0 THEN "stored_queue".next_in_line_v1(v_lane.scope, p_kind, p_now, p_names_scope)
+            ELSE "stored_queue".lane_outlook_v1(v_lane, p_now, p_names_scope) END;
+        IF coalesce(o.refused_level, 0) <= v_level AND o.place = least(o.place, v_next.place) THEN
+            v_next := o;
+        END IF;
+        EXIT WHEN o.blocked_level <= v_level AND (v_level = 1 OR o.place IS NOT NULL);
+    END LOOP;
+    RETURN v_next;
+END $$;
+CREATE FUNCTION stored_queue.next_opening_v1(p_scope bytea, p_kinds bytea[], p_now bigint) RETURNS bigint
+    LANGUAGE plpgsql STABLE
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_bitmapscan TO 'off'
+    SET enable_sort TO 'off'
+    SET enable_incremental_sort TO 'off'
+    SET jit TO 'off'
+    AS $$
+DECLARE
+    v_never CONSTANT bigint := 9223372036854775807;
+    v_sample CONSTANT integer := 16;
+    v_max_rows CONSTANT integer := 256;
+    v_min_wait_us CONSTANT bigint := 50000;
+    v_kind bytea;
+    v_places bytea[];
+    v_has_ready boolean;
+    v_at bigint;
+BEGIN
+    SELECT min(closed_until) INTO v_at FROM (
+        SELECT *, row_number() OVER (ORDER BY closed_until) AS n FROM (
+            (
+                SELECT scope, kind, closed_until FROM "stored_queue".lane
+                WHERE closed_until > p_now AND closed_until < v_never ORDER BY closed_until LIMIT v_max_rows
+            ) UNION ALL (
+                SELECT scope, kind, closed_until FROM "stored_queue".scope_head
+                WHERE closed_until > p_now AND closed_until < v_never ORDER BY closed_until LIMIT v_max_rows
+            )
+        ) closed
+    ) soonest WHERE n = v_max_rows OR (scope = coalesce(p_scope, scope) AND width_bucket(kind, p_kinds) % 2 = 1);
+    FOR v_kind IN SELECT * FROM "stored_queue".lane_kinds_v1(p_scope, p_kinds) UNION ALL SELECT NULL LOOP
+        v_places := CASE WHEN v_kind IS NULL THEN ARRAY(
+            SELECT place FROM "stored_queue".unmarked_jobs_v1(p_scope, p_kinds, p_now) WHERE is_limited LIMIT v_sample
+        ) ELSE ARRAY(
+            SELECT "stored_queue".lane_front_v1(lane, p_now) FROM (
+                SELECT lane FROM "stored_queue".open_lanes_v1(p_scope, v_kind, p_now, v_sample) lane
+                ORDER BY place LIMIT v_sample
+            ) first
+        ) END;
+        SELECT least(v_at, min(opens_at)), count(ready_since) > 0 INTO v_at, v_has_ready
+        FROM unnest(v_places) place, "stored_queue".job_outlook_v1(place, p_scope, p_kinds, p_now, p_scope IS NOT NULL, true);
+        -- A job outside the sample may fit whenever a cost leaves a window. So may one for which a fair lease, which
+        -- keeps more room, has found none.
+        IF cardinality(v_places) = v_sample OR (v_has_ready AND p_scope IS NULL AND EXISTS (SELECT FROM "stored_queue".turn))
+        THEN
+            v_at := least(v_at, (
+                SELECT min(greatest("stored_queue".add_time_v1(at, b.cost_us), p_now + v_min_wait_us))
+                FROM "stored_queue".limit_budget b, LATERAL (
+                    SELECT at FROM "stored_queue".limit_spend WHERE name = b.name AND at > p_now - b.cost_us
+                    ORDER BY at LIMIT 1
+                ) oldest WHERE v_kind IS NULL OR width_bucket(v_kind, b.kind_bounds) % 2 = 1
+            ));
+        END IF;
+    END LOOP;
+    RETURN v_at;
+END $$;
+CREATE FUNCTION stored_queue.next_ready_scope_v1(p_from bytea, p_before bytea, p_kinds bytea[]) RETURNS bytea
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_sample CONSTANT integer := 1000;
+    v_sample_after CONSTANT integer := 32;
+    v_kind bytea := '';
+    v_misses integer := 0;
+    v_few record;
+BEGIN
+    LOOP
+        SELECT scope, kind INTO p_from, v_kind FROM "stored_queue".job
+        WHERE ready AND (scope, kind) > (p_from, v_kind) ORDER BY scope, kind LIMIT 1;
+        IF NOT FOUND OR p_from >= p_before OR v_kind = ANY (p_kinds) THEN
+            RETURN p_from;
+        END IF;
+        v_misses := v_misses + 1;
+        IF v_misses = v_sample_after THEN  -- the kinds are rare, so reading all their jobs may be quicker
+            SELECT count(*) AS jobs, min(ARRAY[scope]) FILTER (WHERE scope >= p_from) AS first INTO v_few FROM (
+                SELECT j.scope FROM unnest(p_kinds) k (kind), LATERAL (
+                    SELECT scope FROM "stored_queue".job WHERE ready AND state = 0 AND kind = k.kind ORDER BY place
+                ) j LIMIT v_sample
+            ) sample;
+            IF v_few.jobs < v_sample THEN
+                RETURN v_few.first[1];
+            END IF;
+        END IF;
+    END LOOP;
+END $$;
+CREATE FUNCTION stored_queue.next_start_v1(p_scope bytea, p_kinds bytea[], p_now bigint) RETURNS bigint
+    LANGUAGE plpgsql STABLE
+    SET enable_sort TO 'off'
+    SET enable_incremental_sort TO 'off'
+    SET jit TO 'off'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+DECLARE
+    v_sample CONSTANT integer := 32;
+BEGIN
+    RETURN (
+        SELECT min(CASE
+            WHEN s.number = v_sample THEN "stored_queue".add_time_v1(s.at, l.rate_us)
+            WHEN l.per IN ('group', 'scope') AND substr(s.key, 1, 32) <> p_scope THEN NULL
+            WHEN l.per = 'kind' AND width_bucket(s.key, p_kinds) % 2 = 0 THEN NULL
+            ELSE ("stored_queue".rate_usage_v1(l, s.key, p_now)).full_until
+        END)
+        FROM "stored_queue".job_limit l, LATERAL (
+            SELECT key, at, row_number() OVER () AS number FROM (
+                SELECT key, at FROM "stored_queue".limit_start WHERE name = l.name AND at > p_now - l.rate_us
+                ORDER BY at LIMIT v_sample
+            ) oldest
+        ) s
+        WHERE l.rate_us IS NOT NULL AND (l.scope <> p_scope) IS NOT TRUE AND EXISTS (
+            SELECT FROM unnest(p_kinds || l.kind_bounds) bound
+            WHERE width_bucket(bound, p_kinds) % 2 = 1 AND width_bucket(bound, l.kind_bounds) % 2 = 1
+        )
+    );
+END $$;
+CREATE FUNCTION stored_queue.next_window_v1(p_scope bytea, p_kinds bytea[], p_now bigint) RETURNS bigint
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_at bigint;
+BEGIN
+    IF "stored_queue".end_pauses_v1(p_now) THEN  -- the caller's snapshot still has them
+        v_at := "stored_queue".next_due_v1(p_scope, p_kinds, p_now);
+    END IF;
+    RETURN least(
+        v_at,
+        (SELECT min(ends_at) FROM "stored_queue".reserved_slot WHERE ends_at > p_now),
+        (
+            SELECT min(until) FROM "stored_queue".pause_end WHERE until > p_now
+                AND (scope = '' OR scope = coalesce(p_scope, scope))
+                AND (kind = '' OR width_bucket(kind, p_kinds) % 2 = 1 OR EXISTS (SELECT FROM "stored_queue".limit_budget))
+        ),
+        CASE WHEN EXISTS (SELECT FROM "stored_queue".job_limit) THEN "stored_queue".next_start_v1(p_scope, p_kinds, p_now) END,
+        CASE WHEN EXISTS (SELECT FROM "stored_queue".limit_budget) OR EXISTS (SELECT FROM "stored_queue".key_setting)
+            THEN "stored_queue".next_opening_v1(p_scope, p_kinds, p_now) END
+    );
+END $$;
+CREATE FUNCTION stored_queue.oldest_allowed_v1(p_scope bytea, p_kinds bytea[], p_now bigint, p_oldest bigint) RETURNS bigint
+    LANGUAGE plpgsql STABLE
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_bitmapscan TO 'off'
+    SET enable_sort TO 'off'
+    SET enable_incremental_sort TO 'off'
+    SET jit TO 'off'
+    AS $$
+DECLARE
+    v_limited CONSTANT bytea[] := (SELECT limited_kinds FROM "stored_queue".meta);
+    v_names_scope CONSTANT boolean := p_scope IS NOT NULL;
+    v_kind bytea;
+    v_open_kinds bytea[] := '{}';
+    v_place bytea;
+    v_jobs "stored_queue".lane_update[];
+    v_heads "stored_queue".lane_update[] := '{}';  -- the first job of each open kind and priority
+    v_head "stored_queue".lane_update;
+    v_lanes "stored_queue".lane_update[];
+    v_floor bigint;  -- the result for the open kinds without limits, and so a lower bound
+    o "stored_queue".outlook_v1;
+BEGIN
+    FOR v_kind IN
+        SELECT * FROM "stored_queue".lane_kinds_v1(p_scope, p_kinds)
+        UNION SELECT kind FROM "stored_queue".unmarked_jobs_v1(p_scope, p_kinds, p_now)
+        WHERE width_bucket(kind, v_limited) % 2 = 1
+    LOOP
+        CONTINUE WHEN "stored_queue".is_paused_v1(coalesce(p_scope, ''), v_kind);
+        IF EXISTS (
+            SELECT FROM "stored_queue".limit_budget
+            WHERE "stored_queue".level_of_v1(per, scope) = 0 AND width_bucket(v_kind, kind_bounds) % 2 = 1
+        ) THEN
+            o := "stored_queue".next_in_line_v1(p_scope, v_kind, p_now, v_names_scope);
+            CONTINUE WHEN o.ready_since IS NULL;
+            p_oldest := least(p_oldest, o.ready_since);
+        ELSE
+            o := "stored_queue".job_outlook_v1(
+                ("stored_queue".candidates_v1(p_scope, ARRAY[v_kind], '', 1, p_now))[1], p_scope,
+                "stored_queue".only_kind_v1(v_kind), p_now, v_names_scope, false
+            );
+        END IF;
+        IF o.blocked_level <= num_nonnulls(p_scope) THEN  -- at most the holder of an ordered key is free
+            p_oldest := least(p_oldest, o.ready_since);
+            CONTINUE;
+        END IF;
+        v_open_kinds := v_open_kinds || v_kind;
+        v_jobs := '{}';
+        v_place := '';
+        LOOP
+            SELECT scope, kind, job_group, place INTO v_head
+            FROM "stored_queue".candidate_at_v1(("stored_queue".candidates_v1(p_scope, ARRAY[v_kind], v_place, 1, p_now))[1]);
+            EXIT WHEN NOT FOUND;
+            v_jobs := v_jobs || v_head;
+            v_place := "stored_queue".place_at_v1(v_head.place, NULL);
+        END LOOP;
+        v_heads := v_heads || v_jobs;
+        p_oldest := "stored_queue".oldest_among_v1(v_jobs || ARRAY(
+            SELECT (scope, kind, job_group, place)::"stored_queue".lane_update FROM "stored_queue".candidate_at_v1((
+                SELECT place FROM "stored_queue".scheduled_jobs_v1(p_scope, v_kind, p_now)
+                WHERE not_before < least(p_oldest, p_now) ORDER BY not_before LIMIT 1
+            ))
+        ), false, p_now, v_names_scope, p_oldest);
+    END LOOP;
+    IF cardinality(v_open_kinds) = 0 THEN
+        RETURN p_oldest;
+    END IF;
+    v_floor := "stored_queue".oldest_due_v1(p_scope, ARRAY(
+        SELECT unnest("stored_queue".only_kind_v1(kind)) FROM unnest(v_open_kinds) kind ORDER BY 1
+    ), p_now);
+    IF p_oldest <= v_floor THEN
+        RETURN p_oldest;
+    END IF;
+    FOR v_jobs IN  -- those that have become due since the last lease
+        SELECT array_agg(
+            (scope, kind, job_group, place)::"stored_queue".lane_update ORDER BY first, scope, job_group, not_before
+        ) FROM (
+            SELECT scope, kind, job_group, place, not_before,
+                min(not_before) OVER (PARTITION BY scope, kind, job_group) AS first
+            FROM "stored_queue".job WHERE NOT ready AND not_before <= least(p_oldest, p_now)
+                AND scope = coalesce(p_scope, scope) AND (kind = ANY (v_open_kinds)) IS TRUE
+                AND NOT "stored_queue".is_paused_v1(scope, kind)
+        ) due GROUP BY kind
+    LOOP
+        p_oldest := "stored_queue".oldest_among_v1(v_jobs, false, p_now, v_names_scope, p_oldest);
+    END LOOP;
+    v_kind := NULL;
+    FOREACH v_head IN ARRAY v_heads LOOP
+        EXIT WHEN p_oldest <= v_floor;
+        CONTINUE WHEN "stored_queue".created_at_v1(v_head.place) >= p_oldest;
+        IF v_head.kind IS DISTINCT FROM v_kind THEN
+            v_kind := v_head.kind;
+            v_lanes := ARRAY(SELECT lane FROM "stored_queue".open_lanes_v1(p_scope, v_kind, p_now, NULL) lane);
+        END IF;
+        v_place := "stored_queue".place_at_v1(v_head.place, p_oldest);
+        p_oldest := "stored_queue".oldest_among_v1(ARRAY(
+            SELECT (scope, kind, job_group, first)::"stored_queue".lane_update FROM (
+                SELECT l.*, CASE WHEN l.place >= v_head.place THEN l.place ELSE (
+                    SELECT j.place FROM "stored_queue".lane_jobs_v1(l.scope, l.kind, l.job_group, v_head.place, p_now) j
+                    WHERE j.place < v_place LIMIT 1
+                ) END AS first FROM unnest(v_lanes) l OFFSET 0
+            ) lanes WHERE first < v_place ORDER BY first
+        ), true, p_now, v_names_scope, p_oldest);
+    END LOOP;
+    RETURN p_oldest;
+END $$;
+CREATE FUNCTION stored_queue.oldest_among_v1(p_jobs stored_queue.lane_update[], p_and_later boolean, p_now bigint, p_names_scope boolean, p_oldest bigint) RETURNS bigint
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_kinds CONSTANT bytea[] := "stored_queue".only_kind_v1(p_jobs[1].kind);
+    v_has_order CONSTANT boolean := EXISTS (SELECT FROM "stored_queue".job_limit WHERE ordered);
+    v_first "stored_queue".lane_update;
+    v_job record;
+    o "stored_queue".outlook_v1;
+    v_levels integer[];
+    v_closed_level integer;
+    v_checked_scope bytea;
+    v_closed_scope bytea;
+    v_closed_lane bytea;
+    -- The last job that a budget had no room for. A later one in its key must leave at least as much room for others,
+    -- unless it holds an ordered key.
+    v_refused "stored_queue".candidate_v1;
+    v_refused_level integer;
+BEGIN
+    FOR v_first IN
+        SELECT scope, kind, job_group, place FROM unnest(p_jobs) WITH ORDINALITY
+        ORDER BY min(ordinality) OVER (PARTITION BY scope), ordinality
+    LOOP
+        CONTINUE WHEN "stored_queue".created_at_v1(v_first.place) >= p_oldest;
+        CONTINUE WHEN v_first.scope = v_closed_scope OR v_first.scope || v_first.job_group = v_closed_lane;
+        IF "stored_queue".is_lane_full_v1((v_first.scope, v_first.kind, v_first.job_group, ''), p_now) THEN
+            v_closed_lane := v_first.scope || v_first.job_group;
+            CONTINUE;
+        END IF;
+        v_closed_level := NULL;
+        FOR v_job IN
+            SELECT due.place, j.* FROM (
+                SELECT v_first.place WHERE NOT p_and_later
+                UNION ALL
+                SELECT place
+                FROM "stored_queue".lane_jobs_v1(v_first.scope, v_first.kind, v_first.job_group, v_first.place, p_now)
+                WHERE p_and_later AND is_due AND place < "stored_queue".place_at_v1(v_first.place, p_oldest)
+            ) due, LATERAL (
+                SELECT not_before, requeued, coalesce((SELECT cost FROM "stored_queue".job_cost WHERE id = job.id), 1) AS cost
+                FROM "stored_queue".job WHERE id = substr(due.place, 10) OFFSET 0
+            ) j
+        LOOP
+            EXIT WHEN "stored_queue".created_at_v1(v_job.place) >= p_oldest;
+            CONTINUE WHEN v_job.not_before >= p_oldest;
+            CONTINUE WHEN v_refused_level IS NOT NULL AND v_job.place > v_refused.place
+                AND v_job.cost >= v_refused.cost
+                AND (v_refused_level < 1 OR v_first.scope = v_refused.scope)
+                AND (v_refused_level < 2 OR v_first.job_group = v_refused.job_group)
+                AND NOT (v_has_order AND v_job.requeued);
+            o := "stored_queue".job_outlook_v1(v_job.place, v_first.scope, v_kinds, p_now, p_names_scope, false);
+            v_closed_level := o.blocked_level;
+            v_levels := ARRAY(
+                SELECT level FROM "stored_queue".lane_budgets_v1(v_first.scope, v_first.kind, v_first.job_group)
+                WHERE o.place IS NOT NULL
+            );
+            IF 1 = ANY (v_levels) AND v_first.scope IS DISTINCT FROM v_checked_scope THEN
+                v_checked_scope := v_first.scope;
+                IF ("stored_queue".next_in_line_v1(v_first.scope, v_first.kind, p_now, p_names_scope)).refused_level = 1 THEN
+                    v_closed_level := least(v_closed_level, 1);
+                    EXIT;
+                END IF;
+            END IF;
+            IF 2 = ANY (v_levels) AND o.blocked_level IS NULL AND (
+                "stored_queue".lane_outlook_v1((v_first.scope, v_first.kind, v_first.job_group, ''), p_now, p_names_scope)
+            ).refused_level = 2 THEN
+                v_closed_level := 2;
+            ELSIF o.ready_since IS NOT NULL THEN
+                p_oldest := least(p_oldest, o.ready_since);
+            ELSIF o.blocked_level IS NULL THEN
+                SELECT * INTO v_refused FROM "stored_queue".candidate_at_v1(v_job.place);
+                v_refused_level := coalesce(o.refused_level, (
+                    SELECT min(level) FROM "stored_queue".lane_budgets_v1(v_first.scope, v_first.kind, v_first.job_group)
+                    WHERE cost_count < v_job.cost
+                ));
+            END IF;
+            EXIT WHEN v_closed_level IS NOT NULL;
+        END LOOP;
+        EXIT WHEN v_closed_level = 0;
+        IF v_closed_level = 1 THEN
+            v_closed_scope := v_first.scope;
+        ELSIF v_closed_level = 2 THEN
+            v_closed_lane := v_first.scope || v_first.job_group;
+        END IF;
+    END LOOP;
+    RETURN p_oldest;
+END $$;
+CREATE FUNCTION stored_queue.oldest_due_v1(p_scope bytea, p_kinds bytea[], p_now bigint) RETURNS bigint
+    LANGUAGE plpgsql STABLE
+    SET enable_sort TO 'off'
+    SET jit TO 'off'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+DECLARE
+    -- Visiting each scope avoids scanning the backlog of a paused one.
+    by_scope boolean := p_scope IS NOT NULL OR EXISTS (SELECT FROM "stored_queue".pause WHERE scope > '');
+    last_place CONSTANT bytea := decode(repeat('ff', 25), 'hex');
+    v_scope bytea := coalesce(p_scope, '');
+    v_kind bytea := '';
+    v_place bytea := '';
+    v_grouped boolean := false;
+    v_due bigint;
+    oldest bigint;
+BEGIN
+    -- Among jobs without a due time, only the first of each kind and priority can be the oldest.
+    LOOP
+        IF by_scope THEN
+            SELECT scope, kind, grouped, place INTO v_scope, v_kind, v_grouped, v_place FROM "stored_queue".job
+            WHERE ready AND (scope, kind, grouped, place) > (v_scope, v_kind, v_grouped, v_place)
+                AND not_before IS NULL AND (expires_at IS NULL OR expires_at > p_now)
+            ORDER BY scope, kind, grouped, place LIMIT 1;
+        ELSE
+            SELECT kind, place INTO v_kind, v_place FROM "stored_queue".job
+            WHERE ready AND state = 0 AND (kind, place) > (v_kind, v_place)
+                AND not_before IS NULL AND (expires_at IS NULL OR expires_at > p_now)
+            ORDER BY kind, place LIMIT 1;
+        END IF;
+        EXIT WHEN NOT FOUND OR v_scope <> p_scope;
+        IF "stored_queue".is_wanted_v1(v_kind, p_kinds)
+            AND NOT EXISTS (SELECT FROM "stored_queue".pause WHERE scope = v_scope AND kind IN ('', v_kind))
+        THEN
+            oldest := least(oldest, "stored_queue".created_at_v1(v_place));
+            v_place := substr(v_place, 1, 1) || last_place;
+        ELSE
+            v_place := last_place;
+        END IF;
+    END LOOP;
+    FOR v_kind IN SELECT * FROM "stored_queue".scheduled_kinds_v1(p_kinds) LOOP
+        FOR v_due, v_place IN
+            SELECT * FROM "stored_queue".scheduled_jobs_v1(p_scope, v_kind, p_now)
+            WHERE not_before <= p_now ORDER BY not_before
+        LOOP
+            EXIT WHEN v_due >= oldest;
+            oldest := least(oldest, greatest(v_due, "stored_queue".created_at_v1(v_place)));
+        END LOOP;
+    END LOOP;
+    RETURN oldest;
+END $$;
+CREATE FUNCTION stored_queue.oldest_ready_v1(p_scope bytea, p_kinds bytea[], p_now bigint) RETURNS bigint
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_limited bytea[] := (SELECT limited_kinds FROM "stored_queue".meta);
+BEGIN
+    PERFORM "stored_queue".end_pauses_v1(p_now);
+    IF v_limited IS NULL THEN
+        RETURN "stored_queue".oldest_due_v1(p_scope, p_kinds, p_now);
+    END IF;
+    RETURN "stored_queue".oldest_allowed_v1(p_scope, p_kinds, p_now, "stored_queue".oldest_due_v1(p_scope, ARRAY(
+        SELECT bound FROM (
+            SELECT bound, is_free <> lag(is_free, 1, false) OVER (ORDER BY bound) AS is_edge FROM (
+                SELECT DISTINCT bound, width_bucket(bound, p_kinds) % 2 > width_bucket(bound, v_limited) % 2
+                FROM unnest(p_kinds || v_limited) bound
+            ) bounds (bound, is_free)
+        ) edges WHERE is_edge ORDER BY bound
+    ), p_now));
+END $$;
+CREATE FUNCTION stored_queue.only_kind_v1(p_kind bytea) RETURNS bytea[]
+    LANGUAGE sql IMMUTABLE
+    RETURN ARRAY[p_kind, (p_kind || decode('00'::text, 'hex'::text))];
+CREATE FUNCTION stored_queue.open_lanes_v1(p_scope bytea, p_kind bytea, p_now bigint, p_n integer) RETURNS SETOF stored_queue.lane_update
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    RETURN QUERY WITH updates AS MATERIALIZED (
+        (
+            SELECT * FROM "stored_queue".lane_update
+            WHERE scope BETWEEN coalesce(p_scope, '') AND coalesce(p_scope, decode(repeat('ff', 33), 'hex'))
+            ORDER BY scope LIMIT 32 * p_n
+        )
+        UNION ALL SELECT scope, kind, job_group, NULL FROM "stored_queue".reserved_slot
+        WHERE p_n IS NULL AND ends_at <= p_now AND scope = coalesce(p_scope, scope)
+        UNION ALL SELECT scope, kind, job_group, place FROM "stored_queue".job
+        WHERE p_n IS NULL AND NOT ready AND not_before <= p_now AND scope = coalesce(p_scope, scope)
+    ), heads AS (
+        SELECT p_scope AS scope WHERE p_scope IS NOT NULL
+        UNION (
+            SELECT scope FROM "stored_queue".scope_head WHERE p_scope IS NULL AND closed_until IS NULL AND kind = p_kind
+            ORDER BY place LIMIT p_n
+        ) UNION (
+            SELECT scope FROM "stored_queue".scope_head WHERE p_scope IS NULL AND closed_until <= p_now AND kind = p_kind
+            ORDER BY closed_until LIMIT p_n
+        ) UNION SELECT scope FROM updates
+    )
+    SELECT scope, p_kind, job_group, (min(ARRAY[place]))[1] FROM (
+        SELECT l.* FROM heads h, LATERAL (
+            SELECT scope, job_group, place FROM "stored_queue".lane
+            WHERE closed_until IS NULL AND scope = h.scope AND kind = p_kind ORDER BY place LIMIT p_n
+        ) l
+        UNION ALL (
+            SELECT scope, job_group, place FROM "stored_queue".lane
+            WHERE closed_until <= p_now AND kind = p_kind AND scope = coalesce(p_scope, scope)
+            ORDER BY closed_until LIMIT p_n
+        )
+        UNION ALL SELECT l.* FROM updates u, LATERAL (
+            SELECT scope, job_group, place FROM "stored_queue".lane
+            WHERE scope = u.scope AND job_group = u.job_group AND kind = p_kind OFFSET 0
+        ) l
+        UNION ALL SELECT scope, job_group, place FROM updates WHERE kind = p_kind AND place IS NOT NULL
+    ) lanes
+    WHERE (scope NOT IN (SELECT scope FROM "stored_queue".pause WHERE kind IN ('', p_kind)))
+        AND NOT "stored_queue".is_paused_v1('', p_kind)
+    GROUP BY scope, job_group;
+END $$;
+CREATE TABLE stored_queue.key_setting (
+    name bytea NOT NULL,
+    key bytea NOT NULL,
+    per text NOT NULL,
+    running bigint,
+    rate_count bigint,
+    rate_us bigint,
+    cost_count bigint,
+    cost_us bigint,
+    waiting bigint,
+    cooldown_until bigint
+);
+CREATE FUNCTION stored_queue.overridden_v1(l stored_queue.job_limit, o stored_queue.key_setting) RETURNS stored_queue.job_limit
+    LANGUAGE plpgsql IMMUTABLE
+    AS $$
+BEGIN
+    IF l.running IS NOT NULL AND NOT l.ordered THEN
+        l.running := coalesce(o.running, l.running);
+    END IF;
+    IF l.rate_count IS NOT NULL AND o.rate_count IS NOT NULL THEN
+        l.rate_count := o.rate_count;
+        l.rate_us := o.rate_us;
+    END IF;
+    IF l.waiting IS NOT NULL THEN
+        l.waiting := coalesce(o.waiting, l.waiting);
+    END IF;
+    RETURN l;
+END $$;
+CREATE FUNCTION stored_queue.park_v1(x stored_queue.candidate_v1, p_now bigint) RETURNS boolean
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_max_cost bigint := "stored_queue".max_cost_v1(x.scope, x.kind, x.job_group);
+    v_job record;
+    v_has_parked boolean := false;
+BEGIN
+    FOR v_job IN
+        SELECT place, c.* FROM (
+            SELECT place FROM "stored_queue".lane_jobs_v1(x.scope, x.kind, x.job_group, x.place, p_now) LIMIT 1000
+        ) head, LATERAL (SELECT cost, version FROM "stored_queue".candidate_at_v1(place) OFFSET 0) c
+    LOOP
+        EXIT WHEN v_job.cost <= v_max_cost;
+        WITH locked AS (
+            SELECT ctid AS location, id, version, scope, kind, job_group, not_before FROM "stored_queue".job
+            WHERE id = substr(v_job.place, 10) AND (version = v_job.version) IS TRUE FOR NO KEY UPDATE SKIP LOCKED
+        ), parked AS (
+            UPDATE "stored_queue".job SET ready = false, not_before = NULL WHERE ctid = (SELECT location FROM locked)
+        )
+        INSERT INTO "stored_queue".parked_job SELECT id, version, scope, kind, job_group, not_before, v_job.cost FROM locked
+        ON CONFLICT (id) DO UPDATE
+        SET version = excluded.version, not_before = excluded.not_before, cost = excluded.cost;
+        v_has_parked := v_has_parked OR (FOUND AND v_job.place = x.place);
+    END LOOP;
+    RETURN v_has_parked;
+END $$;
+CREATE FUNCTION stored_queue.pause_again_v1() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    DELETE FROM "stored_queue".pause_end e USING "stored_queue".pause p
+    WHERE (e.scope, e.kind) = (NEW.scope, NEW.kind) AND (p.scope, p.kind) = (NEW.scope, NEW.kind);
+    RETURN NEW;
+END $$;
+CREATE FUNCTION stored_queue.pause_changed_v1() RETURNS trigger
+    LANGUAGE plpgsql
+    SET lock_timeout TO '3s'
+    SET enable_seqscan TO 'off'
+    SET jit TO 'off'
+    AS $$
+DECLARE
+    p "stored_queue".pause := coalesce(NEW, OLD);
+    v_last bytea := coalesce(nullif(p.scope, ''), decode(repeat('ff', 33), 'hex'));
+BEGIN
+    IF p.kind <> '' AND EXISTS (SELECT FROM "stored_queue".limit_budget WHERE width_bucket(p.kind, kind_bounds) % 2 = 1) THEN
+        PERFORM "stored_queue".lock_scheduler_v1();
+        INSERT INTO "stored_queue".lane_update SELECT scope, kind, job_group FROM "stored_queue".lane l
+        WHERE scope BETWEEN p.scope AND v_last AND kind <> p.kind AND closed_until IS NOT NULL
+            AND (SELECT true FROM "stored_queue".lane WHERE (scope, job_group, kind) = (l.scope, l.job_group, p.kind));
+        UPDATE "stored_queue".scope_head h SET closed_until = NULL
+        WHERE scope BETWEEN p.scope AND v_last AND kind <> p.kind AND closed_until IS NOT NULL
+            AND (SELECT true FROM "stored_queue".scope_head WHERE (scope, kind) = (h.scope, p.kind));
+    END IF;
+    RETURN NULL;
+END $$;
+CREATE FUNCTION stored_queue.pauses_digest_v1() RETURNS bytea
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT sha256(string_agg(sha256(scope) || sha256(kind), '' ORDER BY scope, kind)) FROM "stored_queue".pause
+$$;
+CREATE FUNCTION stored_queue.pending_dependents_v1(job_id bytea, after_id bytea, page_size bigint) RETURNS SETOF bytea
+    LANGUAGE plpgsql STABLE
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_sort TO 'off'
+    SET jit TO 'off'
+    AS $$
+BEGIN
+    RETURN QUERY
+    SELECT dependent FROM "stored_queue".link
+    WHERE dependency = job_id AND dependent > after_id AND (SELECT state FROM "stored_queue".job WHERE id = dependent) = 0
+    ORDER BY dependent LIMIT page_size;
+END
+$$;
+CREATE FUNCTION stored_queue.pending_kinds_v1(p_scope bytea, p_kinds bytea[]) RETURNS TABLE(scope bytea, kind bytea, grouped boolean, most bigint)
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT c.scope, c.kind, g.grouped, (
+        SELECT min(least(running, rate_count, 9223372036854775807)) FROM "stored_queue".lease_limits_v1() l
+        WHERE "stored_queue".limit_matches_v1(l, c.scope, c.kind, g.grouped)
+    )
+    FROM (
+        SELECT scope, kind FROM "stored_queue".count_delta
+        WHERE state = 0 AND scope = coalesce(p_scope, scope) AND width_bucket(kind, p_kinds) % 2 = 1
+        GROUP BY scope, kind HAVING sum(delta) > 0 OFFSET 0
+    ) c, (VALUES (false), (true)) g (grouped)
+    WHERE NOT "stored_queue".is_paused_v1(c.scope, c.kind)
+$$;
+CREATE FUNCTION stored_queue.place_at_v1(p_place bytea, p_at bigint) RETURNS bytea
+    LANGUAGE sql IMMUTABLE
+    RETURN (substr(p_place, 1, 1) || int8send(COALESCE(p_at, '9223372036854775807'::bigint)));
+CREATE FUNCTION stored_queue.purge_v1(p_ids bytea[]) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_steps CONSTANT bytea := decode('0b', 'hex') || 'telha.steps';  -- see rules/owned_rows.py
+    v_last CONSTANT bytea := decode(repeat('ff', 1024), 'hex');
+    v_prefix bytea;
+    v_ids bytea[];
+    v_id bytea;
+BEGIN
+    FOR v_prefix, v_ids IN  -- the scopes that have owned rows in the range of their purged jobs
+        WITH purged AS (DELETE FROM "stored_queue".job WHERE id = ANY (p_ids) RETURNING scope, id)
+        SELECT * FROM (SELECT v_steps || scope AS prefix, array_agg(id ORDER BY id) AS ids FROM purged GROUP BY 1) s
+        WHERE (
+            SELECT true FROM "stored_queue".data
+            WHERE key BETWEEN prefix || ids[1] AND prefix || ids[cardinality(ids)] || v_last ORDER BY key LIMIT 1
+        )
+    LOOP
+        FOREACH v_id IN ARRAY v_ids LOOP
+            DELETE FROM "stored_queue".data WHERE key BETWEEN v_prefix || v_id AND v_prefix || v_id || v_last;
+        END LOOP;
+    END LOOP;
+    DELETE FROM "stored_queue".blob WHERE id = ANY (p_ids);
+    DELETE FROM "stored_queue".job_cost WHERE id = ANY (p_ids);
+    IF FOUND THEN  -- unpark_v1 locks these rows before their jobs, and deletes those that it has locked
+        DELETE FROM "stored_queue".parked_job
+        WHERE id = ANY (ARRAY(SELECT id FROM "stored_queue".parked_job WHERE id = ANY (p_ids) FOR UPDATE SKIP LOCKED));
+    END IF;
+END $$;
+CREATE FUNCTION stored_queue.rate_usage_v1(l stored_queue.job_limit, p_key bytea, p_now bigint, OUT starts bigint, OUT full_until bigint) RETURNS record
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_after bigint := p_now - l.rate_us;
+BEGIN
+    starts := coalesce(1 + (
+        SELECT seq FROM "stored_queue".limit_start WHERE name = l.name AND key = p_key ORDER BY at DESC, seq DESC LIMIT 1
+    ) - (
+        SELECT seq FROM "stored_queue".limit_start WHERE name = l.name AND key = p_key AND at > v_after
+        ORDER BY at, seq LIMIT 1
+    ), 0);
+    IF starts >= l.rate_count THEN
+        SELECT "stored_queue".add_time_v1(at, l.rate_us) INTO full_until FROM "stored_queue".limit_start
+        WHERE name = l.name AND key = p_key AND at > v_after ORDER BY at, seq OFFSET starts - l.rate_count LIMIT 1;
+    END IF;
+END $$;
+CREATE FUNCTION stored_queue.ready_kinds_v1(p_scope bytea, p_prefix bytea) RETURNS bytea[]
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_kinds bytea[] := '{}';
+    v_kind bytea := p_prefix || E'\\xff'::bytea;  -- never occurs in UTF-8
+BEGIN
+    -- In descending order, because dead index entries collect at the start of each kind.
+    LOOP
+        IF p_scope IS NULL THEN
+            SELECT kind INTO v_kind FROM "stored_queue".job
+            WHERE ready AND state = 0 AND kind >= p_prefix AND kind < v_kind ORDER BY kind DESC LIMIT 1;
+        ELSE
+            SELECT kind INTO v_kind FROM "stored_queue".job
+            WHERE ready AND scope = p_scope AND kind >= p_prefix AND kind < v_kind ORDER BY kind DESC LIMIT 1;
+        END IF;
+        EXIT WHEN NOT FOUND;
+        v_kinds := v_kinds || v_kind;
+    END LOOP;
+    RETURN v_kinds;
+END $$;
+CREATE FUNCTION stored_queue.reconsider_v1(p_scope bytea, p_kind bytea, p_group bytea, p_unparks boolean) RETURNS void
+    LANGUAGE plpgsql
+    SET lock_timeout TO '3s'
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_bitmapscan TO 'off'
+    SET jit TO 'off'
+    AS $$
+BEGIN
+    IF p_unparks THEN  -- any wait for a job's row should not hold up leases
+        PERFORM "stored_queue".unpark_v1(p_scope, p_kind, p_group);
+    END IF;
+    PERFORM "stored_queue".lock_scheduler_v1();
+    IF p_unparks THEN
+        PERFORM "stored_queue".unpark_v1(p_scope, p_kind, p_group);
+    END IF;
+    IF p_scope IS NULL THEN
+        INSERT INTO "stored_queue".lane_update
+        SELECT scope, kind, job_group FROM "stored_queue".lane WHERE closed_until IS NOT NULL;
+        UPDATE "stored_queue".scope_head SET closed_until = NULL WHERE closed_until IS NOT NULL;
+    ELSE
+        INSERT INTO "stored_queue".lane_update SELECT scope, kind, job_group FROM "stored_queue".lane
+        WHERE scope = p_scope AND job_group BETWEEN coalesce(p_group, '') AND coalesce(p_group, decode('ff', 'hex'))
+            AND (closed_until IS NOT NULL) IS TRUE;
+        UPDATE "stored_queue".scope_head SET closed_until = NULL WHERE scope = p_scope AND (closed_until IS NOT NULL) IS TRUE;
+    END IF;
+END $$;
+CREATE FUNCTION stored_queue.record_spends_v1(p_spends stored_queue.spend_v1[]) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    IF cardinality(p_spends) > 0 THEN
+        INSERT INTO "stored_queue".limit_spend (name, key, at, cost, id) SELECT name, key, at, cost, id FROM unnest(p_spends);
+        INSERT INTO "stored_queue".limit_total
+        SELECT DISTINCT ON (name, key) name, key, counted_after, total FROM unnest(p_spends)
+        ORDER BY name, key, total DESC
+        ON CONFLICT (name, key) DO UPDATE SET counted_after = excluded.counted_after, total = excluded.total;
+    END IF;
+END $$;
+CREATE FUNCTION stored_queue.record_start_v1(p_name bytea, p_key bytea, p_at bigint) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_seq bigint;
+    v_latest bigint;
+BEGIN
+    SELECT seq + 1, at INTO v_seq, v_latest FROM "stored_queue".limit_start
+    WHERE name = p_name AND key = p_key ORDER BY at DESC, seq DESC LIMIT 1;
+    IF v_latest > p_at THEN  -- calls do not always arrive in the order of their times
+        WITH later AS (
+            UPDATE "stored_queue".limit_start SET seq = seq + 1
+            WHERE name = p_name AND key = p_key AND at > p_at RETURNING seq
+        )
+        SELECT min(seq) - 1 INTO v_seq FROM later;
+    END IF;
+    INSERT INTO "stored_queue".limit_start VALUES (p_name, p_key, p_at, coalesce(v_seq, 0));
+END $$;
+CREATE FUNCTION stored_queue.refill_v1() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    IF pg_trigger_depth() = 1 THEN  -- not for the DELETE in replace_row_v1
+        PERFORM "stored_queue".restore_rows_v1();
+    END IF;
+    RETURN NULL;
+END $$;
+CREATE FUNCTION stored_queue.replace_row_v1() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    IF TG_TABLE_NAME = 'migration' THEN
+        DELETE FROM "stored_queue".migration WHERE telha_version = NEW.telha_version;
+    ELSE
+        EXECUTE 'DELETE FROM "stored_queue".' || quote_ident(TG_TABLE_NAME);
+    END IF;
+    RETURN NEW;
+END $$;
+CREATE FUNCTION stored_queue.report_cost_v1(p_result integer, p_version bigint, p_id bytea, p_cost bigint) RETURNS integer
+    LANGUAGE plpgsql
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_bitmapscan TO 'off'
+    SET jit TO 'off'
+    AS $$
+DECLARE
+    v_spend record;
+BEGIN
+    INSERT INTO "stored_queue".lane_update SELECT scope, kind, job_group FROM "stored_queue".job
+    WHERE id = p_id AND (version = p_version) IS TRUE AND EXISTS (SELECT FROM "stored_queue".limit_spend WHERE id = p_id);
+    IF FOUND THEN
+        PERFORM "stored_queue".lock_scheduler_v1();
+        FOR v_spend IN
+            SELECT DISTINCT ON (name) * FROM (SELECT ctid, * FROM "stored_queue".limit_spend WHERE id = p_id OFFSET 0) spends
+            ORDER BY name, at DESC, number DESC
+        LOOP
+            UPDATE "stored_queue".limit_spend SET cost = p_cost WHERE ctid = v_spend.ctid;
+            UPDATE "stored_queue".limit_total SET total = total + p_cost - v_spend.cost
+            WHERE name = v_spend.name AND key = v_spend.key AND counted_after < v_spend.at;
+        END LOOP;
+    END IF;
+    RETURN p_result;
+END $$;
+CREATE FUNCTION stored_queue.restart_feed_v1(p_at_least bigint) RETURNS void
+    LANGUAGE plpgsql
+    SET lock_timeout TO '3s'
+    AS $$
+DECLARE
+    v_newest bigint;
+BEGIN
+    SELECT newest INTO v_newest FROM "stored_queue".feed FOR UPDATE;
+    LOCK TABLE "stored_queue".job IN SHARE MODE;
+    WITH discarded AS (DELETE FROM "stored_queue".change WHERE seq IS NULL RETURNING 1)
+    SELECT greatest(v_newest + count(*), p_at_least) INTO v_newest FROM discarded;
+    UPDATE "stored_queue".feed SET oldest = v_newest, newest = v_newest;
+END $$;
+CREATE FUNCTION stored_queue.restore_limits_v1() RETURNS void
+    LANGUAGE plpgsql
+    SET lock_timeout TO '3s'
+    AS $$
+BEGIN
+    UPDATE "stored_queue".meta SET limited_kinds = NULL;
+    LOCK TABLE "stored_queue".job IN SHARE MODE;
+    PERFORM "stored_queue".lock_scheduler_v1();
+    DELETE FROM "stored_queue".lane;
+    DELETE FROM "stored_queue".scope_head;
+    DELETE FROM "stored_queue".limit_total;
+    UPDATE "stored_queue".parked_job SET cost = 0;  -- unparks them all
+    INSERT INTO "stored_queue".limit_total
+    SELECT name, key, min(at) - 1, sum(cost) FROM "stored_queue".limit_spend GROUP BY name, key;
+    PERFORM "stored_queue".apply_limits_v1();
+    WITH starts AS (DELETE FROM "stored_queue".limit_start RETURNING *)
+    INSERT INTO "stored_queue".limit_start
+    SELECT name, key, at, row_number() OVER (PARTITION BY name, key ORDER BY at) FROM starts;
+END $$;
+CREATE FUNCTION stored_queue.restore_rows_v1() RETURNS void
+    LANGUAGE sql
+    AS $$
+    INSERT INTO "stored_queue".meta SELECT WHERE NOT EXISTS (SELECT FROM "stored_queue".meta);
+    INSERT INTO "stored_queue".feed SELECT WHERE NOT EXISTS (SELECT FROM "stored_queue".feed);
+    INSERT INTO "stored_queue".access_tokens SELECT WHERE NOT EXISTS (SELECT FROM "stored_queue".access_tokens);
+    INSERT INTO "stored_queue".migration SELECT generate_series(1, 2) EXCEPT SELECT telha_version FROM "stored_queue".migration;
+$$;
+CREATE FUNCTION stored_queue.schedule_v1(p_n bigint, p_call bytea, p_version bigint, p_now bigint, p_scope bytea, p_kinds bytea[], p_max_bytes bigint, p_worker bytea, p_ttl bigint, p_filter bytea, p_continues boolean, p_has_pauses boolean) RETURNS SETOF stored_queue.claimed_v1
+    LANGUAGE plpgsql
+    SET enable_incremental_sort TO 'off'
+    AS $$
+DECLARE
+    v_max_jobs CONSTANT integer := 128;  -- each job leaves row versions that the next one must step over
+    v_max_time CONSTANT interval := '500ms';
+    s "stored_queue".search_v1 := (p_now, clock_timestamp() + v_max_time, NULL, p_has_pauses, '{}'::bytea[], '{}'::bytea[]);
+    l "stored_queue".job_limit;
+    v_meta "stored_queue".meta;
+    v_limited bytea[] := '{}';
+    v_free bytea[] := '{}';
+    v_kind bytea;
+    v_turn "stored_queue".turn;
+    v_stays boolean;
+    v_place bytea;
+    v_job record;
+    v_claimed "stored_queue".claimed_v1;
+    v_leased "stored_queue".lane_v1[] := '{}';
+    v_has_budgets boolean;
+    v_opens_heads boolean;
+    v_oversized bytea[] := '{}';  -- the places of oversized jobs that are locked
+    v_skipped_flows bytea[] := '{}';  -- the scope and kind of each other job in skipped_places
+    v_verdict "stored_queue".verdict_v1;
+    v_spends "stored_queue".spend_v1[] := '{}';  -- see check_budgets_v1
+    v_spend_keys bytea[] := '{}';
+    b "stored_queue".budget_v1;
+BEGIN
+    SELECT * INTO v_meta FROM "stored_queue".meta;
+    s.limits := ARRAY(SELECT spec FROM "stored_queue".lease_limits_v1() spec);
+    IF cardinality(s.limits) > 0 THEN
+        SELECT count(*) > 0, bool_or("stored_queue".level_of_v1(per, scope) = 1) INTO v_has_budgets, v_opens_heads
+        FROM "stored_queue".limit_budget;
+    END IF;
+    FOREACH v_kind IN ARRAY p_kinds LOOP
+        IF width_bucket(v_kind, v_meta.limited_kinds) % 2 = 1 THEN
+            v_limited := v_limited || v_kind;
+        ELSE
+            v_free := v_free || v_kind;
+        END IF;
+    END LOOP;
+    IF p_filter IS NOT NULL THEN
+        SELECT * INTO v_turn FROM "stored_queue".turn WHERE filter = p_filter;
+    END IF;
+    WHILE cardinality(v_leased) < p_n LOOP
+        IF cardinality(v_leased) = v_max_jobs THEN
+            v_place := '';
+        ELSIF p_filter IS NULL THEN
+            v_place := "stored_queue".first_eligible_v1(s, p_scope, v_limited, v_free);
+        ELSE
+            v_stays := EXISTS (SELECT FROM "stored_queue".weight WHERE scope = v_turn.scope AND weight > v_turn.used);
+            v_place := coalesce(
+                "stored_queue".first_in_turn_v1(
+                    s, coalesce(v_turn.scope || decode(CASE WHEN v_stays THEN '' ELSE '00' END, 'hex'), ''),
+                    v_limited, v_free
+                ),
+                "stored_queue".first_in_turn_v1(s, '', v_limited, v_free)
+            );
+        END IF;
+        IF v_place = '' THEN
+            RETURN NEXT "stored_queue".unfinished_claim_v1();
+        END IF;
+        EXIT WHEN v_place IS NULL OR v_place = '';
+        IF v_has_budgets THEN
+            v_verdict := "stored_queue".check_budgets_v1(
+                s, v_place, p_scope IS NOT NULL, p_filter IS NOT NULL, v_oversized, v_skipped_flows, v_spends,
+                v_spend_keys
+            );
+            IF v_verdict.skipped_key IS NOT NULL THEN
+                v_spends := '{}';
+                v_spend_keys := '{}';
+            END IF;
+            IF v_verdict.budgets IS NULL THEN
+                s.skipped_keys := array_remove(s.skipped_keys || v_verdict.skipped_key, NULL);
+                s.skipped_places := array_remove(s.skipped_places || v_verdict.oversized, NULL);
+                v_oversized := array_remove(v_oversized || v_verdict.oversized, NULL);
+                CONTINUE WHEN NOT v_verdict.has_corrected OR clock_timestamp() <= s.yields_at;
+                RETURN NEXT "stored_queue".unfinished_claim_v1();
+                EXIT;
+            END IF;
+        END IF;
+        SELECT ctid, scope, kind, job_group, grouped, payload_bytes, greatest(p_now, moved_at) AS at INTO v_job
+        FROM "stored_queue".job WHERE id = substr(v_place, 10)
+            AND CASE WHEN ready AND place = v_place THEN "stored_queue".is_due_v1(not_before, expires_at, moved_at, p_now) END
+            AND (version <> v_verdict.version) IS NOT TRUE  -- a write may have changed its cost
+        FOR NO KEY UPDATE SKIP LOCKED;
+        IF NOT FOUND OR "stored_queue".would_overtake_v1(s, v_job.scope, v_job.kind, v_job.job_group, v_place) THEN
+            s.skipped_places := s.skipped_places || v_place;
+            s.skipped_keys := s.skipped_keys || ARRAY(
+                SELECT sha256(spec.name) || "stored_queue".limit_key_v1(spec.per, j.scope, j.kind, j.job_group)
+                FROM "stored_queue".job j, unnest(s.limits) spec
+                WHERE j.id = substr(v_place, 10) AND spec.ordered
+                    AND "stored_queue".limit_matches_v1(spec, j.scope, j.kind, j.grouped)
+            );
+            v_skipped_flows := v_skipped_flows
+                || ARRAY(SELECT scope || kind FROM "stored_queue".job WHERE id = substr(v_place, 10));
+            CONTINUE;
+        END IF;
+        p_max_bytes := p_max_bytes - v_job.payload_bytes;
+        EXIT WHEN p_max_bytes < 0 AND (p_continues OR cardinality(v_leased) > 0);
+        UPDATE "stored_queue".job SET
+            version = p_version, claim = p_version, state = 1, ready = false, requeued = false, not_before = NULL,
+            expires_at = NULL, moved_at = v_job.at, deadline = "stored_queue".add_time_v1(v_job.at, p_ttl),
+            stamp_worker = p_worker, stamp_ttl = p_ttl, stamp_floor = v_meta.generation_floor
+        WHERE ctid = v_job.ctid
+        RETURNING id, version, scope, state, place, archived, moved_at, record, stamp_worker, stamp_ttl, stamp_floor
+        INTO v_claimed;
+        RETURN NEXT v_claimed;
+        v_leased := v_leased || (v_job.scope, v_job.kind, v_job.job_group)::"stored_queue".lane_v1;
+        v_turn.used := CASE WHEN v_stays AND v_job.scope = v_turn.scope THEN v_turn.used + 1 ELSE 1 END;
+        v_turn.scope := v_job.scope;
+        FOREACH l IN ARRAY s.limits LOOP
+            IF l.rate_count IS NOT NULL AND "stored_queue".limit_matches_v1(l, v_job.scope, v_job.kind, v_job.grouped) THEN
+                PERFORM "stored_queue".record_start_v1(
+                    l.name, "stored_queue".limit_key_v1(l.per, v_job.scope, v_job.kind, v_job.job_group), v_job.at
+                );
+            END IF;
+            -- If this lease fills the group's key, a budget must now be asked about the job of another group.
+            IF v_opens_heads AND l.per = 'group' THEN
+                UPDATE "stored_queue".scope_head SET closed_until = NULL
+                WHERE scope = v_job.scope AND (closed_until IS NOT NULL) IS TRUE;
+            END IF;
+        END LOOP;
+        IF v_has_budgets THEN
+            FOREACH b IN ARRAY v_verdict.budgets LOOP
+                v_spends := v_spends || (
+                    b.name, b.key, v_job.at, v_verdict.cost, v_claimed.id, p_now - b.cost_us, b.used + v_verdict.cost
+                )::"stored_queue".spend_v1;
+                v_spend_keys := v_spend_keys || (sha256(b.name) || b.key);
+            END LOOP;
+        END IF;
+        IF v_meta.changes_kept > 0 THEN
+            INSERT INTO "stored_queue".change (scope, id, kind, state, at, transition)
+            VALUES (v_job.scope, v_claimed.id, v_job.kind, 1, v_job.at, 'leased');
+        END IF;
+    END LOOP;
+    IF v_has_budgets THEN
+        PERFORM "stored_queue".record_spends_v1(v_spends);
+    END IF;
+    IF cardinality(v_leased) > 0 THEN
+        INSERT INTO "stored_queue".receipt VALUES (p_call, cardinality(v_leased));
+        INSERT INTO "stored_queue".count_delta
+        SELECT scope, kind, unnest('{0,1}'::smallint[]), unnest(ARRAY[-count(*), count(*)]), p_now
+        FROM unnest(v_leased) GROUP BY scope, kind;
+        IF p_filter IS NOT NULL THEN
+            INSERT INTO "stored_queue".turn VALUES (p_filter, v_turn.scope, v_turn.used, p_now)
+            ON CONFLICT (filter) DO UPDATE SET scope = excluded.scope, used = excluded.used, at = excluded.at;
+        END IF;
+    END IF;
+END $$;
+CREATE FUNCTION stored_queue.scheduled_jobs_v1(p_scope bytea, p_kind bytea, p_now bigint) RETURNS TABLE(not_before bigint, place bytea)
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT not_before, place FROM "stored_queue".job
+    WHERE kind = p_kind AND not_before IS NOT NULL AND scope = coalesce(p_scope, scope)
+        AND (expires_at IS NULL OR expires_at > p_now)
+        AND scope NOT IN (SELECT scope FROM "stored_queue".pause WHERE kind IN ('', p_kind))
+$$;
+CREATE FUNCTION stored_queue.scheduled_kinds_v1(p_kinds bytea[]) RETURNS SETOF bytea
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_kind bytea := '';
+BEGIN
+    LOOP
+        SELECT kind INTO v_kind FROM "stored_queue".job WHERE not_before IS NOT NULL AND kind > v_kind ORDER BY kind LIMIT 1;
+        EXIT WHEN NOT FOUND;
+        IF "stored_queue".is_wanted_v1(v_kind, p_kinds) THEN
+            RETURN NEXT v_kind;
+        END IF;
+    END LOOP;
+END $$;
+CREATE FUNCTION stored_queue.schema_version() RETURNS integer
+    LANGUAGE sql
+    AS $$SELECT 4$$;
+CREATE TABLE stored_queue.scope_head (
+    scope bytea NOT NULL,
+    kind bytea NOT NULL,
+    place bytea NOT NULL,
+    closed_until bigint
+)
+WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='10000', vacuum_truncate='false');
+CREATE FUNCTION stored_queue.search_lanes_v1(s stored_queue.search_v1, p_row tid, p_head stored_queue.scope_head) RETURNS bytea
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_check record := "stored_queue".check_limits_v1(s, 1, p_head.scope, p_head.kind, '');
+    v_after bytea := substr(p_head.place, 1, 24);  -- a prefix, so the first lane sorts after it
+    v_lane record;
+    v_job record;
+    v_first_open bytea;
+    v_corrected integer := 0;
+    v_best bytea;
+BEGIN
+    IF v_check.closed_until IS NOT NULL THEN
+        UPDATE "stored_queue".scope_head SET closed_until = v_check.closed_until WHERE ctid = p_row;
+        RETURN CASE WHEN clock_timestamp() > s.yields_at THEN ''::bytea END;
+    END IF;
+    IF NOT v_check.is_open OR (s.has_pauses AND "stored_queue".is_paused_v1(p_head.scope, p_head.kind)) THEN
+        RETURN v_check.only_place;
+    END IF;
+    LOOP
+        SELECT ctid, job_group, place INTO v_lane FROM "stored_queue".lane
+        WHERE closed_until IS NULL AND scope = p_head.scope AND kind = p_head.kind AND place > v_after
+        ORDER BY place LIMIT 1;
+        EXIT WHEN NOT FOUND OR v_lane.place >= v_best;
+        IF v_corrected > 0 AND clock_timestamp() > s.yields_at THEN
+            RETURN '';
+        END IF;
+        v_after := v_lane.place;
+        SELECT * INTO v_job FROM "stored_queue".lane_jobs_v1(p_head.scope, p_head.kind, v_lane.job_group, v_after, s.now)
+        LIMIT 1;
+        IF NOT FOUND THEN
+            DELETE FROM "stored_queue".lane WHERE ctid = v_lane.ctid;
+            v_corrected := v_corrected + 1;
+            CONTINUE;
+        ELSIF v_job.place > v_after THEN
+            UPDATE "stored_queue".lane SET place = v_job.place WHERE ctid = v_lane.ctid;
+            v_corrected := v_corrected + 1;
+            CONTINUE;
+        END IF;
+        v_check := "stored_queue".check_limits_v1(s, 2, p_head.scope, p_head.kind, v_lane.job_group);
+        IF v_check.closed_until IS NOT NULL THEN
+            UPDATE "stored_queue".lane SET closed_until = v_check.closed_until WHERE ctid = v_lane.ctid;
+            v_corrected := v_corrected + 1;
+            CONTINUE;
+        END IF;
+        v_first_open := coalesce(v_first_open, v_after);
+        IF v_check.is_open AND (NOT v_job.is_due OR v_job.place = ANY (s.skipped_places)) THEN
+            SELECT * INTO v_job FROM "stored_queue".lane_jobs_v1(p_head.scope, p_head.kind, v_lane.job_group, v_after, s.now)
+            WHERE is_due AND place <> ALL (s.skipped_places) LIMIT 1;
+        END IF;
+        v_best := least(v_best, CASE WHEN v_check.is_open THEN v_job.place ELSE v_check.only_place END);
+        EXIT WHEN v_best <= v_after;
+    END LOOP;
+    IF v_first_open IS NULL THEN
+        DELETE FROM "stored_queue".scope_head WHERE ctid = p_row;
+    ELSIF v_first_open > p_head.place THEN
+        UPDATE "stored_queue".scope_head SET place = v_first_open WHERE ctid = p_row;
+    END IF;
+    RETURN CASE WHEN v_corrected > 0 AND clock_timestamp() > s.yields_at THEN '' ELSE v_best END;
+END $$;
+CREATE FUNCTION stored_queue.set_aside_v1(p_id bytea, p_version bigint) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_job "stored_queue".job;
+    v_state smallint;
+BEGIN
+    SELECT * INTO v_job FROM "stored_queue".job WHERE id = p_id AND version = p_version AND kind <> '' FOR NO KEY UPDATE;
+    IF NOT FOUND THEN
+        RETURN;
+    END IF;
+    v_state := CASE WHEN v_job.stamp_worker IS NULL THEN v_job.state ELSE 0 END;
+    UPDATE "stored_queue".job SET
+        version = ~version, kind = '', state = v_state, ready = false, not_before = NULL, expires_at = NULL,
+        requeued = false, deadline = NULL, stamp_worker = NULL, stamp_ttl = NULL, stamp_floor = NULL
+    WHERE id = p_id;
+    IF NOT v_job.archived THEN
+        INSERT INTO "stored_queue".lane_update VALUES (v_job.scope, v_job.kind, v_job.job_group);
+        INSERT INTO "stored_queue".count_delta
+        VALUES (v_job.scope, v_job.kind, v_job.state, -1, 0), (v_job.scope, '', v_state, 1, 0);
+    END IF;
+END $$;
+CREATE FUNCTION stored_queue.set_key_v1(o stored_queue.key_setting, p_is_cooldown boolean, p_only_extends boolean) RETURNS boolean
+    LANGUAGE plpgsql
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET jit TO 'off'
+    AS $$
+DECLARE
+    v_limit_scope bytea;
+    v_old "stored_queue".key_setting;
+    v_new "stored_queue".key_setting := o;
+BEGIN
+    PERFORM FROM "stored_queue".meta FOR SHARE;
+    SELECT scope INTO v_limit_scope FROM "stored_queue".job_limit WHERE name = o.name AND per = o.per;
+    IF NOT FOUND THEN
+        RETURN NULL;
+    END IF;
+    INSERT INTO "stored_queue".key_setting VALUES (o.name, o.key, o.per)
+    ON CONFLICT (name, key) DO UPDATE SET per = excluded.per RETURNING * INTO v_old;
+    IF p_is_cooldown THEN
+        v_new := v_old;
+        v_new.cooldown_until := greatest(o.cooldown_until, CASE WHEN p_only_extends THEN v_old.cooldown_until END);
+    ELSE
+        v_new.cooldown_until := v_old.cooldown_until;
+    END IF;
+    IF num_nonnulls(v_new.running, v_new.rate_count, v_new.cost_count, v_new.waiting, v_new.cooldown_until) = 0 THEN
+        DELETE FROM "stored_queue".key_setting WHERE name = o.name AND key = o.key;
+    ELSE
+        UPDATE "stored_queue".key_setting SET
+            running = v_new.running, rate_count = v_new.rate_count, rate_us = v_new.rate_us,
+            cost_count = v_new.cost_count, cost_us = v_new.cost_us, waiting = v_new.waiting,
+            cooldown_until = v_new.cooldown_until
+        WHERE name = o.name AND key = o.key;
+    END IF;
+    -- A key by kind closes no row unless its limit has a scope, but its budget decides which jobs are oversized.
+    IF v_new IS DISTINCT FROM v_old
+        AND ("stored_queue".level_of_v1(o.per, v_limit_scope) > 0 OR v_new.cost_count IS DISTINCT FROM v_old.cost_count)
+    THEN
+        PERFORM "stored_queue".reconsider_v1(
+            CASE WHEN o.per IN ('group', 'scope') THEN substr(o.key, 1, 32) ELSE v_limit_scope END,
+            CASE o.per WHEN 'kind' THEN o.key END,
+            CASE WHEN o.per = 'group' THEN substr(o.key, 33)
+                WHEN v_new.cost_count IS NOT DISTINCT FROM v_old.cost_count THEN ''  -- a wider key closes no group
+            END,
+            v_new.cost_count IS DISTINCT FROM v_old.cost_count
+        );
+    END IF;
+    RETURN num_nonnulls(v_old.running, v_old.rate_count, v_old.cost_count, v_old.waiting) > 0;
+END $$;
+CREATE FUNCTION stored_queue.spent_v1(p_name bytea, p_key bytea, p_after bigint) RETURNS bigint
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    RETURN coalesce((
+        SELECT t.total + CASE WHEN p_after < t.counted_after THEN 1 ELSE -1 END * coalesce((
+            SELECT sum(cost) FROM (
+                SELECT cost FROM "stored_queue".limit_spend WHERE name = p_name AND key = p_key
+                    AND at > least(p_after, t.counted_after) AND at <= greatest(p_after, t.counted_after)
+                ORDER BY at, number
+            ) difference
+        ), 0)
+        FROM "stored_queue".limit_total t WHERE name = p_name AND key = p_key
+    ), 0);
+END $$;
+CREATE FUNCTION stored_queue.store_costs_v1(p_result integer, p_version bigint, p_ids bytea[], p_costs bigint[]) RETURNS integer
+    LANGUAGE plpgsql
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_bitmapscan TO 'off'
+    SET jit TO 'off'
+    AS $$
+BEGIN
+    WITH written AS MATERIALIZED (
+        SELECT * FROM unnest(p_ids, p_costs) c (id, cost)
+        WHERE (SELECT version FROM "stored_queue".job WHERE id = c.id) = p_version
+    ), defaulted AS (
+        DELETE FROM "stored_queue".job_cost WHERE id = ANY (ARRAY(SELECT id FROM written WHERE cost = 1))
+    )
+    INSERT INTO "stored_queue".job_cost SELECT * FROM written WHERE cost <> 1
+    ON CONFLICT (id) DO UPDATE SET cost = excluded.cost;
+    RETURN p_result;
+END $$;
+CREATE FUNCTION stored_queue.swap_keys_v1(p_keys stored_queue.key_v1[], p_versions stored_queue.version_v1[]) RETURNS boolean
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    k "stored_queue".key_v1;
+BEGIN
+    FOREACH k IN ARRAY p_keys LOOP
+        IF k.expected IS NULL THEN
+            INSERT INTO "stored_queue".job_key VALUES (k.scope, k.is_unique, k.key, coalesce(k.id, ''))
+            ON CONFLICT DO NOTHING;
+        ELSE
+            UPDATE "stored_queue".job_key SET id = coalesce(k.id, '')
+            WHERE (scope, is_unique, key, id) = (k.scope, k.is_unique, k.key, k.expected);
+        END IF;
+        IF NOT FOUND THEN
+            RAISE SQLSTATE 'TQ100';
+        END IF;
+        IF k.id IS NULL THEN
+            DELETE FROM "stored_queue".job_key WHERE (scope, is_unique, key) = (k.scope, k.is_unique, k.key);
+        END IF;
+    END LOOP;
+    IF p_versions IS NOT NULL AND NOT "stored_queue".lock_jobs_v1(p_versions) THEN
+        RAISE SQLSTATE 'TQ100';
+    END IF;
+    RETURN true;
+EXCEPTION WHEN SQLSTATE 'TQ100' THEN
+    RETURN false;
+END $$;
+CREATE FUNCTION stored_queue.taken_slots_v1(p_now bigint) RETURNS TABLE(scope bytea, kind bytea, job_group bytea, grouped boolean)
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT scope, kind, job_group, grouped FROM "stored_queue".job WHERE state = 1
+    UNION ALL SELECT scope, kind, job_group, job_group <> '' FROM "stored_queue".reserved_slot WHERE ends_at > p_now
+$$;
+CREATE FUNCTION stored_queue.tidy_scheduler_v1(p_now bigint) RETURNS void
+    LANGUAGE plpgsql
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_bitmapscan TO 'off'
+    SET enable_sort TO 'off'
+    SET enable_incremental_sort TO 'off'
+    SET jit TO 'off'
+    AS $$
+DECLARE
+    v_unused_before bigint := p_now - 604800000000;
+    v_past bigint := greatest(p_now - 10000000, 0);  -- the 10 seconds are for callers whose time is behind this one's
+    v_rows tid[];
+    v_keys "stored_queue".limit_total[];
+    k "stored_queue".limit_total;
+BEGIN
+    PERFORM "stored_queue".end_pauses_v1(p_now);
+    DELETE FROM "stored_queue".pause_end WHERE ctid = ANY (ARRAY(
+        SELECT ctid FROM "stored_queue".pause_end WHERE until < v_past FOR UPDATE SKIP LOCKED
+    ));
+    v_rows := ARRAY(SELECT ctid FROM "stored_queue".key_setting WHERE cooldown_until < v_past FOR UPDATE SKIP LOCKED);
+    DELETE FROM "stored_queue".key_setting
+    WHERE ctid = ANY (v_rows) AND num_nonnulls(running, rate_count, cost_count, waiting) = 0;
+    UPDATE "stored_queue".key_setting SET cooldown_until = NULL WHERE ctid = ANY (v_rows);
+    IF NOT EXISTS (SELECT FROM "stored_queue".lane_update) AND NOT EXISTS (SELECT FROM "stored_queue".limit_start)
+        AND NOT EXISTS (SELECT FROM "stored_queue".limit_total)
+        AND NOT EXISTS (SELECT FROM "stored_queue".turn WHERE at < v_unused_before)
+    THEN
+        RETURN;
+    END IF;
+    -- These two read past the rows that an override's longer window keeps, so they run before the lock is taken.
+    v_rows := ARRAY(
+        SELECT old.ctid FROM "stored_queue".job_limit l, LATERAL (
+            SELECT ctid FROM "stored_queue".limit_start s WHERE name = l.name AND at <= v_past - l.rate_us
+                AND (at > v_past - (SELECT rate_us FROM "stored_queue".key_setting WHERE name = s.name AND key = s.key))
+                    IS NOT TRUE
+            ORDER BY at
+        ) old
+    );
+    v_keys := ARRAY(
+        SELECT (b.name, key, max(at), 0)::"stored_queue".limit_total FROM "stored_queue".limit_budget b, LATERAL (
+            SELECT key, at FROM "stored_queue".limit_spend s WHERE name = b.name AND at <= v_past - b.cost_us
+                AND (at > v_past - (SELECT cost_us FROM "stored_queue".key_setting WHERE name = s.name AND key = s.key))
+                    IS NOT TRUE
+            ORDER BY at
+        ) old GROUP BY b.name, key
+    );
+    PERFORM "stored_queue".lock_scheduler_v1();
+    DELETE FROM "stored_queue".turn WHERE at < v_unused_before;
+    DELETE FROM "stored_queue".lane_update
+    WHERE coalesce(width_bucket(kind, (SELECT limited_kinds FROM "stored_queue".meta)), 0) % 2 = 0;
+    PERFORM "stored_queue".update_lanes_v1(0);
+    DELETE FROM "stored_queue".limit_start WHERE ctid = ANY (v_rows) AND (at <= v_past) IS TRUE;
+    FOREACH k IN ARRAY v_keys LOOP
+        UPDATE "stored_queue".limit_total
+        SET total = "stored_queue".spent_v1(k.name, k.key, k.counted_after), counted_after = k.counted_after
+        WHERE name = k.name AND key = k.key AND counted_after < k.counted_after;
+        DELETE FROM "stored_queue".limit_spend WHERE ctid = ANY (ARRAY(
+            SELECT ctid FROM "stored_queue".limit_spend WHERE name = k.name AND key = k.key AND at <= k.counted_after
+            ORDER BY at, number
+        ));
+        DELETE FROM "stored_queue".limit_total WHERE name = k.name AND key = k.key AND (
+            SELECT at FROM "stored_queue".limit_spend WHERE name = k.name AND key = k.key
+            ORDER BY at DESC, number DESC LIMIT 1
+        ) IS NULL;
+    END LOOP;
+END $$;
+CREATE FUNCTION stored_queue.tidy_v1() RETURNS void
+    LANGUAGE plpgsql
+    SET jit TO 'off'
+    AS $_$
+DECLARE
+    v_now bytea := int8send("stored_queue".clock_v1());
+BEGIN
+    IF NOT pg_try_advisory_xact_lock((SELECT tableoid::integer FROM "stored_queue".meta), 1953064057) THEN  -- "tidy"
+        RETURN;
+    END IF;
+    WITH folded AS (
+        DELETE FROM "stored_queue".count_delta WHERE (scope, kind, state) IN (
+            SELECT scope, kind, state FROM "stored_queue".count_delta GROUP BY scope, kind, state
+            HAVING count(*) > 1 OR (sum(delta) = 0 AND max(at) < (SELECT max(at) FROM "stored_queue".count_delta))
+        ) IS TRUE  -- makes it a hash lookup instead of a join, whose plan would depend on volatile statistics
+        RETURNING *
+    )
+    INSERT INTO "stored_queue".count_delta
+    SELECT scope, kind, state, sum(delta), max(at) FROM folded GROUP BY scope, kind, state
+    HAVING sum(delta) <> 0 OR max(at) = (SELECT max(at) FROM "stored_queue".count_delta);  -- keeps the latest time
+    -- Completions and failures are totalled by kind. A kind that has had none for an hour moves to its scope's empty
+    -- kind, so that the table does not grow with every kind ever used.
+    WITH idle AS (
+        DELETE FROM "stored_queue".count_delta
+        WHERE state < 0 AND kind <> '' AND at < (SELECT max(at) - 3600000000 FROM "stored_queue".count_delta)
+        RETURNING *
+    )
+    INSERT INTO "stored_queue".count_delta SELECT scope, '', state, sum(delta), max(at) FROM idle GROUP BY scope, state;
+    EXECUTE $delete$
+        DELETE FROM "stored_queue".receipt WHERE call = ANY (ARRAY(
+            SELECT call FROM "stored_queue".receipt WHERE call < $1 ORDER BY call LIMIT 10000 FOR UPDATE SKIP LOCKED
+        ))
+    $delete$ USING v_now;
+    PERFORM "stored_queue".trim_arrivals_v1();
+END $_$;
+CREATE FUNCTION stored_queue.trim_arrivals_v1() RETURNS void
+    LANGUAGE plpgsql
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_bitmapscan TO 'off'
+    AS $$
+BEGIN
+    DELETE FROM "stored_queue".arrival WHERE xid >= (SELECT pg_snapshot_xmax(pg_current_snapshot())::text::bigint)
+        AND xid IS DISTINCT FROM pg_current_xact_id_if_assigned()::text::bigint;
+    DELETE FROM "stored_queue".arrival WHERE xid < (SELECT max(xid) FROM "stored_queue".arrival) - "stored_queue".kept_arrivals_v1();
+END $$;
+CREATE FUNCTION stored_queue.unfinished_claim_v1() RETURNS stored_queue.claimed_v1
+    LANGUAGE sql STABLE
+    RETURN json_populate_record(NULL::stored_queue.claimed_v1, '{"id": ""}'::json);
+CREATE FUNCTION stored_queue.unmarked_jobs_v1(p_scope bytea, p_kinds bytea[], p_now bigint) RETURNS TABLE(place bytea, scope bytea, kind bytea, job_group bytea, is_limited boolean)
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT place, scope, kind, job_group, EXISTS (
+        SELECT FROM "stored_queue".lease_limits_v1() l WHERE "stored_queue".limit_matches_v1(l, j.scope, j.kind, j.grouped)
+    )
+    FROM "stored_queue".job j
+    WHERE NOT ready AND not_before <= p_now AND "stored_queue".is_due_v1(not_before, expires_at, moved_at, p_now)
+        AND scope = coalesce(p_scope, scope) AND width_bucket(kind, p_kinds) % 2 = 1
+        AND NOT "stored_queue".is_paused_v1(scope, kind)
+$$;
+CREATE FUNCTION stored_queue.unpark_v1(p_scope bytea, p_kind bytea, p_group bytea) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_last CONSTANT bytea := decode(repeat('ff', 33), 'hex');
+    v_ids bytea[];
+BEGIN
+    v_ids := ARRAY(
+        WITH RECURSIVE lanes (scope, job_group, kind) AS (
+            SELECT coalesce(p_scope, ''), coalesce(p_group, ''), ''::bytea  -- sorts before every kind
+            UNION ALL SELECT later.* FROM lanes l, LATERAL (
+                SELECT scope, job_group, kind FROM "stored_queue".parked_job
+                WHERE (scope, job_group, kind) >= (l.scope, l.job_group, l.kind || decode('00', 'hex'))
+                ORDER BY scope, job_group, kind LIMIT 1
+            ) later WHERE (later.scope, later.job_group) <= (coalesce(p_scope, v_last), coalesce(p_group, v_last))
+        )
+        SELECT id FROM lanes l, "stored_queue".max_cost_v1(scope, kind, job_group) max_cost, LATERAL (
+            SELECT id FROM "stored_queue".parked_job WHERE scope = l.scope AND job_group = l.job_group AND kind = l.kind
+                AND cost <= coalesce(max_cost, 9223372036854775807) OFFSET 0
+        ) jobs WHERE kind = coalesce(p_kind, kind)
+    );
+    WITH fitting AS (
+        DELETE FROM "stored_queue".parked_job WHERE id = ANY (v_ids)
+        RETURNING id, version, not_before
+    ), unparked AS (
+        UPDATE "stored_queue".job j SET ready = true, not_before = f.not_before FROM fitting f
+        WHERE j.id = ANY (ARRAY[f.id]) AND (j.version = f.version) IS TRUE  -- see update_jobs_v1
+        RETURNING scope, kind, job_group, place
+    ), lanes AS (
+        INSERT INTO "stored_queue".lane_update
+        SELECT scope, kind, job_group, (min(ARRAY[place]))[1] FROM unparked GROUP BY scope, kind, job_group
+    )
+    INSERT INTO "stored_queue".arrival (scope, kind, place)
+    SELECT scope, kind, (min(ARRAY[place]))[1] FROM unparked GROUP BY scope, kind;
+END $$;
+CREATE FUNCTION stored_queue.unpaused_candidates_v1(p_kinds bytea[], p_after bytea, p_n bigint, p_now bigint) RETURNS bytea[]
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_head_size bigint := 2 * p_n + 256;
+    v_places bytea[] := '{}';
+    v_found bytea[];
+    v_paused bytea[];
+    v_kind bytea;
+    v_scope bytea;
+    v_seen bigint;
+    v_blocked_kinds bytea[] := '{}';
+BEGIN
+    FOREACH v_kind IN ARRAY p_kinds LOOP
+        v_paused := ARRAY(SELECT scope FROM "stored_queue".pause WHERE kind IN ('', v_kind));
+        SELECT count(*), coalesce(array_agg(place) FILTER (WHERE scope <> ALL (v_paused)), '{}') INTO v_seen, v_found
+        FROM (
+            SELECT scope, place FROM "stored_queue".job
+            WHERE ready AND state = 0 AND kind = v_kind AND place > p_after AND coalesce(expires_at > p_now, true)
+            ORDER BY place LIMIT v_head_size
+        ) head;
+        IF v_seen = v_head_size AND cardinality(v_found) < p_n THEN
+            v_blocked_kinds := v_blocked_kinds || v_kind;
+        ELSE
+            v_places := v_places || v_found;
+        END IF;
+    END LOOP;
+    v_scope := decode(repeat('ff', 33), 'hex');
+    WHILE cardinality(v_blocked_kinds) > 0 LOOP
+        SELECT scope INTO v_scope FROM "stored_queue".job WHERE ready AND scope < v_scope ORDER BY scope DESC LIMIT 1;
+        EXIT WHEN NOT FOUND;
+        v_places := v_places
+            || "stored_queue".candidates_v1(v_scope, "stored_queue".unpaused_v1(v_scope, v_blocked_kinds), p_after, p_n, p_now);
+    END LOOP;
+    RETURN ARRAY(SELECT unnest(v_places) ORDER BY 1 LIMIT p_n);
+END $$;
+CREATE FUNCTION stored_queue.unpaused_v1(p_scope bytea, p_kinds bytea[]) RETURNS bytea[]
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    RETURN ARRAY(
+        SELECT k.kind FROM unnest(p_kinds) k (kind)
+        WHERE NOT EXISTS (SELECT FROM "stored_queue".pause p WHERE p.scope IN ('', p_scope) AND p.kind IN ('', k.kind))
+    );
+END $$;
+CREATE FUNCTION stored_queue.update_jobs_v1(p_jobs stored_queue.job_v1[], p_version bigint) RETURNS boolean
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_count bigint;
+BEGIN
+    UPDATE "stored_queue".job j SET
+        version = p_version, place = w.place, state = w.state, archived = w.archived, ready = w.ready,
+        moved_at = w.moved_at, payload_bytes = w.payload_bytes, not_before = w.not_before, expires_at = w.expires_at,
+        deadline = w.deadline, record = w.record, requeued = w.requeued,
+        stamp_worker = NULL, stamp_ttl = NULL, stamp_floor = NULL
+    FROM (SELECT * FROM unnest(p_jobs) ORDER BY id) w
+    -- Without a plain equality, the only possible join is one primary key lookup per job.
+    WHERE j.id = ANY (ARRAY[w.id]) AND (j.version = w.expected_version) IS TRUE;
+    GET DIAGNOSTICS v_count = ROW_COUNT;
+    IF v_count < cardinality(p_jobs) THEN
+        RAISE SQLSTATE 'TQ100';
+    END IF;
+    RETURN true;
+EXCEPTION WHEN SQLSTATE 'TQ100' THEN
+    RETURN false;
+END $$;
+CREATE FUNCTION stored_queue.update_lanes_v1(p_now bigint) RETURNS boolean
+    LANGUAGE plpgsql
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_bitmapscan TO 'off'
+    SET enable_sort TO 'off'
+    SET jit TO 'off'
+    AS $$
+DECLARE
+    v_batch CONSTANT integer := 10000;
+    v_many CONSTANT integer := 100;
+    v_updates "stored_queue".lane_update[];
+    v_opened "stored_queue".lane_update[];
+    v_empty tid[];
+    v_behind tid[];
+    v_heads tid[];
+BEGIN
+    WITH taken AS (
+        DELETE FROM "stored_queue".lane_update u
+        WHERE ctid = ANY (ARRAY(SELECT ctid FROM "stored_queue".lane_update ORDER BY scope LIMIT v_batch)) RETURNING u
+    ), ended AS (
+        DELETE FROM "stored_queue".reserved_slot WHERE ctid = ANY (ARRAY(
+            SELECT ctid FROM "stored_queue".reserved_slot WHERE ends_at <= p_now LIMIT v_batch FOR UPDATE SKIP LOCKED
+        ))
+        RETURNING (scope, kind, job_group, NULL)::"stored_queue".lane_update
+    )
+    SELECT array_agg(u) INTO v_updates FROM (TABLE taken UNION ALL TABLE ended) updates;
+    IF cardinality(v_updates) >= v_many THEN  -- a lease would correct these lanes one at a time
+        WITH touched AS MATERIALIZED (
+            SELECT l.*,
+                (SELECT place FROM "stored_queue".lane_jobs_v1(u.scope, u.kind, u.job_group, l.place, 0) LIMIT 1) AS first
+            FROM (SELECT DISTINCT scope, kind, job_group FROM unnest(v_updates) WHERE place IS NULL) u, LATERAL (
+                SELECT ctid AS location, place FROM "stored_queue".lane
+                WHERE scope = u.scope AND job_group = u.job_group AND kind = u.kind OFFSET 0
+            ) l
+        )
+        SELECT array_agg(location) FILTER (WHERE first IS NULL), array_agg(location) FILTER (WHERE first > place)
+        INTO v_empty, v_behind FROM touched;
+        DELETE FROM "stored_queue".lane WHERE ctid = ANY (v_empty);
+        UPDATE "stored_queue".lane l SET place = coalesce(
+            (SELECT place FROM "stored_queue".lane_jobs_v1(l.scope, l.kind, l.job_group, l.place, 0) LIMIT 1), place
+        ) WHERE ctid = ANY (v_behind);
+    END IF;
+    v_opened := ARRAY(
+        SELECT (scope, kind, job_group, place)::"stored_queue".lane_update FROM (
+            (SELECT * FROM "stored_queue".lane WHERE closed_until <= p_now ORDER BY closed_until LIMIT v_batch)
+            UNION ALL
+            SELECT l.* FROM unnest(v_updates) u, LATERAL (
+                SELECT * FROM "stored_queue".lane WHERE scope = u.scope AND job_group = u.job_group OFFSET 0
+            ) l WHERE l.closed_until IS NOT NULL
+        ) closed
+        UNION ALL SELECT u FROM unnest(v_updates) u WHERE place IS NOT NULL
+    );
+    IF cardinality(v_opened) > 0 THEN
+        WITH opened AS (
+            INSERT INTO "stored_queue".lane
+            SELECT DISTINCT ON (1, 2, 3) scope, kind, job_group, place FROM unnest(v_opened) ORDER BY 1, 2, 3, 4
+            ON CONFLICT (scope, job_group, kind) DO UPDATE
+            SET place = least(lane.place, excluded.place), closed_until = NULL
+            WHERE excluded.place < lane.place OR lane.closed_until IS NOT NULL
+            RETURNING *
+        )
+        INSERT INTO "stored_queue".scope_head SELECT DISTINCT ON (1, 2) scope, kind, place FROM opened ORDER BY 1, 2, 3
+        ON CONFLICT (scope, kind) DO UPDATE SET place = excluded.place WHERE excluded.place < scope_head.place;
+    END IF;
+    v_heads := ARRAY(
+        SELECT ctid FROM "stored_queue".scope_head WHERE closed_until <= p_now
+        UNION ALL
+        SELECT h.ctid FROM (SELECT DISTINCT scope FROM unnest(v_updates || v_opened)) u, LATERAL (
+            SELECT ctid, closed_until FROM "stored_queue".scope_head WHERE scope = u.scope OFFSET 0
+        ) h WHERE h.closed_until IS NOT NULL
+    );
+    IF cardinality(v_heads) > 0 THEN
+        UPDATE "stored_queue".scope_head SET closed_until = NULL WHERE ctid = ANY (v_heads);
+    END IF;
+    RETURN coalesce(cardinality(v_updates), 0) < v_batch AND cardinality(v_opened) < v_batch;
+END $$;
+CREATE FUNCTION stored_queue.update_upgrade_wait_v1() RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    w "stored_queue".upgrade_wait;
+    v_open text[];
+BEGIN
+    FOR w IN SELECT * FROM "stored_queue".upgrade_wait FOR UPDATE SKIP LOCKED LOOP
+        PERFORM set_config('synchronous_commit', 'off', true);
+        v_open := ARRAY(
+            SELECT id FROM pg_locks, coalesce(virtualxid, transactionid::text) id
+            WHERE granted AND mode = 'ExclusiveLock' AND id = ANY (coalesce(w.transactions, ARRAY[id])) AND (
+                pid IS NULL  -- a prepared transaction
+                OR pid <> pg_backend_pid() AND pid IN (
+                    SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND usesysid IS NOT NULL
+                )
+            )
+        );
+        IF v_open = '{}' THEN
+            DELETE FROM "stored_queue".upgrade_wait WHERE version = w.version;
+        ELSIF (w.transactions <@ v_open) IS NOT TRUE THEN
+            UPDATE "stored_queue".upgrade_wait SET transactions = v_open WHERE version = w.version;
+        END IF;
+    END LOOP;
+END $$;
+CREATE FUNCTION stored_queue.would_overtake_v1(s stored_queue.search_v1, p_scope bytea, p_kind bytea, p_group bytea, p_place bytea) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    l "stored_queue".job_limit;
+BEGIN
+    FOREACH l IN ARRAY s.limits LOOP
+        CONTINUE WHEN NOT l.ordered OR NOT "stored_queue".limit_matches_v1(l, p_scope, p_kind, p_group <> '');
+        PERFORM FROM "stored_queue".lane_update
+        WHERE place < p_place AND "stored_queue".limit_matches_v1(l, scope, kind, job_group <> '')
+            AND "stored_queue".limit_key_v1(l.per, scope, kind, job_group)
+                = "stored_queue".limit_key_v1(l.per, p_scope, p_kind, p_group)
+        ORDER BY scope LIMIT 1;
+        IF FOUND THEN
+            RETURN true;
+        END IF;
+    END LOOP;
+    RETURN false;
+END $$;
+CREATE FUNCTION stored_queue.write_related_v1(p_blobs stored_queue.blob_v1[], p_links stored_queue.link_v1[], p_releases stored_queue.release_v1[], p_data stored_queue.data_v1[]) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    l "stored_queue".link_v1;
+    r "stored_queue".release_v1;
+    d "stored_queue".data_v1;
+BEGIN
+    INSERT INTO "stored_queue".blob SELECT * FROM unnest(p_blobs)
+    ON CONFLICT (id, is_result) DO UPDATE SET value = excluded.value;
+    FOREACH l IN ARRAY coalesce(p_links, '{}') LOOP
+        IF l.is_added THEN
+            INSERT INTO "stored_queue".link VALUES (l.dependency, l.dependent) ON CONFLICT DO NOTHING;
+        ELSE
+            DELETE FROM "stored_queue".link WHERE (dependency, dependent) = (l.dependency, l.dependent);
+        END IF;
+    END LOOP;
+    FOREACH r IN ARRAY coalesce(p_releases, '{}') LOOP
+        IF r.at IS NULL THEN
+            DELETE FROM "stored_queue".pending_release WHERE id = r.id;
+        ELSE
+            INSERT INTO "stored_queue".pending_release VALUES (r.id, r.at) ON CONFLICT (id) DO UPDATE SET at = excluded.at;
+        END IF;
+    END LOOP;
+    FOREACH d IN ARRAY coalesce(p_data, '{}') LOOP
+        IF d.value IS NULL THEN
+            DELETE FROM "stored_queue".data WHERE key = d.key;
+        ELSE
+            INSERT INTO "stored_queue".data VALUES (d.key, d.value) ON CONFLICT (key) DO UPDATE SET value = excluded.value;
+        END IF;
+    END LOOP;
+END $$;
+CREATE FUNCTION stored_queue.write_v1(p_call bytea, p_version bigint, p_now bigint, p_checks_clock boolean, p_versions stored_queue.version_v1[], p_inserted stored_queue.job_v1[], p_updated stored_queue.job_v1[], p_counts stored_queue.count_v1[], p_deleted stored_queue.version_v1[] DEFAULT NULL::stored_queue.version_v1[], p_keys stored_queue.key_v1[] DEFAULT NULL::stored_queue.key_v1[], p_blobs stored_queue.blob_v1[] DEFAULT NULL::stored_queue.blob_v1[], p_links stored_queue.link_v1[] DEFAULT NULL::stored_queue.link_v1[], p_releases stored_queue.release_v1[] DEFAULT NULL::stored_queue.release_v1[], p_data stored_queue.data_v1[] DEFAULT NULL::stored_queue.data_v1[], p_changes stored_queue.change_v1[] DEFAULT NULL::stored_queue.change_v1[], p_derives_changes boolean DEFAULT true, p_checks_backlog boolean DEFAULT true) RETURNS integer
+    LANGUAGE plpgsql
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_bitmapscan TO 'off'
+    SET jit TO 'off'
+    AS $$
+DECLARE
+    v_is_current boolean := true;
+    v_meta "stored_queue".meta;
+    v_jobs "stored_queue".job_v1[] := p_updated || p_inserted;
+    w "stored_queue".job_v1 := v_jobs[1];
+BEGIN
+    IF p_call IS NOT NULL THEN
+        -- This waits for an earlier attempt that is still running.
+        INSERT INTO "stored_queue".receipt VALUES (p_call) ON CONFLICT DO NOTHING;
+        IF NOT FOUND THEN
+            -- A commit can be visible before a synchronous standby has it. Writing makes this call wait for that.
+            UPDATE "stored_queue".receipt SET leased = NULL WHERE call = p_call;
+            RETURN (SELECT 1 + num_nonnulls(limited_kinds) FROM "stored_queue".meta);
+        END IF;
+    END IF;
+    -- A past time is accepted: a call that is sent again has one, and it cannot expire a lease early.
+    IF p_checks_clock AND p_now > "stored_queue".clock_v1() + 5000000 THEN
+        RAISE 'the time of the call is more than 5 seconds ahead of the database clock' USING ERRCODE = 'TQ001';
+    END IF;
+    -- Enabling the feed or a limit locks `job` to wait for running writes, so lock it before reading the settings.
+    LOCK TABLE "stored_queue".job IN ROW EXCLUSIVE MODE;
+    SELECT * INTO v_meta FROM "stored_queue".meta;
+    IF v_meta.bounds_backlog AND p_checks_backlog AND p_inserted IS NOT NULL THEN
+        PERFORM FROM "stored_queue".lock_backlogs_v1(ARRAY(
+            SELECT (scope, kind, job_group)::"stored_queue".lane_v1 FROM unnest(p_inserted)
+            UNION ALL SELECT (scope, kind, job_group)::"stored_queue".lane_v1 FROM unnest(p_updated) WHERE state = 0
+        )) WHERE NOT fits;
+        IF FOUND THEN
+            DELETE FROM "stored_queue".receipt WHERE call = p_call;
+            RETURN -1;
+        END IF;
+    END IF;
+    IF p_keys IS NOT NULL THEN
+        v_is_current := "stored_queue".swap_keys_v1(p_keys, p_versions);
+    ELSIF p_versions IS NOT NULL THEN
+        v_is_current := "stored_queue".lock_jobs_v1(p_versions);
+    END IF;
+    IF v_is_current AND cardinality(p_updated) = 1 THEN  -- needs no join and no subtransaction
+        UPDATE "stored_queue".job SET
+            version = p_version, place = w.place, state = w.state, archived = w.archived, ready = w.ready,
+            moved_at = w.moved_at, payload_bytes = w.payload_bytes, not_before = w.not_before,
+            expires_at = w.expires_at, deadline = w.deadline, record = w.record, requeued = w.requeued,
+            stamp_worker = NULL, stamp_ttl = NULL, stamp_floor = NULL
+        WHERE id = w.id AND version = w.expected_version;
+        v_is_current := FOUND;
+    ELSIF v_is_current AND p_updated IS NOT NULL THEN
+        v_is_current := "stored_queue".update_jobs_v1(p_updated, p_version);
+    END IF;
+    IF NOT v_is_current THEN
+        DELETE FROM "stored_queue".receipt WHERE call = p_call;
+        RETURN 0;
+    END IF;
+    IF p_inserted IS NOT NULL THEN
+        INSERT INTO "stored_queue".job (
+            version, id, scope, place, state, archived, ready, moved_at, payload_bytes, kind, record,
+            not_before, expires_at, deadline, requeued, job_group, grouped, stamp_floor
+        )
+        SELECT p_version, id, scope, place, state, archived, ready, moved_at, payload_bytes, kind, record,
+            not_before, expires_at, deadline, requeued, job_group, job_group <> '', nullif(expected_version, 0)
+        FROM unnest(p_inserted);
+    END IF;
+    IF cardinality(v_jobs) > 1 THEN
+        INSERT INTO "stored_queue".arrival (scope, kind, place, not_before)
+        SELECT scope, kind, (min(ARRAY[place]) FILTER (WHERE ready))[1], min(not_before) FILTER (WHERE NOT ready)
+        FROM unnest(v_jobs) WHERE ready OR not_before IS NOT NULL GROUP BY scope, kind;
+    ELSIF w.ready OR w.not_before IS NOT NULL THEN
+        INSERT INTO "stored_queue".arrival (scope, kind, place, not_before)
+        VALUES (w.scope, w.kind, CASE WHEN w.ready THEN w.place END, CASE WHEN NOT w.ready THEN w.not_before END);
+    END IF;
+    IF p_deleted IS NOT NULL THEN
+        PERFORM "stored_queue".purge_v1(ARRAY(SELECT d.id FROM unnest(p_deleted) d));
+    END IF;
+    IF num_nonnulls(p_blobs, p_links, p_releases, p_data) > 0 THEN
+        PERFORM "stored_queue".write_related_v1(p_blobs, p_links, p_releases, p_data);
+    END IF;
+    IF p_counts IS NOT NULL THEN
+        INSERT INTO "stored_queue".count_delta SELECT scope, kind, state, delta, p_now FROM unnest(p_counts);
+    END IF;
+    IF v_meta.limited_kinds IS NOT NULL THEN
+        INSERT INTO "stored_queue".lane_update
+        SELECT DISTINCT ON (1, 2, 3) scope, kind, job_group, CASE WHEN ready THEN place END
+        FROM unnest(v_jobs)
+        WHERE state <> 1 AND NOT archived AND width_bucket(kind, v_meta.limited_kinds) % 2 = 1 ORDER BY 1, 2, 3, 4;
+    END IF;
+    IF v_meta.changes_kept > 0 THEN
+        INSERT INTO "stored_queue".change (scope, id, kind, state, at, transition)
+        SELECT scope, id, kind, state, at, convert_from(transition, 'UTF8') FROM unnest(p_changes)
+        UNION ALL
+        SELECT scope, id, kind, state, moved_at, convert_from(transition, 'UTF8') FROM unnest(v_jobs)
+        WHERE p_derives_changes AND transition <> 'extended';
+    END IF;
+    RETURN 1 + num_nonnulls(v_meta.limited_kinds);
+END $$;
+CREATE TABLE stored_queue.access_tokens (
+    is_only_row boolean DEFAULT true NOT NULL,
+    document bytea,
+    version bytea,
+    csrf_secret bytea DEFAULT (uuid_send(gen_random_uuid()) || uuid_send(gen_random_uuid())) NOT NULL,
+    CONSTRAINT access_tokens_is_only_row_check CHECK (is_only_row)
+);
+CREATE TABLE stored_queue.arrival (
+    xid bigint DEFAULT ((pg_current_xact_id())::text)::bigint NOT NULL,
+    number bigint NOT NULL,
+    scope bytea NOT NULL,
+    kind bytea NOT NULL,
+    place bytea,
+    not_before bigint
+)
+WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='50000', vacuum_truncate='false');
+ALTER TABLE stored_queue.arrival ALTER COLUMN number ADD GENERATED ALWAYS AS IDENTITY (
+    SEQUENCE NAME stored_queue.arrival_number_seq
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1
+);
+CREATE TABLE stored_queue.backlog_lock (
+    bucket integer NOT NULL
+);
+CREATE TABLE stored_queue.blob (
+    id bytea NOT NULL,
+    is_result boolean NOT NULL,
+    value bytea NOT NULL
+);
+ALTER TABLE ONLY stored_queue.blob ALTER COLUMN value SET COMPRESSION lz4;
+CREATE TABLE stored_queue.change (
+    arrival bigint NOT NULL,
+    seq bigint,
+    scope bytea NOT NULL,
+    id bytea NOT NULL,
+    kind bytea NOT NULL,
+    state smallint NOT NULL,
+    at bigint NOT NULL,
+    transition text NOT NULL
+)
+WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='50000', vacuum_truncate='false');
+ALTER TABLE ONLY stored_queue.change REPLICA IDENTITY FULL;
+ALTER TABLE stored_queue.change ALTER COLUMN arrival ADD GENERATED ALWAYS AS IDENTITY (
+    SEQUENCE NAME stored_queue.change_arrival_seq
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1
+);
+CREATE TABLE stored_queue.count_delta (
+    scope bytea NOT NULL,
+    kind bytea NOT NULL,
+    state smallint NOT NULL,
+    delta bigint NOT NULL,
+    at bigint NOT NULL
+)
+WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='10000');
+ALTER TABLE ONLY stored_queue.count_delta REPLICA IDENTITY FULL;
+CREATE TABLE stored_queue.data (
+    key bytea NOT NULL,
+    value bytea NOT NULL
+);
+CREATE TABLE stored_queue.feed (
+    is_only_row boolean DEFAULT true NOT NULL,
+    oldest bigint DEFAULT 0 NOT NULL,
+    newest bigint DEFAULT 0 NOT NULL,
+    CONSTRAINT feed_is_only_row_check CHECK (is_only_row)
+);
+CREATE TABLE stored_queue.job_cost (
+    id bytea NOT NULL,
+    cost bigint NOT NULL
+);
+CREATE TABLE stored_queue.job_key (
+    scope bytea NOT NULL,
+    is_unique boolean NOT NULL,
+    key bytea NOT NULL,
+    id bytea NOT NULL
+);
+CREATE TABLE stored_queue.lane (
+    scope bytea NOT NULL,
+    kind bytea NOT NULL,
+    job_group bytea NOT NULL,
+    place bytea NOT NULL,
+    closed_until bigint
+)
+WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='10000', vacuum_truncate='false');
+CREATE TABLE stored_queue.limit_budget (
+    name bytea NOT NULL,
+    scope bytea,
+    per text NOT NULL,
+    kind_bounds bytea[] NOT NULL,
+    cost_count bigint NOT NULL,
+    cost_us bigint NOT NULL
+);
+CREATE TABLE stored_queue.limit_spend (
+    name bytea NOT NULL,
+    key bytea NOT NULL,
+    at bigint NOT NULL,
+    number bigint NOT NULL,
+    cost bigint NOT NULL,
+    id bytea NOT NULL,
+    generation bigint
+)
+WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='10000', vacuum_truncate='false');
+ALTER TABLE stored_queue.limit_spend ALTER COLUMN number ADD GENERATED ALWAYS AS IDENTITY (
+    SEQUENCE NAME stored_queue.limit_spend_number_seq
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1
+);
+CREATE TABLE stored_queue.limit_start (
+    name bytea NOT NULL,
+    key bytea NOT NULL,
+    at bigint NOT NULL,
+    seq bigint
+)
+WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='10000', vacuum_truncate='false');
+ALTER TABLE ONLY stored_queue.limit_start REPLICA IDENTITY FULL;
+CREATE TABLE stored_queue.limit_total (
+    name bytea NOT NULL,
+    key bytea NOT NULL,
+    counted_after bigint NOT NULL,
+    total bigint NOT NULL
+)
+WITH (fillfactor='50', vacuum_truncate='false');
+CREATE TABLE stored_queue.link (
+    dependency bytea NOT NULL,
+    dependent bytea NOT NULL
+);
+CREATE TABLE stored_queue.meta (
+    is_only_row boolean DEFAULT true NOT NULL,
+    generation_floor bigint DEFAULT 0 NOT NULL,
+    changes_kept bigint DEFAULT 0 NOT NULL,
+    limited_kinds bytea[],
+    bounds_backlog boolean DEFAULT false NOT NULL,
+    CONSTRAINT meta_is_only_row_check CHECK (is_only_row)
+);
+CREATE TABLE stored_queue.migration (
+    telha_version integer NOT NULL,
+    applied_at timestamp with time zone DEFAULT now() NOT NULL
+);
+CREATE TABLE stored_queue.parked_job (
+    id bytea NOT NULL,
+    version bigint NOT NULL,
+    scope bytea NOT NULL,
+    kind bytea NOT NULL,
+    job_group bytea NOT NULL,
+    not_before bigint,
+    cost bigint NOT NULL
+);
+CREATE TABLE stored_queue.pause (
+    scope bytea NOT NULL,
+    kind bytea NOT NULL,
+    at bigint NOT NULL,
+    actor bytea NOT NULL
+);
+CREATE TABLE stored_queue.pause_end (
+    scope bytea NOT NULL,
+    kind bytea NOT NULL,
+    at bigint NOT NULL,
+    until bigint NOT NULL
+);
+CREATE TABLE stored_queue.pending_release (
+    id bytea NOT NULL,
+    at bigint NOT NULL
+);
+CREATE TABLE stored_queue.receipt (
+    call bytea NOT NULL,
+    leased integer
+)
+WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='50000', vacuum_truncate='false');
+CREATE TABLE stored_queue.reserved_slot (
+    id bytea NOT NULL,
+    generation bigint NOT NULL,
+    worker bytea NOT NULL,
+    scope bytea NOT NULL,
+    kind bytea NOT NULL,
+    job_group bytea NOT NULL,
+    ends_at bigint NOT NULL
+);
+CREATE TABLE stored_queue.scope (
+    scope bytea NOT NULL,
+    name bytea NOT NULL
+);
+CREATE TABLE stored_queue.setting (
+    name bytea NOT NULL,
+    value bytea NOT NULL
+);
+CREATE TABLE stored_queue.setting_request (
+    name bytea NOT NULL,
+    digest bytea NOT NULL,
+    value bytea NOT NULL,
+    expires_at bigint NOT NULL
+);
+CREATE TABLE stored_queue.turn (
+    filter bytea NOT NULL,
+    scope bytea NOT NULL,
+    used integer NOT NULL,
+    at bigint NOT NULL
+)
+WITH (fillfactor='50');
+CREATE TABLE stored_queue.upgrade_wait (
+    version integer NOT NULL,
+    transactions text[]
+);
+CREATE TABLE stored_queue.weight (
+    scope bytea NOT NULL,
+    weight integer NOT NULL
+);
+CREATE TABLE stored_queue.worker (
+    id bytea NOT NULL,
+    started_at bigint NOT NULL,
+    scope bytea NOT NULL,
+    seen_at bigint NOT NULL,
+    details bytea NOT NULL
+)
+WITH (fillfactor='50', vacuum_truncate='false');
+INSERT INTO stored_queue.access_tokens VALUES (true, '\x7b0a202276657273696f6e223a20312c0a2022746f6b656e73223a205b0a20207b0a20202022746f6b656e5f6964223a20223465373464363334222c0a202020226e616d65223a2022726561646572222c0a20202022736861323536223a202263313334393331626264653130363563343136643739373134343265323838623865633665353362383061383633363530343065313334383466653538636166222c0a2020202273636f706573223a205b0a202020202261636d65220a2020205d2c0a202020227065726d697373696f6e73223a205b0a2020202022726561643a776f726b5f6974656d220a2020205d2c0a20202022637265617465645f6174223a20313739383632303537333332393436322c0a20202022657870697265735f6174223a206e756c6c0a20207d0a205d0a7d', '\xdd2cec7c4fb84ecaaff01a9a24302e1f', '\x0000000000000000000000000000000000000000000000000000000000000000');
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (727, 1, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x800006379da05b600001977420dc007000b1d51451dc916386', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (993, 2, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x800006379da05b600101977420dc007001badec4edfdfb39c3', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (996, 3, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x800006379da05b600201977420dc007002b1b20efca25872b2', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (999, 4, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x800006379da05b600301977420dc007003b6b5f1be266b0efd', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1002, 5, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x800006379da05b600401977420dc007004899263824af81294', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1008, 6, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x800006379da05b600601977420dc0070069b6bedacd771e1d3', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1010, 7, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x800006379da05b600701977420dc007007bc21d4122db17d6c', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1011, 8, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x800006379da05b600801977420dc007008bf05aa499357482d', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1013, 9, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x800006379da05b600901977420dc00700988860169ece0df4e', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1016, 10, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', NULL, 1750000012000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1021, 11, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x800006379da079e48001977420e3d070009a52ff55c775796c', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1026, 12, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', '\x800006379da079e48101977420e3d07001bfc0f69374ab6ea1', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1030, 13, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x800006379da079e48201977420e3d070028e93c6d6c7e7bcaf', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1032, 14, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', NULL, 1750003602000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1033, 15, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x800006379da079e48401977420e3d07004a457f4db960e81c3', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1034, 16, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x800006379da079e48501977420e3d0700592f860c626e7a970', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1036, 17, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x800006379da079e48601977420e3d07006bd3e9810cbd46240', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1038, 18, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x800006379da079e48701977420e3d07007b532bd0c50b920eb', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1040, 19, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x800006379da079e48801977420e3d07008a7d52f117c68aaac', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1041, 20, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x030006379da079e48801977420e3d07008a7d52f117c68aaac', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1042, 21, '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\xff0006379da079e48901977420e3d0700999a4e46317a5fede', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1044, 22, '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x800006379da079e48a01977420e3d0700a90208a76d16db83e', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1049, 23, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700b9fb8e5b358028042', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1053, 24, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700b9fb8e5b358028042', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1054, 25, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x800006379da079e48c01977420e3d0700caf77647024de3dc6', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1071, 26, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4201977420ef887002a3372c90def8b441', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1076, 27, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef8870089c75ce4dbddcd2f8', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1079, 28, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', NULL, 1750000125000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1080, 29, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700ab64911dcff2fad71', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1082, 30, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4d01977420ef88700d9e21b061004d2f43', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1086, 31, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4e01977420ef88700ea8a7c56afbfce33f', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1089, 32, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4f01977420ef88700fa374880844d81427', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1092, 33, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', '\x800006379da0a7ab5101977420ef887011a5f59d727d0cb8ce', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1096, 34, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x800006379da0a7ab5201977420ef887012bb8b98d6211d7dbb', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1098, 35, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', NULL, 1750000015000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1099, 36, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x800006379da0a7ab5301977420ef8870139bd299eff2c75c5c', NULL);
+INSERT INTO stored_queue.backlog_lock VALUES (48176);
+INSERT INTO stored_queue.blob VALUES ('\x01977420dc007001badec4edfdfb39c3', true, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
+INSERT INTO stored_queue.blob VALUES ('\x01977420e3d070009a52ff55c775796c', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
+INSERT INTO stored_queue.blob VALUES ('\x01977420e3d070028e93c6d6c7e7bcaf', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (1, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012bb8b98d6211d7dbb', '\x696e206261636b6f6666', 0, 1750000005000000, 'enqueued');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (2, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012bb8b98d6211d7dbb', '\x696e206261636b6f6666', 1, 1750000005000000, 'leased');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (3, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012bb8b98d6211d7dbb', '\x696e206261636b6f6666', 0, 1750000005000000, 'failed');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (4, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef8870139bd299eff2c75c5c', '\x6a757374206c6561736564', 0, 1750000005000000, 'enqueued');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (5, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef8870139bd299eff2c75c5c', '\x6a757374206c6561736564', 1, 1750000005000000, 'leased');
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', 2, 1, 1750000000000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', -1, 1, 1750000000000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', 2, 1, 1750000000000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', -1, 1, 1750000000000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', 4, 1, 1750000000000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', -2, 1, 1750000000000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', 4, 1, 1750000000000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', -2, 1, 1750000000000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', 4, 1, 1750000000000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', -2, 1, 1750000000000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c656420646570656e64656e74', 4, 1, 0);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', 4, 1, 1750000000000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', 4, 1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', 4, 1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', 0, 0, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', 1, 0, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', 1, 0, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', 0, 1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', 0, 1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', 4, -1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', 0, 1, 1750000002000001);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', 0, -1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', 1, 1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', 2, 1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', 1, -1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', -1, 1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', 2, -1, 0);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', 0, 1, 1750000002000002);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', 0, 1, 1750000002000003);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', 0, 1, 1750000002000004);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', 0, 1, 1750000002000005);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', 0, 1, 1750000002000006);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', 0, 1, 1750000002000007);
+INSERT INTO stored_queue.count_delta VALUES ('\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', 0, 1, 1750000002000008);
+INSERT INTO stored_queue.count_delta VALUES ('\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', 0, 0, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', 0, 1, 1750000002000009);
+INSERT INTO stored_queue.count_delta VALUES ('\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', 0, 1, 1750000002000010);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', 0, 1, 1750000002000011);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', 0, -1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', 1, 1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', 0, 1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', 1, -1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', 0, 1, 1750000002000012);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', 0, -1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', 1, 1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', 1, 0, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', 1, 0, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', 1, 0, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x646570656e64656e74', 0, 1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', 1, 0, 1750000005000001);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x70726f63656564696e6720646570656e64656e74', 0, 1, 1750000005000001);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', 0, 6, 1750000005000007);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', 0, -5, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', 1, 5, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', 2, 5, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', 1, -5, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', -1, 5, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', 0, 2, 1750000005000009);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', 0, -1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', 1, 1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', 0, 1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', 1, -1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', -2, 1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', 0, 3, 1750000005000012);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', 0, -1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', 1, 1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', 0, 1, 1750000005000013);
+INSERT INTO stored_queue.count_delta VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', 0, 3, 1750000005000016);
+INSERT INTO stored_queue.count_delta VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', 0, -1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', 1, 1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', 0, 1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', 1, -1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', 0, -1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', 1, 1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', 1, 0, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', 0, 1, 1750000005000017);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', 0, 1, 1750000005000018);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', 0, -1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', 1, 1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', 0, 1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', 1, -1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', -2, 1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', 0, 1, 1750000005000019);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', 0, -1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', 1, 1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', 0, -1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', 1, 1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', 4, 1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', 1, -1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', -2, 1, 1750000002000000);
+INSERT INTO stored_queue.data VALUES ('\x086163636f756e747337', '\x62616c616e6365');
+INSERT INTO stored_queue.feed VALUES (true, 1750001706744241, 1750001706744241);
+INSERT INTO stored_queue.job VALUES (-7184103950729140659, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -3539214467912400764, 2, false, false, false, false, '\x01977420dc007000b1d51451dc916386', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x', '\x800006379da05b600001977420dc007000b1d51451dc916386', NULL, '\x01dc001cc41001977420dc007000b1d51451dc916386ac736d616c6c20726573756c74c400cc80cf0006379da05b6000020001c0c0c0c0c0c0dc010193cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a57374617473a13593cf0006379da05b6000a57374617473a13693cf0006379da05b6000a57374617473a13793cf0006379da05b6000a57374617473a13893cf0006379da05b6000a57374617473a13993cf0006379da05b6000a57374617473a2313093cf0006379da05b6000a57374617473a2313193cf0006379da05b6000a57374617473a2313293cf0006379da05b6000a57374617473a2313393cf0006379da05b6000a57374617473a2313493cf0006379da05b6000a57374617473a2313593cf0006379da05b6000a57374617473a2313693cf0006379da05b6000a57374617473a2313793cf0006379da05b6000a57374617473a2313893cf0006379da05b6000a57374617473a2313993cf0006379da05b6000a57374617473a2323093cf0006379da05b6000a57374617473a2323193cf0006379da05b6000a57374617473a2323293cf0006379da05b6000a57374617473a2323393cf0006379da05b6000a57374617473a2323493cf0006379da05b6000a57374617473a2323593cf0006379da05b6000a57374617473a2323693cf0006379da05b6000a57374617473a2323793cf0006379da05b6000a57374617473a2323893cf0006379da05b6000a57374617473a2323993cf0006379da05b6000a57374617473a2333093cf0006379da05b6000a57374617473a2333193cf0006379da05b6000a57374617473a2333293cf0006379da05b6000a57374617473a2333393cf0006379da05b6000a57374617473a2333493cf0006379da05b6000a57374617473a2333593cf0006379da05b6000a57374617473a2333693cf0006379da05b6000a57374617473a2333793cf0006379da05b6000a57374617473a2333893cf0006379da05b6000a57374617473a2333993cf0006379da05b6000a57374617473a2343093cf0006379da05b6000a57374617473a2343193cf0006379da05b6000a57374617473a2343293cf0006379da05b6000a57374617473a2343393cf0006379da05b6000a57374617473a2343493cf0006379da05b6000a57374617473a2343593cf0006379da05b6000a57374617473a2343693cf0006379da05b6000a57374617473a2343793cf0006379da05b6000a57374617473a2343893cf0006379da05b6000a57374617473a2343993cf0006379da05b6000a57374617473a2353093cf0006379da05b6000a57374617473a2353193cf0006379da05b6000a57374617473a2353293cf0006379da05b6000a57374617473a2353393cf0006379da05b6000a57374617473a2353493cf0006379da05b6000a57374617473a2353593cf0006379da05b6000a57374617473a2353693cf0006379da05b6000a57374617473a2353793cf0006379da05b6000a57374617473a2353893cf0006379da05b6000a57374617473a2353993cf0006379da05b6000a57374617473a2363093cf0006379da05b6000a57374617473a2363193cf0006379da05b6000a57374617473a2363293cf0006379da05b6000a57374617473a2363393cf0006379da05b6000a57374617473a2363493cf0006379da05b6000a57374617473a2363593cf0006379da05b6000a57374617473a2363693cf0006379da05b6000a57374617473a2363793cf0006379da05b6000a57374617473a2363893cf0006379da05b6000a57374617473a2363993cf0006379da05b6000a57374617473a2373093cf0006379da05b6000a57374617473a2373193cf0006379da05b6000a57374617473a2373293cf0006379da05b6000a57374617473a2373393cf0006379da05b6000a57374617473a2373493cf0006379da05b6000a57374617473a2373593cf0006379da05b6000a57374617473a2373693cf0006379da05b6000a57374617473a2373793cf0006379da05b6000a57374617473a2373893cf0006379da05b6000a57374617473a2373993cf0006379da05b6000a57374617473a2383093cf0006379da05b6000a57374617473a2383193cf0006379da05b6000a57374617473a2383293cf0006379da05b6000a57374617473a2383393cf0006379da05b6000a57374617473a2383493cf0006379da05b6000a57374617473a2383593cf0006379da05b6000a57374617473a2383693cf0006379da05b6000a57374617473a2383793cf0006379da05b6000a57374617473a2383893cf0006379da05b6000a57374617473a2383993cf0006379da05b6000a57374617473a2393093cf0006379da05b6000a57374617473a2393193cf0006379da05b6000a57374617473a2393293cf0006379da05b6000a57374617473a2393393cf0006379da05b6000a57374617473a2393493cf0006379da05b6000a57374617473a2393593cf0006379da05b6000a57374617473a2393693cf0006379da05b6000a57374617473a2393793cf0006379da05b6000a57374617473a2393893cf0006379da05b6000a57374617473a2393993cf0006379da05b6000a57374617473a331303093cf0006379da05b6000a57374617473a331303193cf0006379da05b6000a57374617473a331303293cf0006379da05b6000a57374617473a331303393cf0006379da05b6000a57374617473a331303493cf0006379da05b6000a57374617473a331303593cf0006379da05b6000a57374617473a331303693cf0006379da05b6000a57374617473a331303793cf0006379da05b6000a57374617473a331303893cf0006379da05b6000a57374617473a331303993cf0006379da05b6000a57374617473a331313093cf0006379da05b6000a57374617473a331313193cf0006379da05b6000a57374617473a331313293cf0006379da05b6000a57374617473a331313393cf0006379da05b6000a57374617473a331313493cf0006379da05b6000a57374617473a331313593cf0006379da05b6000a57374617473a331313693cf0006379da05b6000a57374617473a331313793cf0006379da05b6000a57374617473a331313893cf0006379da05b6000a57374617473a331313993cf0006379da05b6000a57374617473a331323093cf0006379da05b6000a57374617473a331323193cf0006379da05b6000a57374617473a331323293cf0006379da05b6000a57374617473a331323393cf0006379da05b6000a57374617473a331323493cf0006379da05b6000a57374617473a331323593cf0006379da05b6000a57374617473a331323693cf0006379da05b6000a57374617473a331323793cf0006379da05b6000a57374617473a331323893cf0006379da05b6000a57374617473a331323993cf0006379da05b6000a57374617473a331333093cf0006379da05b6000a57374617473a331333193cf0006379da05b6000a57374617473a331333293cf0006379da05b6000a57374617473a331333393cf0006379da05b6000a57374617473a331333493cf0006379da05b6000a57374617473a331333593cf0006379da05b6000a57374617473a331333693cf0006379da05b6000a57374617473a331333793cf0006379da05b6000a57374617473a331333893cf0006379da05b6000a57374617473a331333993cf0006379da05b6000a57374617473a331343093cf0006379da05b6000a57374617473a331343193cf0006379da05b6000a57374617473a331343293cf0006379da05b6000a57374617473a331343393cf0006379da05b6000a57374617473a331343493cf0006379da05b6000a57374617473a331343593cf0006379da05b6000a57374617473a331343693cf0006379da05b6000a57374617473a331343793cf0006379da05b6000a57374617473a331343893cf0006379da05b6000a57374617473a331343993cf0006379da05b6000a57374617473a331353093cf0006379da05b6000a57374617473a331353193cf0006379da05b6000a57374617473a331353293cf0006379da05b6000a57374617473a331353393cf0006379da05b6000a57374617473a331353493cf0006379da05b6000a57374617473a331353593cf0006379da05b6000a57374617473a331353693cf0006379da05b6000a57374617473a331353793cf0006379da05b6000a57374617473a331353893cf0006379da05b6000a57374617473a331353993cf0006379da05b6000a57374617473a331363093cf0006379da05b6000a57374617473a331363193cf0006379da05b6000a57374617473a331363293cf0006379da05b6000a57374617473a331363393cf0006379da05b6000a57374617473a331363493cf0006379da05b6000a57374617473a331363593cf0006379da05b6000a57374617473a331363693cf0006379da05b6000a57374617473a331363793cf0006379da05b6000a57374617473a331363893cf0006379da05b6000a57374617473a331363993cf0006379da05b6000a57374617473a331373093cf0006379da05b6000a57374617473a331373193cf0006379da05b6000a57374617473a331373293cf0006379da05b6000a57374617473a331373393cf0006379da05b6000a57374617473a331373493cf0006379da05b6000a57374617473a331373593cf0006379da05b6000a57374617473a331373693cf0006379da05b6000a57374617473a331373793cf0006379da05b6000a57374617473a331373893cf0006379da05b6000a57374617473a331373993cf0006379da05b6000a57374617473a331383093cf0006379da05b6000a57374617473a331383193cf0006379da05b6000a57374617473a331383293cf0006379da05b6000a57374617473a331383393cf0006379da05b6000a57374617473a331383493cf0006379da05b6000a57374617473a331383593cf0006379da05b6000a57374617473a331383693cf0006379da05b6000a57374617473a331383793cf0006379da05b6000a57374617473a331383893cf0006379da05b6000a57374617473a331383993cf0006379da05b6000a57374617473a331393093cf0006379da05b6000a57374617473a331393193cf0006379da05b6000a57374617473a331393293cf0006379da05b6000a57374617473a331393393cf0006379da05b6000a57374617473a331393493cf0006379da05b6000a57374617473a331393593cf0006379da05b6000a57374617473a331393693cf0006379da05b6000a57374617473a331393793cf0006379da05b6000a57374617473a331393893cf0006379da05b6000a57374617473a331393993cf0006379da05b6000a57374617473a332303093cf0006379da05b6000a57374617473a332303193cf0006379da05b6000a57374617473a332303293cf0006379da05b6000a57374617473a332303393cf0006379da05b6000a57374617473a332303493cf0006379da05b6000a57374617473a332303593cf0006379da05b6000a57374617473a332303693cf0006379da05b6000a57374617473a332303793cf0006379da05b6000a57374617473a332303893cf0006379da05b6000a57374617473a332303993cf0006379da05b6000a57374617473a332313093cf0006379da05b6000a57374617473a332313193cf0006379da05b6000a57374617473a332313293cf0006379da05b6000a57374617473a332313393cf0006379da05b6000a57374617473a332313493cf0006379da05b6000a57374617473a332313593cf0006379da05b6000a57374617473a332313693cf0006379da05b6000a57374617473a332313793cf0006379da05b6000a57374617473a332313893cf0006379da05b6000a57374617473a332313993cf0006379da05b6000a57374617473a332323093cf0006379da05b6000a57374617473a332323193cf0006379da05b6000a57374617473a332323293cf0006379da05b6000a57374617473a332323393cf0006379da05b6000a57374617473a332323493cf0006379da05b6000a57374617473a332323593cf0006379da05b6000a57374617473a332323693cf0006379da05b6000a57374617473a332323793cf0006379da05b6000a57374617473a332323893cf0006379da05b6000a57374617473a332323993cf0006379da05b6000a57374617473a332333093cf0006379da05b6000a57374617473a332333193cf0006379da05b6000a57374617473a332333293cf0006379da05b6000a57374617473a332333393cf0006379da05b6000a57374617473a332333493cf0006379da05b6000a57374617473a332333593cf0006379da05b6000a57374617473a332333693cf0006379da05b6000a57374617473a332333793cf0006379da05b6000a57374617473a332333893cf0006379da05b6000a57374617473a332333993cf0006379da05b6000a57374617473a332343093cf0006379da05b6000a57374617473a332343193cf0006379da05b6000a57374617473a332343293cf0006379da05b6000a57374617473a332343393cf0006379da05b6000a57374617473a332343493cf0006379da05b6000a57374617473a332343593cf0006379da05b6000a57374617473a332343693cf0006379da05b6000a57374617473a332343793cf0006379da05b6000a57374617473a332343893cf0006379da05b6000a57374617473a332343993cf0006379da05b6000a57374617473a332353093cf0006379da05b6000a57374617473a332353193cf0006379da05b6000a57374617473a332353293cf0006379da05b6000a57374617473a332353393cf0006379da05b6000a57374617473a332353493cf0006379da05b6000a57374617473a332353593cf0006379da05b6000a57374617473a332353693cf0006379da05b6000a57374617473a332353793cf0006379da05b6000a57374617473a332353893cf0006379da05b6000a57374617473a332353993cf0006379da05b6000a9636f6d706c65746564c000c0c00600c0c0c0c0c0c0c404646f6e6504');
+INSERT INTO stored_queue.job VALUES (-6996625542202290648, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -3135682375026741581, 2, false, false, false, false, '\x01977420dc007001badec4edfdfb39c3', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x', '\x800006379da05b600101977420dc007001badec4edfdfb39c3', NULL, '\x01dc001cc41001977420dc007001badec4edfdfb39c3ac6c6172676520726573756c74c400cc80cf0006379da05b6001020001c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0cd1400');
+INSERT INTO stored_queue.job VALUES (2795134335760050808, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 6476859395449254799, 4, false, false, false, false, '\x01977420dc007002b1b20efca25872b2', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x', '\x800006379da05b600201977420dc007002b1b20efca25872b2', NULL, '\x01dc0016c41001977420dc007002b1b20efca25872b2a9657868617573746564c400cc80cf0006379da05b6002040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164b0636f6e6e656374696f6e20726573657400a8617474656d707473c00000c0c0');
+INSERT INTO stored_queue.job VALUES (469437520338862109, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 5584149510705524465, 4, false, false, false, false, '\x01977420dc007003b6b5f1be266b0efd', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x', '\x800006379da05b600301977420dc007003b6b5f1be266b0efd', NULL, '\x01dc0016c41001977420dc007003b6b5f1be266b0efda974696d6564206f7574c400cc80cf0006379da05b6003040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a8746f6f20736c6f7700a774696d656f7574c00000c0c0');
+INSERT INTO stored_queue.job VALUES (8037473005292668682, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -8834204362234722781, 4, false, false, false, false, '\x01977420dc007004899263824af81294', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x', '\x800006379da05b600401977420dc007004899263824af81294', NULL, '\x01dc0023c41001977420dc007004899263824af81294a872656a6563746564c400cc80cf0006379da05b6004040101c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a962616420696e70757400ad6e6f745f726574727961626c65c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c001');
+INSERT INTO stored_queue.job VALUES (-3010273672977509035, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc0070058d622ea45ebe73dd', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c656420646570656e64656e74', '\x', '\x800006379da05b600501977420dc0070058d622ea45ebe73dd', NULL, '\x01dc0021c41001977420dc0070058d622ea45ebe73ddb363616e63656c6c656420646570656e64656e74c400cc80cf0006379da05b6005040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a464656164d934646570656e64656e63792030313937373432302d646330302d373030342d383939322d363338323461663831323934206465616400aa646570656e64656e6379c00000c0c0c0c0c0c0c0c0c0c0c41001977420dc007004899263824af8129401c41001977420dc007004899263824af81294');
+INSERT INTO stored_queue.job VALUES (-3875001370780026978, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc0070069b6bedacd771e1d3', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x', '\x800006379da05b600601977420dc0070069b6bedacd771e1d3', NULL, '\x01dc0016c41001977420dc0070069b6bedacd771e1d3a963616e63656c6c6564c400cc80cf0006379da05b6006040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a963616e63656c6c6564b76279206f70657261746f723a206e6f74206e656564656400a963616e63656c6c6564c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-8130292061512393033, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, 8057043402635036316, 4, false, false, false, false, '\x01977420dc007008bf05aa499357482d', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x', '\x800006379da05b600801977420dc007008bf05aa499357482d', NULL, '\x01dc0016c41001977420dc007008bf05aa499357482da6706f69736f6ec400cc80cf0006379da05b6008040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a464656164b76c65617365206f6620776f726b6572206578706972656400a6706f69736f6ea6776f726b65720001c0c0');
+INSERT INTO stored_queue.job VALUES (-8130292061512393033, 1750000002000000, 0, 1750000012000000, NULL, NULL, NULL, NULL, 4213539348996479790, 0, false, false, true, false, '\x01977420dc00700988860169ece0df4e', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x', '\x800006379da05b600901977420dc00700988860169ece0df4e', NULL, '\x01dc0016c41001977420dc00700988860169ece0df4ea6726561706564c400cc80cf0006379da05b6009000101c0c0cf0006379da1127b00c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a6726561706564a6776f726b657200c0a6776f726b65720001c0c0');
+INSERT INTO stored_queue.job VALUES (-7684490052472324588, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc007007bc21d4122db17d6c', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x', '\x800006379da05b600701977420dc007007bc21d4122db17d6c', NULL, '\x01dc0017c41001977420dc007007bc21d4122db17d6ca765787069726564c400cc80cf0006379da05b6007040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da079e480a765787069726564c000a765787069726564c00000c0c0cf0006379da06aa240');
+INSERT INTO stored_queue.job VALUES (8331185421250853990, 1750000002000000, 5120, NULL, NULL, NULL, NULL, NULL, -2547552932581406478, 4, true, false, false, false, '\x01977420e3d070009a52ff55c775796c', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x', '\x800006379da079e48001977420e3d070009a52ff55c775796c', NULL, '\x01dc0016c41001977420e3d070009a52ff55c775796ca86172636869766564c0cc80cf0006379da079e480040101c0c0c0c0c0c09493cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a464656164a962616420696e70757493cf0006379da079e480a86172636869766564ab6279206f70657261746f72cd1400ad6e6f745f726574727961626c65c00000c0c0');
+INSERT INTO stored_queue.job VALUES (3139335589486797024, 1750000002000000, 5120, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d070028e93c6d6c7e7bcaf', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x', '\x800006379da079e48201977420e3d070028e93c6d6c7e7bcaf', NULL, '\x01dc0016c41001977420e3d070028e93c6d6c7e7bcafaa6964656d706f74656e74c0cc80cf0006379da079e482000000c0c0c0a76f726465722037c0c09193cf0006379da079e480a8656e717565756564c0cd1400c0c00000c092a463697479aa53c3a36f205061756c6f');
+INSERT INTO stored_queue.job VALUES (4402484949552023059, 1750000002000000, 0, 1750003602000000, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420e3d07003b2252b8776fb4750', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', '\x', '\x000006379da079e48301977420e3d07003b2252b8776fb4750', NULL, '\x01dc0016c41001977420e3d07003b2252b8776fb4750a764656c61796564c40000cf0006379da079e483000000c0c0cf0006379e770d8880c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (5155331081076643363, 1750000002000000, 0, NULL, 1750003602000000, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07004a457f4db960e81c3', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x', '\x800006379da079e48401977420e3d07004a457f4db960e81c3', NULL, '\x01dc0017c41001977420e3d07004a457f4db960e81c3a86578706972696e67c400cc80cf0006379da079e484000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0cf0006379e770d8880');
+INSERT INTO stored_queue.job VALUES (7921548904737858680, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d0700592f860c626e7a970', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x', '\x800006379da079e48501977420e3d0700592f860c626e7a970', NULL, '\x01dc001ec41001977420e3d0700592f860c626e7a970ab756e6971756520646f6e65c400cc80cf0006379da079e485000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a4646f6e6502');
+INSERT INTO stored_queue.job VALUES (-7166791225185371848, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07006bd3e9810cbd46240', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x', '\x800006379da079e48601977420e3d07006bd3e9810cbd46240', NULL, '\x01dc001ec41001977420e3d07006bd3e9810cbd46240ad756e69717565206c6561736564c400cc80cf0006379da079e486000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a66c656173656401');
+INSERT INTO stored_queue.job VALUES (5151717585383504344, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07007b532bd0c50b920eb', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x', '\x800006379da079e48701977420e3d07007b532bd0c50b920eb', NULL, '\x01dc001ec41001977420e3d07007b532bd0c50b920ebab756e697175652033363030c400cc80cf0006379da079e487000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a433363030cf0006379e770d8880');
+INSERT INTO stored_queue.job VALUES (116116278085130385, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07008a7d52f117c68aaac', '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x', '\x030006379da079e48801977420e3d07008a7d52f117c68aaac', NULL, '\x01dc0016c41001977420e3d07008a7d52f117c68aaacaa72656c6174c3b372696fc40003cf0006379da079e488000000c0c0c0c0c0c09293cf0006379da079e480a8656e717565756564c093cf0006379da079e480ab72657363686564756c6564aa7072696f72697479203300c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-581297280010708325, 1750000002000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d0700999a4e46317a5fede', '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\x', '\xff0006379da079e48901977420e3d0700999a4e46317a5fede', NULL, '\x01dc0016c41001977420e3d0700999a4e46317a5fedea673797374656dc400ccffcf0006379da079e489000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (8623344781147954511, 1750000002000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d0700a90208a76d16db83e', '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x', '\x800006379da079e48a01977420e3d0700a90208a76d16db83e', NULL, '\x01dc0016c41001977420e3d0700a90208a76d16db83ea6706175736564c400cc80cf0006379da079e48a000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (1815635449797400995, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, -5735572188571342120, 0, false, true, true, false, '\x01977420e3d0700b9fb8e5b358028042', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x', '\x800006379da079e48b01977420e3d0700b9fb8e5b358028042', NULL, '\x01dc0016c41001977420e3d0700b9fb8e5b358028042a8726573746f726564c400cc80cf0006379da079e48b000001c0c0c0c0c0c09393cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a8726573746f726564a6776f726b657200c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (7678264586293671062, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420ef8870008a2e5a1e3f279c53', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x646570656e64656e74', '\x', '\x800006379da0a7ab4001977420ef8870008a2e5a1e3f279c53', NULL, '\x01dc0022c41001977420ef8870008a2e5a1e3f279c53a9646570656e64656e74c400cc80cf0006379da0a7ab40000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700caf77647024de3dc600c41001977420e3d0700caf77647024de3dc6cf0006379da0f3f680');
+INSERT INTO stored_queue.job VALUES (-6578031699040648496, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, 8201228400011016317, 1, false, false, false, false, '\x01977420e3d0700caf77647024de3dc6', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x', '\x800006379da079e48c01977420e3d0700caf77647024de3dc6', NULL, '\x01dc0023c41001977420e3d0700caf77647024de3dc6a772756e6e696e67c400cc80cf0006379da079e48c0100cf0006379e061639b1a6776f726b6572cf0006379dc46af140c0c0c0c4067061676520389693cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657295cf0006379da08926c0a8657874656e646564c003cf0006379da0a7ab4093cf0006379da0a7ab40aa636865636b706f696e74b064757261626c652c203620627974657393cf0006379da0a7ab40aa636865636b706f696e74a73620627974657393cf0006379da0a7ab40a8657874656e646564c000c0c00000ce23c34600c0c0ce0007a120a468616c66c406706167652037c0c0c0c0c0c0c0c001');
+INSERT INTO stored_queue.job VALUES (-6578031699040648496, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420ef887001af965beaf57b4953', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x70726f63656564696e6720646570656e64656e74', '\x', '\x800006379da0a7ab4101977420ef887001af965beaf57b4953', NULL, '\x01dc0021c41001977420ef887001af965beaf57b4953b470726f63656564696e6720646570656e64656e74c400cc80cf0006379da0a7ab41000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700caf77647024de3dc602c41001977420e3d0700caf77647024de3dc6');
+INSERT INTO stored_queue.job VALUES (4348878368767281454, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef887007a13f0e8250e64b97', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef887007a13f0e8250e64b97', NULL, '\x01dc0024c41001977420ef887007a13f0e8250e64b97a473656e64c400cc80cf0006379da0a7ab47000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
+INSERT INTO stored_queue.job VALUES (247132895154139778, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 277675760324184356, 2, false, false, false, true, '\x01977420ef887002a3372c90def8b441', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4201977420ef887002a3372c90def8b441', NULL, '\x01dc0024c41001977420ef887002a3372c90def8b441a473656e64c400cc80cf0006379da0a7ab420200cf0006379e061639b1c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
+INSERT INTO stored_queue.job VALUES (247132895154139778, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 277675760324184356, 2, false, false, false, true, '\x01977420ef8870039c9acef703796107', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4301977420ef8870039c9acef703796107', NULL, '\x01dc0024c41001977420ef8870039c9acef703796107a473656e64c400cc80cf0006379da0a7ab430200cf0006379e061639b1c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
+INSERT INTO stored_queue.job VALUES (247132895154139778, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 277675760324184356, 2, false, false, false, true, '\x01977420ef887004bd1f6bc7009b452b', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4401977420ef887004bd1f6bc7009b452b', NULL, '\x01dc0024c41001977420ef887004bd1f6bc7009b452ba473656e64c400cc80cf0006379da0a7ab440200cf0006379e061639b1c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
+INSERT INTO stored_queue.job VALUES (247132895154139778, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 277675760324184356, 2, false, false, false, true, '\x01977420ef887005a68e99cc5ee9fbf9', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4501977420ef887005a68e99cc5ee9fbf9', NULL, '\x01dc0024c41001977420ef887005a68e99cc5ee9fbf9a473656e64c400cc80cf0006379da0a7ab450200cf0006379e061639b1c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
+INSERT INTO stored_queue.job VALUES (247132895154139778, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 277675760324184356, 2, false, false, false, true, '\x01977420ef8870069bcc432b981b9869', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4601977420ef8870069bcc432b981b9869', NULL, '\x01dc0024c41001977420ef8870069bcc432b981b9869a473656e64c400cc80cf0006379da0a7ab460200cf0006379e061639b1c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
+INSERT INTO stored_queue.job VALUES (1906702813707637333, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef8870098995f703c2b07b09', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef8870098995f703c2b07b09', NULL, '\x01dc0024c41001977420ef8870098995f703c2b07b09a56f72646572c400cc80cf0006379da0a7ab49000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a67365636f6e64');
+INSERT INTO stored_queue.job VALUES (8142269073614871479, 1750000005000000, 0, 1750000125000000, NULL, NULL, NULL, NULL, -1505150375074268300, 0, false, false, true, true, '\x01977420ef8870089c75ce4dbddcd2f8', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef8870089c75ce4dbddcd2f8', NULL, '\x01dc0024c41001977420ef8870089c75ce4dbddcd2f8a56f72646572c400cc80cf0006379da0a7ab480001cf0006379e061639b1c0c0cf0006379da7ceb940c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a56669727374');
+INSERT INTO stored_queue.job VALUES (-467920467040127148, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef88700b822a91697fe50157', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4b01977420ef88700b822a91697fe50157', NULL, '\x01dc0016c41001977420ef88700b822a91697fe50157a873796e633a63726dc400cc80cf0006379da0a7ab4b000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (5889018490434794895, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750001706744241, 5889018490434794895, 1, false, false, false, false, '\x01977420ef88700ab64911dcff2fad71', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700ab64911dcff2fad71', '\x776f726b6572', '\x01dc0016c41001977420ef88700ab64911dcff2fad71a873796e633a63726dc400cc80cf0006379da0a7ab4a000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-467920467040127148, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef88700c8bd8b8545233ced5', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4c01977420ef88700c8bd8b8545233ced5', NULL, '\x01dc0016c41001977420ef88700c8bd8b8545233ced5a873796e633a63726dc400cc80cf0006379da0a7ab4c000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (4085625992920730007, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef88700d9e21b061004d2f43', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700d9e21b061004d2f43', NULL, '\x01dc0024c41001977420ef88700d9e21b061004d2f43a473656e64c400cc80cf0006379da0a7ab4d000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
+INSERT INTO stored_queue.job VALUES (4348238166048731290, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef887010bd064f3783330f3a', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab5001977420ef887010bd064f3783330f3a', NULL, '\x01dc0025c41001977420ef887010bd064f3783330f3aa5656d626564c400cc80cf0006379da0a7ab50000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a978');
+INSERT INTO stored_queue.job VALUES (4348238166048731290, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, true, '\x01977420ef88700ea8a7c56afbfce33f', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4e01977420ef88700ea8a7c56afbfce33f', NULL, '\x01dc0025c41001977420ef88700ea8a7c56afbfce33fa5656d626564c400cc80cf0006379da0a7ab4e000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9ccc9');
+INSERT INTO stored_queue.job VALUES (6166673494915245031, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, -4282078745835629998, 1, false, false, false, true, '\x01977420ef88700fa374880844d81427', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4f01977420ef88700fa374880844d81427', NULL, '\x01dc0025c41001977420ef88700fa374880844d81427a5656d626564c400cc80cf0006379da0a7ab4f0100cf0006379e061639b2a6776f726b6572cf0006379dc46af140c0c0c0c09593cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a872656c6561736564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a57374617473a7636f737420373000c0c00000ce23c34600c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a932');
+INSERT INTO stored_queue.job VALUES (-3521919173963775682, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef887011a5f59d727d0cb8ce', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', '\x', '\x800006379da0a7ab5101977420ef887011a5f59d727d0cb8ce', NULL, '\x01dc0025c41001977420ef887011a5f59d727d0cb8cea5696e646578c400cc80cf0006379da0a7ab51000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c000');
+INSERT INTO stored_queue.job VALUES (3977634062758065022, 1750000005000000, 0, 1750000015000000, NULL, NULL, NULL, NULL, 7869959383217126149, 0, false, false, true, false, '\x01977420ef887012bb8b98d6211d7dbb', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x', '\x800006379da0a7ab5201977420ef887012bb8b98d6211d7dbb', NULL, '\x01dc0016c41001977420ef887012bb8b98d6211d7dbbaa696e206261636b6f6666c400cc80cf0006379da0a7ab520001cf0006379e061639b1c0c0cf0006379da14041c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-8219465969109594711, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750001706744241, -8219465969109594711, 1, false, false, false, false, '\x01977420ef8870139bd299eff2c75c5c', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x', '\x800006379da0a7ab5301977420ef8870139bd299eff2c75c5c', '\x776f726b6572', '\x01dc0016c41001977420ef8870139bd299eff2c75c5cab6a757374206c6561736564c400cc80cf0006379da0a7ab53000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88700ea8a7c56afbfce33f', 201);
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88700fa374880844d81427', 50);
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef887010bd064f3783330f3a', 120);
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef887011a5f59d727d0cb8ce', 0);
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', false, '\x6f726465722037', '\x01977420e3d070028e93c6d6c7e7bcaf');
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x646f6e65', '\x01977420e3d0700592f860c626e7a970');
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x6c6561736564', '\x01977420e3d07006bd3e9810cbd46240');
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x33363030', '\x01977420e3d07007b532bd0c50b920eb');
+INSERT INTO stored_queue.job_limit VALUES ('\x6261636b6c6f67', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', NULL, 'scope', NULL, NULL, NULL, false, 6, '{"\\x00","\\xff"}');
+INSERT INTO stored_queue.job_limit VALUES ('\x656e76c3ad6f', NULL, '{"\\x3d73656e64"}', 'group', NULL, 2, 60000000, false, NULL, '{"\\x73656e64","\\x73656e6400"}');
+INSERT INTO stored_queue.job_limit VALUES ('\x6c696d69743a73796e63', NULL, '{"\\x3d63c3b3706961","\\x5e73796e633a"}', 'kind', 1, NULL, NULL, false, NULL, '{"\\x63c3b3706961","\\x63c3b370696100","\\x73796e633a","\\x73796e633aff"}');
+INSERT INTO stored_queue.job_limit VALUES ('\x6f7264657273', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '{"\\x5e6f72646572"}', 'all', 1, NULL, NULL, true, NULL, '{"\\x6f72646572","\\x6f72646572ff"}');
+INSERT INTO stored_queue.job_limit VALUES ('\x746f6b656e73', NULL, '{"\\x3d656d626564"}', 'group', NULL, NULL, NULL, false, NULL, '{"\\x656d626564","\\x656d62656400"}');
+INSERT INTO stored_queue.key_setting VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 'group', NULL, NULL, NULL, 200, 30000000, NULL, NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef8870089c75ce4dbddcd2f8', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef8870098995f703c2b07b09', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700ab64911dcff2fad71', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef887007a13f0e8250e64b97', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700d9e21b061004d2f43', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4f01977420ef88700fa374880844d81427', NULL);
+INSERT INTO stored_queue.lane_update VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', NULL);
+INSERT INTO stored_queue.limit_budget VALUES ('\x746f6b656e73', NULL, 'group', '{"\\x656d626564","\\x656d62656400"}', 100, 60000000);
+INSERT INTO stored_queue.limit_spend OVERRIDING SYSTEM VALUE VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1750000005000000, 1, 50, '\x01977420ef88700fa374880844d81427', NULL);
+INSERT INTO stored_queue.limit_spend OVERRIDING SYSTEM VALUE VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1750000005000000, 2, 70, '\x01977420ef88700fa374880844d81427', NULL);
+INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000c3a9', 1750000005000000, 0);
+INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da0000000000000000000000000000000061', 1750000005000000, 0);
+INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da0000000000000000000000000000000062', 1750000005000000, 0);
+INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000c3a9', 1750000005000000, 1);
+INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da0000000000000000000000000000000061', 1750000005000000, 1);
+INSERT INTO stored_queue.limit_total VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1749999975000000, 120);
+INSERT INTO stored_queue.link VALUES ('\x01977420dc007004899263824af81294', '\x01977420dc0070058d622ea45ebe73dd');
+INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700caf77647024de3dc6', '\x01977420ef8870008a2e5a1e3f279c53');
+INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700caf77647024de3dc6', '\x01977420ef887001af965beaf57b4953');
+INSERT INTO stored_queue.meta VALUES (true, 1750001706744241, 1000000, '{"\\x63c3b3706961","\\x63c3b370696100","\\x656d626564","\\x656d62656400","\\x6f72646572","\\x6f72646572ff","\\x73656e64","\\x73656e6400","\\x73796e633a","\\x73796e633aff"}', true);
+INSERT INTO stored_queue.migration VALUES (1, '2026-12-30 08:49:32.923226+00');
+INSERT INTO stored_queue.migration VALUES (2, '2026-12-30 08:49:32.923226+00');
+INSERT INTO stored_queue.parked_job VALUES ('\x01977420ef88700ea8a7c56afbfce33f', 4348238166048731290, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', NULL, 201);
+INSERT INTO stored_queue.pause VALUES ('\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x', 1750000002000000, '\x6f70657261746f72');
+INSERT INTO stored_queue.pause VALUES ('\x', '\x6d61696c', 1750000002000000, '\x');
+INSERT INTO stored_queue.pause VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706f7274', 1750000002000000, '\x');
+INSERT INTO stored_queue.pause VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', 1750000005000000, '\x6f70657261746f72');
+INSERT INTO stored_queue.pause_end VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', 1750000005000000, 1750000050000000);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e4845a7a45720f610e6a4b5e400608', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e48f6238d3938105edbdc6d03eac2f', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e4e8ba8b6761aa2f94b73c9bfdf80d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e4f7e9e5c5c3d3b905f760f5ca9384', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e4fb010c74b156a2cc8f3254ca54ac', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e504eddb48e27a4ff9bb991490658d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e50744362b6ea66552486c7cf11a86', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e50ad964fb3ba63ccd12235d87eaf1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e50c91863976dc5312da166ab21162', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e50e343232fc88627f5432b7d499b8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e50f74231d5ad222cc317de7325f78', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e510a18c208c279e2c386fc30a9b7e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e511e870728552e4529c837a1e206c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e513339c8381387485b38b6dbc609b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5148ad9ea81c52b7bce93110c9015', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e515ce9df1aca2409c2814bf3946bc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e516e6726d73bac7014a2f3439ccf3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e51819ce112600aeaa98114a201d37', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5194b576df415406229f32b1e89e7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e51a60e7691127783c10d17525b55d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e51b753b4c348077be154785e3ebb0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e51cbacb842d5ed4783b430a53db1f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e51ddb762883a55a06fd0c97e4f5a7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e51eeea1b30a9e4d80640dd013beae', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e52008e07bc422150e45168f5590cf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e521540b5b63cf9373b887de376e10', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5226ecba6c4818ee6d9bfd3c21fc5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5238a440d55792cf83022581b3900', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e524b6a0fd5fd38112ff7af3ca9d7f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e525cc883d048ac44b58b7d851a502', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e526dd96b27a17a369c8b7eceb794a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e52801104e50dcab8de994dacf3742', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e52936b62ad839c59e9b479d1008f8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e52a4a0749f930d6ee13e9a0997740', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e52b74001591ab31f718eb3ff6b925', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e52cc3590b9ccaa8bfc98920fd73fb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e52dd81d6b5d27dd20d688a43d4cb1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e52eebf4dc1c60a93aab06d64d239b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5303e1cd797ded08bc514e94f81a8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5315eb2f9d3eccd514601ccf51d6d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e53282ad3ebd5785abbeb4c7589ba4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e53399c407a6bdae4dabf359df40e1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e534e4e88b7063c969f869fac8478d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e53619e9c5ec05c9ebe8f69386421a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e53732050de7981c9d698240a06979', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e53866a78d828557490bf56fa2fe45', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5398005a805bf3c738f0a353b1840', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e53a93ee4fecc13b4816e1f57b66b6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e53bde200799e6d26c1e840d1500b9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e53d041da6039d153081355fba2c0b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e53e1780d4de8dddfe32e397da7ca4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e53f28a33cefd130b334c122b85f1a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5405c0393be607c1cbfbbed702122', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e54186c7043b18dde1db49db6335a1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5429f5d4af2502ec8451aa7d276d1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e543c93f1515440b11f222ffcf26c9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e544e26a6c952f17a66f7ccb21cd47', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e545f5faad4c733bdb8abbc5cc2c28', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5471c9dd0d1fd65b81760477cf44a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e54851b7be2e2e01584c96fb8c7e3f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5496d8be0d5f275800f54d0795a63', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e54a838db24ac983d538931b2c4887', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e54bc2ac0e998b37057c7c44e63890', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e54cfeec99660a448357ad51507dbe', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e54e19c04cbd5509d95610c898b5fe', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e54f2c6a32e7f3f0ae0716e90a0535', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5505e6c5c93abc936450d70e94750', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5518049af2c1d3ad92ab7d2f12a6b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5529717ee54b4c29f9a768f724abd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e553c055ba8bff1540abd424bfbb45', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e554d265e664f465380e2e986ec992', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e555f313385d4e53a92a58bb19308b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e557208b59714d1cbd1a05e60784bb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5583849ecdec4c2e48296173cf755', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e55947c26e591aeba98efb9f47a138', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e55a6928e2827b0f78778711faacbb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e55bb580039dffaaa397784a449914', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e55cc73dce49fa07d9a6619c531254', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e55dd8eafaa358a5d7a86cb1f91c1c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e55f1db25a413cc8aae148bfbd75b1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5603852e61174187a66c451149a1b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e56147b5d7a29eccc4172e6c07079b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e56268ec78f1a0a190dc32b3472afe', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e563b19f89a322cbdbda3fee8a1a49', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e564c8433ca8acc4242cf54d75d9f2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e565da2eb474b338faa95d49badfb7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e567164d14cf7bf71fd17071eacc00', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e56833543299445026e8c5c5f8b5f7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e56a2e41a983edea622546e9904bf4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e56b8d3ec023690a816c3c6fdeaad3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e56cbedf7640396e683b0162598ab4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e56dd77945e5899de477e1e37028d3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e56f0707876c36dbbb5c3dcca2b190', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5702e021a6b952416c372551fcb8f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e57193411f81f581bdb18c5a366dd4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e572d86d4c65663ccc5c86636e895d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e573fc4b459b8952f6b617d270be19', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e57518ebaafd1215948409de7eb4e1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e57637dbe698369aafa9bb27f5b220', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e57778c83450b6ffba937cd3a2758e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e57897735c72504fda000a18b67942', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e579aef40f14f5d592c7e36de14fe7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e57afcea9fd13b4194233c5d4157c2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e57c1487bebbe011d92672fac76792', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e57d2b415cc87dc463f2ac54124efb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e57e597893ceabaa848ec5ba52630e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e57f8b179d6135fdd604bee3171444', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e580e19acbd61d488c6cbad11d6934', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5822f08f2718c45a538eced408f08', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e58350c6fd08eb9a5cbe6ea428daad', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5846b0bb050ed9dc4cbc54de6923f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5858a9b8a755ad51cc305a0b21a7f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e586c89be489640b825e3868206f7f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e587f4e913ea2fe8193a3739f1a2db', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5890fb233f350bf1433c2a8e88f18', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e58a4de18d6fceed24b595c247cc82', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e58b7a8bb3e39d730ce1d89b04fb6b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e58c955bf5fe771c2c3e3c7f683c8f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e58daf69b0ac75c6b21f62434d5d51', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e58ef8f16eccdd8e47c997e9f8bad9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5901534035e8ece5ae6121592867f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5912e6634ddb248eab2070cc82a76', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e59266046ea08047b7c84864c1437e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e593829681c5eb450f66bc1dea5e98', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5949abfe0b9b96aef90374593f6f5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e595ca1b6e68b8b1163aaec495511c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e596fa10b1575c61bd0ba296f567c5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5981a4f005838521bf6dffcd22e86', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e59936fecb5428b27b8995675a1f20', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e59a86f3738d885384491dbe48b6b3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e59ba521be8e2d021da5d6599de7a7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e59cbfa74ed1976a6aae61f8eb6a21', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e59e07ec498b78b53b1f375c755f0e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e59f25a7c40da2f63e66f6f153272d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5a0414856838996c1660f28ab4738', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5a1767c2a1fef14fd50e7f91d0b50', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5a292d5a8ffb18117e08fc1d58532', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5a3acc81f6f3ff1bf71fb85ac4eac', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5a4db8d0ff143873f10b0a195e750', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5a61532b6fbf153ffe83e3dc69d3c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5a731f2eba27e2bdd74ee31a72a3f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5a84b0b3a26779c93f2d847bc3eaa', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5a990f1e701ba068b0dab1146ae26', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5aaba1e0da32e2137df72e2979e2b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5abecd1781d811b1cf9fc4008a450', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5ad288d5b8f2770a0c72b35dab87d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5ae4b023145bbeb83f8b93b0cb076', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5af67a1a918ae28ed0cedfc8b7b87', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5b085b836425d14867b637ec2d594', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5b1be7e9b2cbb9c2e7b81c899eaa7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5b2eb5fdde7fe60cf25f753dd708a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5b409efd0be735a24c6219c509763', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5b53bad418e3afce4d0b750cc06a7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5b6583010b6e3d0a5181270e12a47', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5b776e32af1abbab888d0827b822a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5b8a4ae5f2ffeb19d1fc04bddac1b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5ba0c2f6248b0896fbeac80c61f16', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5bc2249735f4880591e48b54de812', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5bd6edb60ce688641526ef07026a1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5be9d74aa394d1f555a7c8feb3b46', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5bfc8f5be5b9cb1557c9235d1cc5a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5c111ed22aae037ab77c07f8013f1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5c23e8803a3c576aaff0d68d51d41', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5c3612ad2eb38420649ced0869b77', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5c4a5f72e081fdd7d2a131627750c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5c5ff74214696c760d7e14549694f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5c73ae4da57f912453e099b809902', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5c8c9f78a95aa8ebbce36eb72ce9d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5c9fd176aec17a475521896fc7c0d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5cb21038a40eee0cab5f4bbfeb03e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5cc587d667aae4fcc09d36bf10ac7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5cd84c14fbddd484defc55e452504', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5cebb43d2db85656059e1fe8f0b59', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5cfe2e9405cf9ad251892bf1c5acd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5d120b0900143162912c80ce3a669', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5d23fa5eb6ab8b43bf1ceb968887d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5d39fda151b1c5424e737b515efbb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5d4edb4e62b467ce6ca101c7aacc4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5d614379d501c10a5d0a40a31d39d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5d73753a41e4b11c052d506c00d89', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5d87dd5823ab3cae3a4a9fb3fa334', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5d9a9f11170603edb544ea900588e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5dae4c0eeae962648a8e306253f17', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5dc29605d64b889b6f7ca07c71a38', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5dd4f3d10b95c3c518f3545f3dc28', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5de7316f2eeb539994266553c1299', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5df95da8a06a4559cf0d843708be9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5e0e2635308824a95bc4565229414', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5e20782ba6eb46629c993a675db44', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5e32a29c68b17bc544086865d31fa', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5e46533353a9d0a0a955d8ed3d50c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5e58cca12af9d1c75dcf3344b97e6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5e6c204c73dffb626dd8735083719', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5e81031ff4ca5be8105a835ac6f48', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5e940b857afc2d50e61a1d16bbadb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5ea600577c45e78f2cc84d7c5ffd4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5eb99b56779b996173d57d91a0e46', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5ecd0ed727697a0ffe02f3f4248ce', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5edf2503200567e813e55a0f44882', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5ef151c1708a4d4d2042c74dac145', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5f047fbb25104fca1259397b6f815', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5f162078beaa7d265aaae1ec0e830', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5f28fa93584ab9d9327fd37296854', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5f3c5f1e05b92e6544c43df6ce535', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5f4e883a80008715d62cb46c202e3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5f60648422da4de34daeac1874a60', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5f72a3f71519fcf677fa401962af6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5f88fa732fe3170f683b115b4a705', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5f9b383a05de402565806a7586971', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5fad55b331a5b534b0cf2b59b9e7d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5fc12740b70fdf4af622c13cf6792', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5fd441d34379f84182b8445cf702c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5fe6b727471a3b66621be666ec77b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e5ffb4c09fc4ecc372c7a8b6b6da9d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e60137d4142debac7157f653400fbc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e6026ee4f3dc9a387a60181aa9a6c4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e603b77d3623a1ab10b03434834bed', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e604dcb6f0183957f108c6c8dfd0d6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e60600a396c3fb7f8c72a7bb22e5ae', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e607503a7aa289c5f8446f97add2eb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e608829c32662dd4ed1f860b5d9cd3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e609b7b7734f6624c063f87e1e0b5a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e60af816a311842e72873048477496', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e60c257de6d691fe570f49fce23c60', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e60d4e6f91d7a529222f974b06d043', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e60e825af7d9f8c01e894379e0e8fc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e60fc468c2fc4cbd63d6b03f7571de', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e611799198e6ebd82d264f0a332f9d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e612cdda2a1b577b8352ccabc8233a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e614116e9cd7f02f6543b05a27cad6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e6153bf0c14046b451f2498d8cafbf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e616818b9e26f04ed7d9a946550272', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e617cd496180d56c5159b06b32a97e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e618f26b34173373d815f06f7d3997', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e61a26206f26a86fc3f69bcc371206', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e61b7a31575586d513dca5eaae7af3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e61ca19531ee79f088d011c586139c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e61dc9640842b65c7754cc5cae7128', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e61f18e7b7f24198e50b62844fca9e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e62043db2487470118df0ded04d282', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e62168272188b58e6a62fc8cf0dfbb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e622a4aba066a0eea2266616e11a01', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e623ddc05d0d44773c5d1c1ca05372', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e625084352a47e192fa0b618dc2605', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e6265d987d472eb26f05e2ede52728', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e62795ffd1c784936754b5c39d9659', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e628c1831bcbf869514b51a751b0c2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e62a1975866a230baa084a2ec6a9b2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e62b464a2e90b88f289b3a3aa039eb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e62c6e56210fe82dbfc12c390b2a00', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e62d90b7420e78c3733b53634e301c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e62ed9f897c0c39fad808f69910e39', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e62fff17da504cf80916f1066baa20', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e6312585dd87092168986d97918180', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e63266e9b41101de74f44cf7169bee', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e6339c827a0a469bda6d12f2895a15', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e634c60a7d486d4d4e0d0a453ff151', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e636124d42fa90a71030caa8220898', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e63745b58d2b7468f4614f0970fdc3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e6387c0a0a57757511eb7ee1afbf0a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e639c7b390d664ec0fdea86526bba3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e63af4103f4b38168f2bb36567899c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e63c353c68ee15217992092c5fb7a6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e63ea292386cb20545c95fb705fa92', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e64294890415e6fdeb64a4f5228e93', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e6513a98615fe4cb287856befec9f3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e656a58395f48f9637ada8b9e02cff', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e6596bf57e17dd17a0786f473b4060', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e65bfca61c66a667ebcadfca195c91', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e65dbcd332c7f370438cb7c9c340da', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e65fc868627844c3cf0dae4daa09a0', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e66256bfe89df116405d6eda806f97', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e663cca84ec98cbf432c3fa8639412', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e665e9cae5b354e74b9d4b7c1854d2', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e66f28c388e3b76abe5ce279cc4718', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e6779c61e4dc0bcc0ba7a510e84650', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e67f7fc33580f8608bfd157109b915', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e683688502fcef4e24e0720e326cdc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e687b1fda2a0eba7dfd1d372fe716c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e68977efe229c0e89385ee79611a98', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e68af6f11006d292bf853cb0f38c65', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e68c836534caa44fc084cee7c6348c', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e68e9ee5461d0da645f21b9e88f7bd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e68fdc7c9d110e9377998b052146b6', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e6993869042545694d0c6bc05fc654', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e6a15a9120a2dc6b0285e5f343f72a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e6bb272b8dd4acb32853d65fd4d296', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e6cd8515a80b86e95a94d2d3a7dcca', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e6cf9175e08ccafe1c0fb3a1adfebe', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e6d11690db6c6320b6acba5e0c66e7', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e6d3c6017e1d1e8d7bd8c1becce1ab', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e6d6e5d7b142267199feb5184cb1ac', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e6dfc7def6fb9e8f997ea492a50e38', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e6e42009edba5afba83640b29ffbe2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e6e5b482987793dbf10c4fbd8f1470', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e6e87caa0b6e98dee5317cf0a62c47', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e6ebb8f0d7710c1729e8e656cfcb10', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e6eefb4f88e573e2eda42bd36fed15', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e6f09bdae8abdd9c48ffd22b321071', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e6f3740c6d2137f4fec1eb6e06cb8e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e6f4f140b8d8509d7fc6b95c954971', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e6fad4ad1da92a78b8bc3e9b6574e9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e70e3ea816e7c9908fa037e24f048c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e710e9c040fc44c056003821e204ed', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e71292f7298dc1149f3c7b614573c3', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e728d1a2e8222b8d920a4c96381aac', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e72d5730c54b56350f41aa160fefbc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e72f346fcec3e0ff5552d258d276d7', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e732edcb6fdaa7e706b1746d08e3b1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e734f42d56013e5893083913481bae', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e73694e019aaf161d609850b5461f3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e6be9b49d7fcc27162486b1ae89622', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e6c3335785ff66844058150db4135a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e7385593a5376d8506b3cff9f4d84c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e73a746a2ccda4b544c2cca40f0177', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e73c3a570e2d63744cea2482904a83', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e74099a7d71044d7eb473069f9365f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e7458bd5016e13d845c7253f88da46', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e79ef04d06b98c810b1b704531e78d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e7b450ce1d87bef6f7eedd07e893f6', 5);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e80837e01f583695d2331b0d280f79', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e80ca6e5c711eaf5202c8a521d8396', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e810d0eeaca81c1e3feb71a92a462d', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e82ca07dc06842db753a9659fd2ea4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e82fbbf22ac4efaedc711e3a18c946', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e83785dd4a5852d2bb2981f5c2093b', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e84439523193c226baf6ecd7a10e54', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e86c4b0e56e36e553a60880286677d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e875d1fe3035d06c9616bd1979329a', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e8a603e73b3bf94d3adfe3f7e50343', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e8a999b8a4ebaf3360051a3db142af', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e8b61ba3f79848b6b44001b1053ae7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e8be15e3fe22e23cc9e2b441b6207e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e8d3e67897f1a6465a73a7b90464bf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e8da2d7439d9d8ab89f1aadac9d03f', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e8dfa567c579246dc1272c89abdf51', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e8e243e4254d0aacc014fae3ba6131', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d621e8e52defac471dc5477389afea18c9', 1);
+INSERT INTO stored_queue.scope VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x61636d65');
+INSERT INTO stored_queue.scope VALUES ('\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564');
+INSERT INTO stored_queue.scope VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6c696d69746564');
+INSERT INTO stored_queue.scope VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x6d657465726564');
+INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700ab64911dcff2fad71', NULL);
+INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef8870089c75ce4dbddcd2f8', NULL);
+INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4701977420ef887007a13f0e8250e64b97', NULL);
+INSERT INTO stored_queue.scope_head VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4f01977420ef88700fa374880844d81427', NULL);
+INSERT INTO stored_queue.setting_request VALUES ('\x617263686976655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798620633063863);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f73656373', '\x4a44dc15364204a80fe80e9039455cc1608281820fe2b24f1e5233ade6af1dd5', '\x3130', 1798620633063863);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f736563735f62795f6b696e64', '\x44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a', '\x7b7d', 1798620633063863);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f6361705f73656373', '\x8b34042b7a96b3ba94b27ad723ca8f57787eefbab2083b3098173c444aefbfdf', '\x33363030', 1798620633063863);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f666163746f72', '\x4b227777d4dd1fc61c6f884f48641d02b4d121d3fd328cb08b5531fcacdabf8a', '\x34', 1798620633063863);
+INSERT INTO stored_queue.setting_request VALUES ('\x666169726e657373', '\x360c05205088fe390b52b275662ac6ba2fe1be3f77a7a17abf7299c23309fb3a', '\x227072696f7269747922', 1798620633063863);
+INSERT INTO stored_queue.setting_request VALUES ('\x6964656d706f74656e63795f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798620633063863);
+INSERT INTO stored_queue.setting_request VALUES ('\x6c656173655f67726163655f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798621340063863);
+INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f617474656d707473', '\xef2d127de37b942baad06145e54b0c619a1f22327b2ebbcfbec78f5564afe39d', '\x35', 1798621340063863);
+INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f63726173686573', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798621340063863);
+INSERT INTO stored_queue.setting_request VALUES ('\x70757267655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798620633063863);
+INSERT INTO stored_queue.weight VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', 300);
+INSERT INTO stored_queue.worker VALUES ('\x776f726b6572', 1750000000000000, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', 1750000005000000, '\x7b2273636f7065223a205b2230386130343763323564623135313136613533303138306630643836393939653030303030303030303030303030303030303030303030303030303030303030222c202261636d65225d2c20226b696e6473223a205b5b2272656c61745c753030663372696f222c20747275655d2c205b2273796e633a222c2066616c73655d5d2c2022636f6e63757272656e6379223a20342c202272756e6e696e67223a20312c20227363686564756c6573223a205b5b2272656c61745c753030663372696f222c205b2230386130343763323564623135313136613533303138306630643836393939653030303030303030303030303030303030303030303030303030303030303030222c202261636d65225d2c2022302033202a202a202a20555443222c205b313735303030303030303030303030305d5d5d7d');
+SELECT pg_catalog.setval('stored_queue.arrival_number_seq', 36, true);
+SELECT pg_catalog.setval('stored_queue.change_arrival_seq', 5, true);
+SELECT pg_catalog.setval('stored_queue.limit_spend_number_seq', 2, true);
+ALTER TABLE ONLY stored_queue.access_tokens
+    ADD CONSTRAINT access_tokens_pkey PRIMARY KEY (is_only_row);
+ALTER TABLE ONLY stored_queue.arrival
+    ADD CONSTRAINT arrival_pkey PRIMARY KEY (xid, number);
+ALTER TABLE ONLY stored_queue.backlog_lock
+    ADD CONSTRAINT backlog_lock_pkey PRIMARY KEY (bucket);
+ALTER TABLE ONLY stored_queue.blob
+    ADD CONSTRAINT blob_pkey PRIMARY KEY (id, is_result);
+ALTER TABLE ONLY stored_queue.data
+    ADD CONSTRAINT data_pkey PRIMARY KEY (key);
+ALTER TABLE ONLY stored_queue.feed
+    ADD CONSTRAINT feed_pkey PRIMARY KEY (is_only_row);
+ALTER TABLE ONLY stored_queue.job_cost
+    ADD CONSTRAINT job_cost_pkey PRIMARY KEY (id);
+ALTER TABLE ONLY stored_queue.job_key
+    ADD CONSTRAINT job_key_pkey PRIMARY KEY (scope, is_unique, key);
+ALTER TABLE ONLY stored_queue.job_limit
+    ADD CONSTRAINT job_limit_pkey PRIMARY KEY (name);
+ALTER TABLE ONLY stored_queue.job
+    ADD CONSTRAINT job_pkey PRIMARY KEY (id);
+ALTER TABLE ONLY stored_queue.key_setting
+    ADD CONSTRAINT key_setting_pkey PRIMARY KEY (name, key);
+ALTER TABLE ONLY stored_queue.lane
+    ADD CONSTRAINT lane_pkey PRIMARY KEY (scope, job_group, kind);
+ALTER TABLE ONLY stored_queue.limit_budget
+    ADD CONSTRAINT limit_budget_pkey PRIMARY KEY (name);
+ALTER TABLE ONLY stored_queue.limit_spend
+    ADD CONSTRAINT limit_spend_pkey PRIMARY KEY (name, key, at, number);
+ALTER TABLE ONLY stored_queue.limit_total
+    ADD CONSTRAINT limit_total_pkey PRIMARY KEY (name, key);
+ALTER TABLE ONLY stored_queue.link
+    ADD CONSTRAINT link_pkey PRIMARY KEY (dependency, dependent);
+ALTER TABLE ONLY stored_queue.meta
+    ADD CONSTRAINT meta_pkey PRIMARY KEY (is_only_row);
+ALTER TABLE ONLY stored_queue.migration
+    ADD CONSTRAINT migration_pkey PRIMARY KEY (telha_version);
+ALTER TABLE ONLY stored_queue.parked_job
+    ADD CONSTRAINT parked_job_pkey PRIMARY KEY (id);
+ALTER TABLE ONLY stored_queue.pause_end
+    ADD CONSTRAINT pause_end_pkey PRIMARY KEY (scope, kind);
+ALTER TABLE ONLY stored_queue.pause
+    ADD CONSTRAINT pause_pkey PRIMARY KEY (scope, kind);
+ALTER TABLE ONLY stored_queue.pending_release
+    ADD CONSTRAINT pending_release_pkey PRIMARY KEY (id);
+ALTER TABLE ONLY stored_queue.receipt
+    ADD CONSTRAINT receipt_pkey PRIMARY KEY (call);
+ALTER TABLE ONLY stored_queue.reserved_slot
+    ADD CONSTRAINT reserved_slot_pkey PRIMARY KEY (id, generation);
+ALTER TABLE ONLY stored_queue.scope_head
+    ADD CONSTRAINT scope_head_pkey PRIMARY KEY (scope, kind);
+ALTER TABLE ONLY stored_queue.scope
+    ADD CONSTRAINT scope_pkey PRIMARY KEY (scope);
+ALTER TABLE ONLY stored_queue.setting
+    ADD CONSTRAINT setting_pkey PRIMARY KEY (name);
+ALTER TABLE ONLY stored_queue.setting_request
+    ADD CONSTRAINT setting_request_pkey PRIMARY KEY (name, digest);
+ALTER TABLE ONLY stored_queue.turn
+    ADD CONSTRAINT turn_pkey PRIMARY KEY (filter);
+ALTER TABLE ONLY stored_queue.upgrade_wait
+    ADD CONSTRAINT upgrade_wait_pkey PRIMARY KEY (version);
+ALTER TABLE ONLY stored_queue.weight
+    ADD CONSTRAINT weight_pkey PRIMARY KEY (scope);
+ALTER TABLE ONLY stored_queue.worker
+    ADD CONSTRAINT worker_pkey PRIMARY KEY (id, started_at);
+CREATE UNIQUE INDEX change_numbered ON stored_queue.change USING btree (seq) WHERE (seq IS NOT NULL);
+CREATE UNIQUE INDEX change_unnumbered ON stored_queue.change USING btree (arrival) WHERE (seq IS NULL);
+CREATE INDEX job_delayed ON stored_queue.job USING btree (not_before) WHERE ((NOT ready) AND (not_before IS NOT NULL));
+CREATE INDEX job_due ON stored_queue.job USING btree (kind, not_before) WHERE (not_before IS NOT NULL);
+CREATE INDEX job_ended ON stored_queue.job USING btree (archived, state, moved_at, id) WHERE (state >= 2);
+CREATE INDEX job_ended_in_scope ON stored_queue.job USING btree (scope, archived, state, moved_at, id) WHERE (state <> ALL (ARRAY[0, 1]));
+CREATE INDEX job_expiring ON stored_queue.job USING btree (expires_at) WHERE (expires_at IS NOT NULL);
+CREATE INDEX job_in_group ON stored_queue.job USING btree (((scope || job_group)), kind, ((ready)::integer), place) WHERE (grouped AND (state = 0));
+CREATE INDEX job_leased ON stored_queue.job USING btree (((scope || job_group)), claim) WHERE (state = 1);
+CREATE INDEX job_listed ON stored_queue.job USING btree (archived, scope, state, place);
+CREATE INDEX job_ready ON stored_queue.job USING btree (kind, place) WHERE (ready AND (state = 0));
+CREATE INDEX job_ready_in_scope ON stored_queue.job USING btree (scope, kind, grouped, place) WHERE ready;
+CREATE INDEX job_requeued ON stored_queue.job USING btree (((scope || job_group)), place) WHERE requeued;
+CREATE INDEX key_setting_cooling ON stored_queue.key_setting USING btree (cooldown_until) WHERE (cooldown_until IS NOT NULL);
+CREATE INDEX lane_closed ON stored_queue.lane USING btree (closed_until) WHERE (closed_until IS NOT NULL);
+CREATE INDEX lane_open ON stored_queue.lane USING btree (scope, kind, place) WHERE (closed_until IS NULL);
+CREATE INDEX lane_update_live ON stored_queue.lane_update USING btree (scope);
+CREATE INDEX limit_spend_by_age ON stored_queue.limit_spend USING btree (name, at);
+CREATE INDEX limit_spend_of_job ON stored_queue.limit_spend USING btree (id);
+CREATE INDEX limit_start_by_age ON stored_queue.limit_start USING btree (name, at);
+CREATE INDEX limit_start_of_key ON stored_queue.limit_start USING btree (name, key, at, seq);
+CREATE INDEX parked_job_of_lane ON stored_queue.parked_job USING btree (scope, job_group, kind, cost);
+CREATE INDEX reserved_slot_by_end ON stored_queue.reserved_slot USING btree (ends_at);
+CREATE INDEX reserved_slot_of_key ON stored_queue.reserved_slot USING btree (((scope || job_group)));
+CREATE INDEX scope_head_closed ON stored_queue.scope_head USING btree (closed_until) WHERE (closed_until IS NOT NULL);
+CREATE INDEX scope_head_in_turn ON stored_queue.scope_head USING btree (kind, scope, place) WHERE (closed_until IS NULL);
+CREATE INDEX scope_head_open ON stored_queue.scope_head USING btree (kind, place) WHERE (closed_until IS NULL);
+CREATE TRIGGER pause_again BEFORE INSERT ON stored_queue.pause FOR EACH ROW EXECUTE FUNCTION stored_queue.pause_again_v1();
+CREATE TRIGGER pause_changed AFTER INSERT OR DELETE ON stored_queue.pause FOR EACH ROW EXECUTE FUNCTION stored_queue.pause_changed_v1();
+CREATE TRIGGER refill AFTER DELETE OR TRUNCATE ON stored_queue.access_tokens FOR EACH STATEMENT EXECUTE FUNCTION stored_queue.refill_v1();
+ALTER TABLE stored_queue.access_tokens ENABLE ALWAYS TRIGGER refill;
+CREATE TRIGGER refill AFTER DELETE OR TRUNCATE ON stored_queue.feed FOR EACH STATEMENT EXECUTE FUNCTION stored_queue.refill_v1();
+ALTER TABLE stored_queue.feed ENABLE ALWAYS TRIGGER refill;
+CREATE TRIGGER refill AFTER DELETE OR TRUNCATE ON stored_queue.meta FOR EACH STATEMENT EXECUTE FUNCTION stored_queue.refill_v1();
+ALTER TABLE stored_queue.meta ENABLE ALWAYS TRIGGER refill;
+CREATE TRIGGER refill AFTER DELETE OR TRUNCATE ON stored_queue.migration FOR EACH STATEMENT EXECUTE FUNCTION stored_queue.refill_v1();
+ALTER TABLE stored_queue.migration ENABLE ALWAYS TRIGGER refill;
+CREATE TRIGGER replace_row BEFORE INSERT ON stored_queue.access_tokens FOR EACH ROW EXECUTE FUNCTION stored_queue.replace_row_v1();
+ALTER TABLE stored_queue.access_tokens ENABLE ALWAYS TRIGGER replace_row;
+CREATE TRIGGER replace_row BEFORE INSERT ON stored_queue.feed FOR EACH ROW EXECUTE FUNCTION stored_queue.replace_row_v1();
+ALTER TABLE stored_queue.feed ENABLE ALWAYS TRIGGER replace_row;
+CREATE TRIGGER replace_row BEFORE INSERT ON stored_queue.meta FOR EACH ROW EXECUTE FUNCTION stored_queue.replace_row_v1();
+ALTER TABLE stored_queue.meta ENABLE ALWAYS TRIGGER replace_row;
+CREATE TRIGGER replace_row BEFORE INSERT ON stored_queue.migration FOR EACH ROW EXECUTE FUNCTION stored_queue.replace_row_v1();
+ALTER TABLE stored_queue.migration ENABLE ALWAYS TRIGGER replace_row;
