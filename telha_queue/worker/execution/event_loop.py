@@ -326,6 +326,7 @@ class EventLoop(LoopThread, Generic[T, R]):
 
     def _watch(self, items: Sequence[T]) -> None:
         """Report the tasks that finished without suspending, which need no callback of their own."""
+        self._boundary.check()  # a task that a handler has created may have forked
         count = len(self._tasks)
         for item in items:
             if (task := self._tasks[item]).done():
@@ -336,12 +337,12 @@ class EventLoop(LoopThread, Generic[T, R]):
             self._after_done(not self._tasks)
 
     def _finish_later(self, item: T, task: asyncio.Task[R]) -> None:
+        self._boundary.check()
         self._finish(item, task)
         self._after_done(not self._tasks)
 
     def _finish(self, item: T, task: asyncio.Task[R]) -> None:
         """Report the result, even if the task was cancelled before it started."""
-        self._boundary.check()  # a task that a handler has created may have forked
         del self._tasks[item]
         has_result = not task.cancelled() and task.exception() is None
         self._on_done(item, task.result() if has_result else None)

@@ -34,7 +34,9 @@ T = TypeVar("T")
 
 log = logging.getLogger("telha_queue.worker")
 
-_UNSTARTED_TYPES = (CoroutineType, GeneratorType, AsyncGeneratorType)
+_UNSTARTED_TYPES = frozenset([CoroutineType, GeneratorType, AsyncGeneratorType])
+_NULL = Done(b"null")
+"""Most tasks return None, and share this outcome."""
 
 
 class _Attempt:
@@ -223,7 +225,7 @@ def _drained(task: AnyTask, value: Any) -> Any:
 
 def _outcome_of_return(task: AnyTask, job: Job, value: object) -> Outcome:
     """Build the outcome of a handler that returned, rejecting a value that shows that its body never ran."""
-    if not isinstance(value, _UNSTARTED_TYPES):
+    if type(value) not in _UNSTARTED_TYPES:
         return _outcome_of_value(task, job, value) if task.keeps_result else DONE
     if inspect.iscoroutine(value):
         value.close()
@@ -239,7 +241,7 @@ def _outcome_of_value(task: AnyTask, job: Job, value: object) -> Outcome:
         result = task.encoded(value)
     except Exception as error:  # noqa: BLE001  # the codec and the value are user code
         return Failed(f"the return value cannot be stored: {format_error(error)}", retryable=False)
-    return limit_result_size(Done(result), HARD_PAYLOAD_BYTES)
+    return _NULL if result == _NULL.result else limit_result_size(Done(result), HARD_PAYLOAD_BYTES)
 
 
 def _run_without_loop(coroutine: Coroutine[Any, Any, T], context: Context) -> T:
