@@ -144,6 +144,13 @@ bench-tasks: rocksdb build .venv/.peers ## Benchmark tasks and compare with othe
 	@bench/peers/servers.sh
 	@$(PY) -m bench.tasks $(ARGS)
 
+.PHONY: bench-batching
+bench-batching: export TELHA_ROCKSDB = bundled
+bench-batching: rocksdb build .venv/.peers ## Compare with queues that batch their calls (5 minutes): make bench-batching [ARGS=--quick]
+	@$(SYSTEM) bundled postgresql
+	@bench/peers/servers.sh
+	@$(PY) -m bench.batching $(ARGS)
+
 .PHONY: bench-workflows
 bench-workflows: export TELHA_ROCKSDB = bundled
 bench-workflows: rocksdb build .venv/.peers ## Benchmark workflows and compare with DBOS (5 minutes): make bench-workflows [ARGS=--quick]
@@ -195,7 +202,7 @@ bench-dashboard: rocksdb build ## Benchmark the dashboard with a million jobs (6
 bytecode: .venv/.made
 	@$(PY) -m compileall -q telha_queue bench
 
-bench bench-peers bench-tasks bench-workflows bench-output bench-postgres bench-web bench-celery bench-limits bench-dashboard: bytecode
+bench bench-peers bench-tasks bench-batching bench-workflows bench-output bench-postgres bench-web bench-celery bench-limits bench-dashboard: bytecode
 
 # Benchmarks link the bundled RocksDB.
 .PHONY: bench bench-check bench-options bench-pytest

@@ -5,12 +5,16 @@ Publishing a result does this automatically. After editing this file, run `pytho
 
 from __future__ import annotations
 
+import json
 import re
 import sys
 import textwrap
 from collections.abc import Callable, Iterable, Mapping
 from itertools import product
+from operator import truediv
 from pathlib import Path
+from statistics import median
+from typing import Any
 
 from bench import chart
 
@@ -24,6 +28,7 @@ SUBJECT = "telha-queue"
 SOURCES = ("tasks", "web", "peers", "embedded", "postgres", "workflows", "celery", "limits", "dashboard")
 SIZES = {"single jobs": "one at a time", "batches of 50": "in batches of 50"}
 MODES = {"sync": "sync: every write is fsynced", "os": "os: no fsync"}
+UNPUBLISHED = "No results are published. `make bench-batching` measures them."
 
 Figures = dict[str, str]
 """Each system's figure for one workload, as printed. telha-queue comes first."""
@@ -79,12 +84,15 @@ def _headline() -> list[str]:
     sync, os = _no_op_rates().values()
     sync_peer, os_peer = (_ranked(rates, without=SUBJECT)[0] for rates in (sync, os))
     sync_note = "" if sync_peer == os_peer else f" ({sync_peer})"
+    batching = _batching_headline()
+    field = "in the chart" if batching else "measured"
     return [
         f"Two worker processes drain a backlog of no-op tasks at {sync[SUBJECT]} with fsync, and {os[SUBJECT]} "
-        "without. The fastest other task queue measured, on Redis at equal durability, reaches "
+        f"without. The fastest other task queue {field}, on Redis at equal durability, reaches "
         f"{sync[sync_peer]}{sync_note} and {os[os_peer]} ({os_peer}). "
         f"Measured on {_join(cpus for _, cpus, _ in Results('tasks').runs())}.",
         _chart_link(README),
+        *batching,
     ]
 
 
@@ -135,6 +143,71 @@ def _tasks() -> list[str]:
         best = _ranked(figures, without=SUBJECT)[0]
         rows.append([name, _verdict(figures), f"{figures[best]} ({best})"])
     return [_chart_link(PAGE), _table(["workload", SUBJECT, "fastest other queue"], *rows)]
+
+
+def _read_batching() -> dict[str, Any] | None:
+    path = RESULTS / "batching.json"
+    return json.loads(path.read_text()) if path.exists() else None
+
+
+def _against_fastest(rounds: Mapping[str, list[int]]) -> tuple[str, dict[str, float]]:
+    """Return the fastest peer, and the median per-round ratio to it of each of telha-queue's variants."""
+    ours = [name for name in rounds if name.startswith(SUBJECT)]
+    peer = max((name for name in rounds if name not in ours), key=lambda name: median(rounds[name]))
+    return peer, {name: median(map(truediv, rounds[name], rounds[peer])) for name in ours}
+
+
+def summarize_batching(results: Mapping[str, Any]) -> list[str]:
+    """Return the tables and the conditions of a run of bench.batching."""
+    rows = []
+    for label, rounds in results["rates"].items():
+        peer, ratios = _against_fastest(rounds)
+        rates = {name: round(median(each)) for name, each in rounds.items()}
+        cells = [
+            f"{rates[name]:,} ({ratio:.2f}x){', **slower**' if rates[name] < rates[peer] else ''}"
+            for name, ratio in ratios.items()
+        ]
+        rows.append([label, *cells, f"{rates[peer]:,} ({peer})"])
+    memory = results["memory_bytes"]
+    growths = [[f"{size} payloads", *(f"{each / 2**20:.1f} MiB" for each in memory[size].values())] for size in memory]
+    ours, theirs = (results["interpreters"][side] for side in ("ours", "peers"))
+    return [
+        _table(["tasks per second", *ratios, "fastest other queue"], *rows),
+        _table(["growth of a worker's peak memory", *memory["small"]], *growths),
+        f"Measured at {results['run']}. Rounds: {len(rounds[peer])}. On a calibration loop, that interpreter is "
+        f"{theirs['secs'] / ours['secs']:.2f} times as fast as the other queues' Python {theirs['version']}.",
+    ]
+
+
+def _batching() -> list[str]:
+    return summarize_batching(results) if (results := _read_batching()) else [UNPUBLISHED]
+
+
+def _batching_rounds() -> list[str]:
+    if not (results := _read_batching()):
+        return [UNPUBLISHED]
+    rows = [
+        [label, name, f"{median(rates):,.0f} ({_span(f'{rate:,}' for rate in rates)})"]
+        for label, rounds in results["rates"].items()
+        for name, rates in rounds.items()
+    ]
+    return [_table(["workload", "system", "tasks per second"], *rows), *summarize_batching(results)[1:]]
+
+
+def _batching_headline() -> list[str]:
+    if not (results := _read_batching()):
+        return []
+
+    def span(workload: str, *stores: str) -> str:
+        rows = [results["rates"][f"{workload}, {store}: drain"] for store in stores]
+        return _span(f"{ratio:.2f}" for rounds in rows for ratio in _against_fastest(rounds)[1].values())
+
+    return [
+        "Against the fastest [batching queue](docs/reference/performance.md#documents-and-batching-queues)"
+        f", a default `App` on a directory drains small tasks {span('small', '`os`', '`sync`')} times as fast, and "
+        f"20 kB documents {span('document', '`os`', '`sync`')} times. On PostgreSQL, the ratios are "
+        f"{span('small', 'PostgreSQL')} and {span('document', 'PostgreSQL')}."
+    ]
 
 
 def _web() -> list[str]:
@@ -286,8 +359,10 @@ def render() -> dict[Path, str]:
     """Return the up-to-date text of each page and of the chart. Exits if a page lacks the markers of a section."""
     sections: dict[Path, list[Callable[[], list[str]]]] = {
         README: [_headline],
+        RESULTS / "batching.md": [_batching_rounds],
         PAGE: [
             _conditions,
+            _batching,
             _tasks,
             _web,
             _shared,
@@ -314,7 +389,7 @@ def render() -> dict[Path, str]:
 
 
 def update() -> None:
-    """Rewrite the generated sections of both pages, and the chart."""
+    """Rewrite the generated sections of the pages, and the chart."""
     for page, text in render().items():
         page.write_text(text)
 

@@ -108,6 +108,11 @@ def report_failures(missing: Failures, failures: Failures) -> int:
     return 1 if failures else 0
 
 
+def require_disk(parser: argparse.ArgumentParser, folder: Path) -> None:
+    if file_system_of(folder) in IN_MEMORY:
+        parser.error(f"--folder {folder} is in memory, where fsync is a no-op; choose a directory on disk")
+
+
 def file_system_of(directory: Path) -> str:
     """Return the file system type, such as ext4, or "unknown file system"."""
     device = os.stat(directory).st_dev

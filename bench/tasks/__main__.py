@@ -9,7 +9,7 @@ from importlib.metadata import PackageNotFoundError, version
 
 from bench import report
 from bench.load import Options, parse_with_folder
-from bench.peers.__main__ import IN_MEMORY, file_system_of, log
+from bench.peers.__main__ import log, require_disk
 from bench.peers.adapters.redis_streams import RedisStreams
 from bench.peers.protocol import PeerFailed
 from bench.peers.server import stop_on_sigterm
@@ -59,8 +59,8 @@ def _parse_arguments() -> argparse.Namespace:
     parser.add_argument("--only", choices=BENCHMARKS, help="run one benchmark; do not update the docs")
     parser.add_argument("--smoke", action="store_true", help="only check that the benchmarks run")
     arguments = parse_with_folder(parser, "directory for the queues, on the disk to measure")
-    if not arguments.smoke and file_system_of(arguments.folder) in IN_MEMORY:
-        parser.error(f"--folder {arguments.folder} is in memory, where fsync is a no-op; choose a directory on disk")
+    if not arguments.smoke:
+        require_disk(parser, arguments.folder)
     return arguments
 
 

@@ -2,13 +2,8 @@
 
 from __future__ import annotations
 
-import json
-import os
-import signal
-import subprocess
-import sys
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import AbstractContextManager, ExitStack, contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from pathlib import Path
 from statistics import median, quantiles
 from typing import NamedTuple
@@ -17,9 +12,9 @@ from bench.ledger import Ledger
 from bench.load import Options, open_shared
 from bench.peers.adapters.postgresql import SERVER_SETTINGS
 from bench.peers.adapters.redis_streams import redis_server
-from bench.peers.protocol import Durability, expect
-from bench.peers.server import accepts, running
-from bench.report import ROOT
+from bench.peers.protocol import Durability
+from bench.peers.server import accepts
+from bench.programs import Programs
 from bench.web import CALLERS, LIMIT_SECS
 from bench.web.arrivals import measure_latencies
 from tests.polling import wait_until
@@ -75,48 +70,19 @@ def measure(system: System, directory: Path, options: Options) -> dict[str, floa
     started = Ledger.create(directory / "started", options.size(4000, 100))
     figures, socket = {}, directory / "http"
     with system.store(directory) as location:
-        programs = _Programs(system, directory, location, secs=0.05 if options.quick else 0.8)
+        programs = Programs(directory, f"bench.web.apps.{system.app}", location=location)
+        callers = f"bench.web.callers {{app}} {0.05 if options.quick else 0.8}"
         if system.backlog_workers:
-            figures |= programs.call("backlog")
+            figures |= programs.call(f"{callers} backlog")
             with programs.running(*system.backlog_workers):
                 wait_until(started.is_complete, LIMIT_SECS, poll_secs=0.05)
             figures["workers"] = started.rate()
         if system.result_worker:
             with programs.running(system.result_worker):
-                figures |= programs.call("results")
+                figures |= programs.call(f"{callers} results")
         requests = options.size(2 * REQUESTS_PER_SEC, 100)
         with programs.running("bench.web.api {app} http", is_ready=lambda: accepts(socket)):
             measure_latencies(socket, REQUESTS_PER_SEC, requests // 8)  # warm-up
             latencies = measure_latencies(socket, REQUESTS_PER_SEC, requests)
         figures |= {"p50": median(latencies), "p99": quantiles(latencies, n=100, method="inclusive")[-1]}
-        return figures | programs.call(*system.enqueues)
-
-
-class _Programs:
-    """Starts the processes of one run."""
-
-    def __init__(self, system: System, directory: Path, location: str, secs: float) -> None:
-        self._app, self._directory, self._secs = f"bench.web.apps.{system.app}", directory, secs
-        inherited = [f"-u{name}" for name in os.environ if name.startswith(("TELHA", "PG"))]
-        self._python = ["env", *inherited, f"PYTHONPATH={ROOT}", f"BENCH_LOCATION={location}", sys.executable, "-m"]
-
-    def call(self, *workloads: str) -> dict[str, float]:
-        command = [*self._python, "bench.web.callers", self._app, str(self._secs), *workloads]
-        process = subprocess.run(command, cwd=self._directory, capture_output=True, text=True, timeout=2 * LIMIT_SECS)
-        expect(process.returncode == 0, f"the callers of {self._app} failed:\n{process.stderr}")
-        return json.loads(process.stdout)
-
-    @contextmanager
-    def running(self, *commands: str, is_ready: Callable[[], bool] = lambda: True) -> Iterator[None]:
-        # Some peers take seconds to stop. Ours must record their last outcomes.
-        stop = signal.SIGTERM if self._app.endswith(DIRECTORY.app) else signal.SIGKILL
-        log = self._directory / "programs.log"
-        with ExitStack() as stack:
-            for command in commands:
-                arguments = command.format(app=self._app).split()
-                stack.enter_context(running([*self._python, *arguments], is_ready, log, stop=stop))
-            try:
-                yield
-            except Exception:
-                print(log.read_text()[-2000:], file=sys.stderr)
-                raise
+        return figures | programs.call(" ".join([callers, *system.enqueues]))

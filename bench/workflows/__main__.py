@@ -10,7 +10,7 @@ from importlib.metadata import PackageNotFoundError, version
 
 from bench import report
 from bench.load import Options, parse_with_folder
-from bench.peers.__main__ import IN_MEMORY, file_system_of, log
+from bench.peers.__main__ import log, require_disk
 from bench.peers.adapters.postgresql import PostgreSQL
 from bench.peers.protocol import PeerFailed
 from bench.peers.server import stop_on_sigterm
@@ -61,8 +61,8 @@ def _parse_arguments() -> argparse.Namespace:
     parser.add_argument("--quick", action="store_true", help="only check that the benchmarks run")
     parser.add_argument("--postgres", action="store_true", help="also run the others on PostgreSQL (slow)")
     arguments = parse_with_folder(parser, "directory for the queues, on the disk to measure")
-    if not arguments.quick and file_system_of(arguments.folder) in IN_MEMORY:
-        parser.error(f"--folder {arguments.folder} is in memory, where fsync is a no-op; choose a directory on disk")
+    if not arguments.quick:
+        require_disk(parser, arguments.folder)
     return arguments
 
 

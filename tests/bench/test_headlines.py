@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 import shutil
 from pathlib import Path
@@ -88,6 +89,29 @@ def test_chart_draws_every_queue_to_one_scale(results):
     assert [bars[0][:2], bars[7][:2]] == [("telha-queue", "9,000/s"), ("Huey", "18,000/s")]
     for _, text, width in bars:
         assert width / bars[7][2] == pytest.approx(int(re.sub(r"\D", "", text)) / 18_000, abs=0.001)
+
+
+def test_batching_results_are_rendered_against_the_fastest_peer(results):
+    rounds = {
+        "telha-queue, `def`": [9000, 4000, 6000],
+        "telha-queue, `async def`": [500, 500, 500],
+        "erratic": [100, 100, 99_000],
+        "steady": [1000, 1000, 3000],
+    }
+    stores = ("`os`", "`sync`", "PostgreSQL")
+    data = {
+        "rates": {f"{workload}, {store}: drain": rounds for workload in ("small", "document") for store in stores},
+        "memory_bytes": {"small": {"off": 2**20, "on": 5 * 2**19}},
+        "interpreters": {"ours": {"secs": 10}, "peers": {"secs": 11, "version": "3.13.1"}},
+        "run": RUN,
+    }
+    headlines.save(results / "batching.json", json.dumps(data))
+    page = words(headlines.PAGE)
+    assert "| small, `os`: drain | 6,000 (4.00x) | 500 (0.50x), **slower** | 1,000 (steady) |" in page
+    assert "| small payloads | 1.0 MiB | 2.5 MiB |" in page
+    assert "1.10 times as fast as the other queues' Python 3.13.1" in page
+    assert "| erratic | 100 (100 to 99,000) |" in words(results / "batching.md")
+    assert "drains small tasks 0.50 to 4.00 times as fast" in words(headlines.README)
 
 
 def test_shared_mode_names_faster_peers(results):

@@ -14,17 +14,17 @@ from bench.peers.server import accepts, find_program, read_version, running
 
 STREAM, GROUP, FIELD = b"jobs", b"workers", b"p"
 # Disable AOF rewrites during a measurement. Reaching the memory limit is an error and never evicts jobs.
-COMMON_FLAGS = ["--port", "0", "--appendonly", "yes", "--auto-aof-rewrite-percentage", "0", "--maxmemory", "512mb"]
+COMMON_FLAGS = ["--appendonly", "yes", "--auto-aof-rewrite-percentage", "0", "--maxmemory", "512mb"]
 COMMON_FLAGS += ["--maxmemory-policy", "noeviction"]
 APPENDFSYNC = {Durability.SYNC: "always", Durability.OS: "no"}
 
 
 @contextmanager
-def redis_server(directory: Path, durability: Durability) -> Iterator[Path]:
-    """Run Redis with its data in `directory`, and yield the path of its socket. It opens no TCP port."""
+def redis_server(directory: Path, durability: Durability, port: int = 0) -> Iterator[Path]:
+    """Run Redis with its data in `directory`, and yield the path of its socket. A `port` adds loopback TCP."""
     address = directory / "socket"
     command = [find_program("redis-server"), "--dir", str(directory), "--unixsocket", str(address), *COMMON_FLAGS]
-    command += ["--save", "", "--appendfsync", APPENDFSYNC[durability]]
+    command += ["--save", "", "--appendfsync", APPENDFSYNC[durability], "--bind", "127.0.0.1", "--port", str(port)]
     with running(command, lambda: accepts(address), directory / "log"):
         yield address
 

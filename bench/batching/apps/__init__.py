@@ -1,0 +1,33 @@
+"""The same task on each queue. A module is imported in a run's directory, and defines these coroutine functions.
+
+- `connect()`, which also creates any tables;
+- `send(number, text)`, which returns a handle, and `send_many(calls)`;
+- `count_unfinished()` and `read_result(handle)`.
+
+The peers' interpreter need not have telha-queue, so this module must not import it.
+"""
+
+from __future__ import annotations
+
+import os
+import random
+from array import array
+from pathlib import Path
+
+from bench.ledger import Ledger
+
+LOCATION, WORKLOAD = os.environ["BENCH_LOCATION"], os.environ["BENCH_WORKLOAD"]
+HAS_RESULT = WORKLOAD == "document"
+_random = random.Random(0)
+EMBEDDING = list(array("f", (_random.gauss(0, 0.05) for _ in range(384))))
+"""Single-precision values, as a model returns them."""
+started = Ledger(Path("started"))
+
+
+def handle(number: int, text: str) -> list[float] | None:
+    started.record(number)
+    return EMBEDDING if HAS_RESULT else None
+
+
+async def handle_async(number: int, text: str) -> list[float] | None:
+    return handle(number, text)

@@ -1,0 +1,73 @@
+"""Start the Python processes of one run, with any interpreter."""
+
+from __future__ import annotations
+
+import json
+import os
+import signal
+import subprocess
+import sys
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager
+from pathlib import Path
+from typing import Any
+
+from bench.headlines import ROOT
+from bench.peers.protocol import expect
+from bench.peers.server import running
+
+CALL_SECS = 120
+
+
+def link_benchmarks(directory: Path) -> None:
+    """Make the benchmarks importable from a directory. In the checkout, the sources would hide an installed wheel."""
+    for name in ("bench", "tests"):
+        (directory / name).unlink(missing_ok=True)
+        (directory / name).symlink_to(ROOT / name)
+
+
+class Programs:
+    """Runs commands in a directory. A command is what follows `python -m`, or `./NAME` for an installed program.
+
+    `{app}` in a command stands for the application's module. Each setting is available as `{name}`, and as the
+    environment variable `BENCH_NAME`.
+    """
+
+    def __init__(self, directory: Path, app: str = "", python: str = sys.executable, **settings: str) -> None:
+        link_benchmarks(directory)
+        self._directory, self._app, self._python = directory, app, Path(python)
+        self._fields = {"app": app, **settings}
+        # Inherited settings would override the defaults and the benchmark's own servers.
+        prefixes = ("TELHA", "PG", "BLITZQ", "ARDIQ", "GYLO")
+        self._env = ["env", *(f"-u{name}" for name in os.environ if name.startswith(prefixes))]
+        self._env += [f"PYTHONPATH={directory}", f"PATH={self._python.parent}:{os.environ.get('PATH', os.defpath)}"]
+        self._env += [f"BENCH_{name.upper()}={value}" for name, value in settings.items()]
+
+    def call(self, command: str) -> Any:
+        """Run a command, and return the JSON that it prints."""
+        arguments = self._arguments(command)
+        process = subprocess.run(arguments, cwd=self._directory, capture_output=True, text=True, timeout=CALL_SECS)
+        expect(process.returncode == 0, f"{command.format_map(self._fields)} failed:\n{process.stderr}")
+        return json.loads(process.stdout)
+
+    @contextmanager
+    def running(
+        self, *commands: str, is_ready: Callable[[], bool] = lambda: True
+    ) -> Iterator[list[subprocess.Popen[bytes]]]:
+        """Yield the commands' processes, and stop them on exit. Prints their log after an error."""
+        # Some peers take seconds to stop. Ours must record their last outcomes.
+        stop = signal.SIGTERM if self._app.endswith(".telha") else signal.SIGKILL
+        log = self._directory / "programs.log"
+        with ExitStack() as stack:
+            try:
+                yield [
+                    stack.enter_context(running(self._arguments(each), is_ready, log, stop=stop)) for each in commands
+                ]
+            except Exception:
+                print(log.read_text()[-2000:], file=sys.stderr)
+                raise
+
+    def _arguments(self, command: str) -> list[str]:
+        name, *arguments = command.format_map(self._fields).split()
+        program = [self._python.parent / name] if name.startswith("./") else [self._python, "-m", name]
+        return [*self._env, *map(str, program), *arguments]
