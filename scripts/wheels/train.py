@@ -7,7 +7,7 @@ Everything runs in this process, because a profile is written only at a normal e
 import json
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, suppress
 from itertools import product
 from pathlib import Path
 from random import Random
@@ -24,6 +24,7 @@ LIMITED_KIND = "completion"
 TEXT = json.dumps([{"id": i, "token": Random(i).randbytes(9).hex(), "state": "new"} for i in range(1000)]).encode()
 # Weights by size. Above 4 KiB, a payload or result is stored outside its record.
 SIZES = {0: 5, 40: 25, 120: 35, 400: 25, 1500: 9, 12_000: 1}
+DOCUMENT_BYTES, VECTOR_BYTES = 20_000, 8000
 # Small buffers and short retention bring about the flushes, compactions, SST reads and purges of a long-lived queue.
 CONFIG = QueueConfig(
     memtable_bytes=8 << 20, block_cache_bytes=2 << 20, window_jobs=1024, archive_after_secs=1, purge_after_secs=2
@@ -31,6 +32,8 @@ CONFIG = QueueConfig(
 ROUNDS = {"os": 480, "group": 40, "sync": 80}
 BACKLOG_PER_ROUND = 30
 REAP_ROUNDS = 40
+# The share of rounds before limits are set. Any limit replaces the ready windows and ends prefetching for all jobs.
+UNLIMITED_SHARE = 0.5
 
 
 class Tenant:
@@ -94,6 +97,35 @@ class Tenant:
                 leases, results, scope=self.scope, n=n, kinds=self.kinds, worker_id=self.worker
             )
 
+    def work_ahead(self, count: int, result: bytes | None) -> None:
+        """Read and complete jobs as a `Worker` does while they are short."""
+        leases = self._lease(4, self.kinds)
+        while leases:
+            assert all(len(lease.payload) == lease.payload_bytes for lease in leases)
+            count -= len(leases)
+            n = min(count, 4)
+            _, leases = self.queue.finish_many(
+                leases,
+                [result] * len(leases),
+                scope=self.scope,
+                n=n,
+                kinds=self.kinds,
+                worker_id=self.worker,
+                prefetch=count - n,
+                prefetch_bytes=4 << 20,
+                prefetch_kinds=KINDS,
+            )
+
+    def work_on_documents(self, count: int) -> None:
+        """Run jobs with large payloads and results, enqueued singly and in a batch."""
+        documents = [TEXT[start : start + DOCUMENT_BYTES] for start in range(count)]
+        for document in documents[: count // 4]:
+            job = self.queue.enqueue(self.scope, KINDS[0], document, priority=0)
+        self.queue.enqueue_many(self.scope, [JobSpec(KINDS[0], document, 0) for document in documents[count // 4 :]])
+        self.work_ahead(count, TEXT[:VECTOR_BYTES])
+        with suppress(JobNotFound):  # purged
+            _ = self.queue.get(self.scope, job.job_id).result
+
     def work_under_limits(self) -> None:
         """Run jobs with keys, headers and costs under a concurrency limit and a budget."""
         for payload in self.random.choices(self.blobs, k=4):
@@ -130,6 +162,11 @@ class Tenant:
                 self.work_under_limits()
                 self.recover()
                 self.inspect()
+            if i % 8 == 0:
+                self.produce(200)
+                self.work_ahead(200, self._result())
+            if i % 20 == 0:
+                self.work_on_documents(120)
 
 
 @contextmanager
@@ -152,12 +189,13 @@ def train(path: Path, durability: str, is_shared: bool, rounds: int) -> None:
         open_queue(path, config, is_shared) as (owner, client),
         ThreadPoolExecutor(1 if durability == "os" else 4) as pool,
     ):
-        client.set_limit("users", kinds=LIMITED_KIND, by="group", running=2)
-        client.set_limit("budget", kinds=LIMITED_KIND, by="scope", rate=(6000, 60), cost_rate=(5_000_000, 60))
         tenants = [Tenant(client, number) for number in range(4)]
         for tenant, _ in product(tenants[:2], range(rounds)):
             tenant.produce(BACKLOG_PER_ROUND)
         for done in range(0, rounds, REAP_ROUNDS):
+            if done >= rounds * UNLIMITED_SHARE:
+                client.set_limit("users", kinds=LIMITED_KIND, by="group", running=2)
+                client.set_limit("budget", kinds=LIMITED_KIND, by="scope", rate=(6000, 60), cost_rate=(5_000_000, 60))
             for future in [pool.submit(tenant.run, min(REAP_ROUNDS, rounds - done)) for tenant in tenants]:
                 future.result()
             owner.reap_expired()
