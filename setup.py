@@ -43,7 +43,9 @@ ANNOTATE = os.environ.get("TELHA_ANNOTATE") == "1"
 BUILD = os.environ.get("TELHA_BUILD") or "build"
 GENERATED = "build/annotate" if ANNOTATE else "build/werror" if WERROR else f"{BUILD}/cython"
 # Slowest to compile first, to shorten parallel builds.
-MODULES = ("_rocks", "_codec", "_facade", "_postgres", "_loop", "_channel", "_keeper", "_worker", "_pool", "_wire")
+MODULES = (
+    "_rocks", "_codec", "_facade", "_postgres", "_loop", "_channel", "_keeper", "_worker", "_pool", "_typed", "_wire",
+)  # fmt: skip
 DIRECTORY_MODULES = ("_rocks", "_loop", "_channel", "_pool")
 OMITTED = DIRECTORY_MODULES if MODE == "none" else ()
 EXT = Path("ext")

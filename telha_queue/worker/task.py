@@ -17,7 +17,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from enum import Enum
-from typing import Any, Concatenate, Generic, ParamSpec, Protocol, Self, TypedDict, TypeVar, Unpack, cast, overload
+from typing import Any, Concatenate, Generic, ParamSpec, Protocol, Self, TypedDict, TypeVar, Unpack, overload
 from uuid import UUID
 
 from telha_queue._internal._worker import Binder
@@ -276,7 +276,8 @@ class Task(_Task[R], Generic[P, R]):
 
     def encoded(self, returned: object) -> bytes:
         """Encode a return value as the stored result. Codec errors propagate."""
-        return cast("ResultCodec", self.codec).encode_result(returned)  # the constructor has checked the codec
+        codec: ResultCodec = self.codec  # type: ignore[assignment]  # the constructor has checked it
+        return codec.encode_result(returned)
 
     def result_of(self, record: JobRecord) -> Any:
         """Decode the handler's return value from a record returned by `Queue.wait` or `Queue.get`.

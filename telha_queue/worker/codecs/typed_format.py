@@ -13,6 +13,7 @@ from pydantic import BaseModel, ConfigDict, TypeAdapter, ValidationError
 from pydantic_core import CoreConfig, SchemaSerializer, from_json, to_json
 from typing_extensions import TypeAliasType, TypedDict
 
+from telha_queue._internal._typed import PlainFormat, Shape
 from telha_queue.worker.codecs.typed_conversions import read_model_iterators, to_built_in
 from telha_queue.worker.codecs.typed_equality import SECRETS, Difference, find_difference
 from telha_queue.worker.codecs.typed_floats import may_have_large_number, may_have_long_integer, unrounded
@@ -41,8 +42,10 @@ _REPLACEMENT_CHARACTER = "\ufffd".encode()
 """What pydantic silently writes for a surrogate in a key."""
 _LONG_NUMBER_BYTES = 4000
 """Pydantic writes integers of any length, but reads at most 4,300 digits."""
+_SAMPLE_STEP = 100
 _LONG_NUMBER = b"0" * _LONG_NUMBER_BYTES
 _DIGITS_AS_ZEROS = bytes.maketrans(b"123456789", b"0" * 9)
+_ANY_SHAPE = Shape([*_JSON_SCALARS, float, list, tuple, dict])
 
 
 class Changed(ValueError):
@@ -56,7 +59,14 @@ class Changed(ValueError):
 class TypedFormat:
     """Converts between JSON and the values of one annotation. Its methods raise ValueError; see `explain`."""
 
-    def __init__(self, annotation: Any, *, always_survives: bool, plain_names: Collection[str] = ()) -> None:
+    def __init__(
+        self,
+        annotation: Any,
+        *,
+        always_survives: bool,
+        shape: Shape | Mapping[str, Shape] | None,
+        plain_names: Collection[str] = (),
+    ) -> None:
         # A class needs the alias, because its own adapter would accept no configuration.
         alias: Any = TypeAliasType("Value", annotation)
         self._alias = alias
@@ -72,7 +82,7 @@ class TypedFormat:
             eager = EagerSchema(self._schema, annotation, "validator")
             self._schema, self._has_lazy_models = eager.schema, eager.has_lazy_models
             validator = build_validator(self._schema, _CORE_CONFIG)
-        self.decode = self._decoder_of(validator.validate_json)
+        self._decode = self._decoder_of(validator.validate_json)
         self._validate = validator.validate_python
         self._dump = self._dumper_of(adapter, "base64")
         self._always_survives = always_survives
@@ -86,18 +96,28 @@ class TypedFormat:
         """Whether encoding or decoding may run the application's code, which may block."""
         self.has_sets = any(node.get("type") in ("set", "frozenset") for node in nodes)
         self.is_never_storable = annotation in SECRETS or _is_never_storable(adapter.core_schema)
+        plain = None if shape is None else PlainFormat(shape, self._encode, self._decode)
+        self.encode: Callable[[Any], bytes] = self._encode if plain is None else plain.encode
+        """Validate and encode a value, or its lossless conversion. Raises Changed if `decode` would not return it."""
+        self.decode: Callable[[bytes], Any] = self._decode if plain is None else plain.decode
 
     @classmethod
     def of_value(cls, annotation: Any) -> TypedFormat:
         """Return the format of a single value."""
-        return cls(annotation, always_survives=_always_survives(annotation))
+        return cls(annotation, always_survives=_always_survives(annotation), shape=_shape_of(annotation))
 
     @classmethod
     def of_arguments(cls, annotations: Mapping[str, Any]) -> TypedFormat:
         """Return the format of a map of arguments. Missing ones are left to the handler, which knows their defaults."""
         arguments = TypedDict("Arguments", annotations, total=False)  # type: ignore[misc]
         plain_names = {name for name, annotation in annotations.items() if _always_survives(annotation)}
-        return cls(arguments, always_survives=len(plain_names) == len(annotations), plain_names=plain_names)
+        shapes = {name: shape for name, annotation in annotations.items() if (shape := _shape_of(annotation))}
+        return cls(
+            arguments,
+            always_survives=len(plain_names) == len(annotations),
+            shape=shapes if len(shapes) == len(annotations) else None,
+            plain_names=plain_names,
+        )
 
     def _decoder_of(self, validate_json: Callable[..., Any]) -> Callable[..., Any]:
         if self._has_floats:
@@ -119,15 +139,14 @@ class TypedFormat:
         except ValidationError:
             with suppress(ValidationError):
                 return self._decode_known_fields(encoded)
-            return self.decode(encoded, extra="ignore")  # for a model that has kept its own validator
+            return self._decode(encoded, extra="ignore")  # for a model that has kept its own validator
 
     @cached_property
     def _decode_known_fields(self) -> Callable[..., Any]:
         """Unlike `decode` with `extra="ignore"`, this keeps the extra fields of a model that allows them."""
         return self._decoder_of(build_validator(ignoring_unknown_fields(self._schema), _CORE_CONFIG).validate_json)
 
-    def encode(self, value: Any) -> bytes:
-        """Validate and encode a value, or its lossless conversion. Raises Changed if `decode` would not return it."""
+    def _encode(self, value: Any) -> bytes:
         if self._always_survives:
             try:
                 if _is_intact(encoded := self._dump(valid := self._validate(value, strict=True))):
@@ -215,7 +234,7 @@ class TypedFormat:
 
     def _verify(self, value: Any, encoded: bytes) -> None:
         try:
-            received = self.decode(encoded)
+            received = self._decode(encoded)
         except Exception as error:  # noqa: BLE001  # validators are user code
             detail = explain(error) if isinstance(error, ValueError) else f"a validator raised {type(error).__name__}"
             reason = f"its own JSON fails validation ({detail})"
@@ -275,6 +294,25 @@ def _always_survives(annotation: Any) -> bool:
     return annotation in _JSON_SCALARS or annotation in _STRING_SCALARS
 
 
+def _shape_of(annotation: Any) -> Shape | None:
+    """Describe an annotation to the compiled fast path, if it consists of JSON's own types without constraints."""
+    origin, members = get_origin(annotation) or annotation, get_args(annotation)
+    if annotation is Any:
+        return _ANY_SHAPE
+    if origin in (Union, UnionType):
+        others = [member for member in members if member is not NoneType]
+        if len(others) > 1:
+            return Shape(members) if all(member in _JSON_SCALARS for member in others) else None
+        shape = _shape_of(others[0])
+        return shape and Shape(shape.types | {NoneType}, shape.items)
+    if origin in (list, dict) and not members:
+        return Shape([origin], _ANY_SHAPE)
+    if (origin, *members[:-1]) in ((list,), (dict, str), (dict, Any)):
+        items = _shape_of(members[-1])
+        return items and Shape([origin], items)
+    return Shape([annotation]) if annotation in (*_JSON_SCALARS, float) else None
+
+
 def _calls_function(node: dict[Any, Any]) -> bool:
     hooks = "function", "post_init", "custom_init", "computed_fields"
     return node.get("type") == "generator" or any(map(node.get, hooks))
@@ -294,8 +332,13 @@ def _is_never_storable(schema: Mapping[str, Any]) -> bool:
 
 def _is_intact(encoded: bytes) -> bool:
     """Whether JSON is certainly free of the two exceptions to `_always_survives`."""
-    return (encoded.isascii() or _REPLACEMENT_CHARACTER not in encoded) and (
-        len(encoded) < _LONG_NUMBER_BYTES or _LONG_NUMBER not in encoded.translate(_DIGITS_AS_ZEROS)
+    # Each full search is slow, so it follows a search for one byte, or in a sample.
+    if _REPLACEMENT_CHARACTER[0] in encoded and _REPLACEMENT_CHARACTER in encoded:
+        return False
+    return (
+        len(encoded) < _LONG_NUMBER_BYTES
+        or _LONG_NUMBER[::_SAMPLE_STEP] not in encoded[::_SAMPLE_STEP].translate(_DIGITS_AS_ZEROS)
+        or _LONG_NUMBER not in encoded.translate(_DIGITS_AS_ZEROS)
     )
 
 
