@@ -27,14 +27,14 @@ METERED_JOBS = [
 ]
 
 
-def released(*arguments):
+def released(*arguments, commit="99142fb"):
     command = [sys.executable, release_peer.__file__, *map(str, arguments)]
-    return {"args": command, "env": environment(build_release("99142fb")), "stdout": subprocess.PIPE, "text": True}
+    return {"args": command, "env": environment(build_release(commit)), "stdout": subprocess.PIPE, "text": True}
 
 
 @contextmanager
-def released_server(directory, port=0):
-    with subprocess.Popen(**released("serve", directory, port), stdin=subprocess.PIPE) as child:
+def released_server(directory, port=0, **release):
+    with subprocess.Popen(**released("serve", directory, port, **release), stdin=subprocess.PIPE) as child:
         yield child.stdout.readline().strip()
 
 
@@ -74,6 +74,15 @@ def test_durations_survive_the_fallback_to_an_rpc(tmpfs_path):
         connection.channel.max_request_bytes = 1000
         job = queue.enqueue(ACME, "x", bytes(2000), unique=Unique("key", 60))
         assert (job.unique_until - job.created_at) / 1e6 == pytest.approx(60, 0.5)
+
+
+@pytest.mark.parametrize("commit", ["99142fb", "fd8212e4"])
+def test_released_server_prefetches_nothing(tmpfs_path, new_client, commit):
+    with released_server(tmpfs_path, commit=commit) as address, closing(new_client(address)) as queue:
+        queue.enqueue_many(ACME, [JobSpec("x")] * 5)
+        lease = queue.lease_next(ACME, worker_id="w")
+        [completed], leased = queue.finish_many([lease], n=1, worker_id="w", prefetch=3)
+        assert (completed.state, len(leased)) == (JobState.COMPLETED, 1)
 
 
 def test_released_server_refuses_only_metering(tmpfs_path, new_client):

@@ -53,6 +53,7 @@ def job(kind="kind", payload=b"payload", key=None, **options):
     return NewJob(kind, payload, 7, None, key, None, **options)
 
 
+TERMS = Terms((SCOPE.key, KINDS, "worker", TTL_US, (2, 100, KINDS)))
 ARGUMENTS = {
     "enqueue": lambda a, b: (SCOPE.key, job()),
     "enqueue_many": lambda a, b: (SCOPE.key, [job(key="key"), job(group="group"), job(cost=0)], False),
@@ -61,7 +62,7 @@ ARGUMENTS = {
     "complete": lambda a, b: (a, False, b"result"),
     "complete_many": lambda a, b: ([a, b], False, False),
     "complete_and_lease": lambda a, b: (a, KINDS, TTL_US),
-    "finish_many": lambda a, b: ([a, b], [b"result", None], [], False, 2, Terms((SCOPE.key, KINDS, "worker", TTL_US))),
+    "finish_many": lambda a, b: ([a, b], [b"result", None], [], False, 2, TERMS),
 }
 """Valid arguments before `now_us`, given two lease tokens."""
 

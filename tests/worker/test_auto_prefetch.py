@@ -6,7 +6,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from telha_queue import JobState, Scope
+from telha_queue import App, JobState, Scope
 from telha_queue.errors import ConfigError, StorageError
 from telha_queue.testing import memory_queue
 from telha_queue.worker import Lane, Worker, slots, task
@@ -148,6 +148,20 @@ def test_holding_starts_after_enough_short_jobs(monkeypatch):
 )
 def test_nothing_is_held(options):
     assert most_held(**options) == 0
+
+
+def test_app_holds_tasks_by_default_but_no_part_of_a_workflow(monkeypatch):
+    app, held, hold = App("unused"), [], auto_prefetch.AutoPrefetch.hold
+    monkeypatch.setattr(auto_prefetch.AutoPrefetch, "hold", lambda self, jobs: held.extend(jobs) or hold(self, jobs))
+    plain, child = (app.task(kind)(lambda: None) for kind in ("plain", "child"))
+    parent = app.workflow("parent")(lambda flow: flow.gather("children", [child.spec()] * 5))
+    with memory_queue() as queue:
+        app._source.relocate(app._source.location, queue)
+        queue.enqueue_many(app.scope, [plain.spec()] * 10 + [parent.spec()] * 10)
+        with app.worker(concurrency=2) as worker:
+            assert worker.wait_idle()
+    assert worker.counters.total("completed") >= 70
+    assert {job.kind for job in held} == {"plain"}
 
 
 def test_unknown_word_is_rejected():
