@@ -14,7 +14,7 @@ from operator import itemgetter
 from typing import Any, NamedTuple
 
 from telha_queue._internal._facade import token
-from telha_queue.config import MAX_INLINE_BYTES
+from telha_queue.config import MAX_INLINE_BYTES, MIN_PREFETCH_ATTEMPTS
 from telha_queue.engines.interface import JobRecords, Kinds, Prefetch
 from telha_queue.engines.postgres.base import placeholders
 from telha_queue.engines.postgres.database import CLOSE_STEP_SECS, Database, statement
@@ -25,7 +25,6 @@ from telha_queue.engines.postgres.rows import ROW_COLUMNS, Row, read_row
 from telha_queue.engines.postgres.scan_bounds import ClaimBounds
 from telha_queue.engines.postgres.session import OwnedSession, Rows, log
 from telha_queue.engines.postgres.write import Write, new_version
-from telha_queue.engines.rules.prefetch import MIN_ATTEMPTS
 from telha_queue.engines.rules.updates import fenced_many
 from telha_queue.errors import CorruptRecord, JobError, StoreClosed, TooBusy, UnsupportedVersion
 from telha_queue.job import JobRecord
@@ -200,7 +199,7 @@ class Leasing(Operations):
         if claim.prefetch is None or not self._has_claim_v2 or config.fairness == "fair" or config.max_crashes:
             return []
         count, max_bytes, kinds = claim.prefetch
-        return [count, max_bytes, kind_bounds(kinds), 1 if config.max_attempts >= MIN_ATTEMPTS else 2]
+        return [count, max_bytes, kind_bounds(kinds), 1 if config.max_attempts >= MIN_PREFETCH_ATTEMPTS else 2]
 
     def _accept(self, claim: Claim, rows: Sequence[Sequence[Any]]) -> JobRecords:
         """Decode and cache claimed rows, and return their jobs in lease order. Sets corrupt rows aside."""

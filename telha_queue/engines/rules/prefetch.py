@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-from telha_queue.config import QueueConfig
+from telha_queue.config import MIN_PREFETCH_ATTEMPTS, QueueConfig
 from telha_queue.engines.interface import Kinds
 from telha_queue.engines.rules.limits import matches_kind
 from telha_queue.model.record import RecordFields
 
-MIN_ATTEMPTS = 3
-"""A crash uses an attempt of every job that the worker holds, and must leave each a run and a retry."""
 CHILD_KEY_PREFIX = "child "
 """Starts the idempotency key of a job that a workflow has enqueued."""
 
@@ -19,7 +17,7 @@ def may_prefetch(job: RecordFields, kinds: Kinds, config: QueueConfig) -> bool:
         config.fairness != "fair"
         and not config.max_crashes
         and job.lease_generation == job.attempts == 0
-        and (job.max_attempts or config.max_attempts) >= MIN_ATTEMPTS
+        and (job.max_attempts or config.max_attempts) >= MIN_PREFETCH_ATTEMPTS
         and job.unique_key is None
         and job.expires_at is None
         and not (job.idempotency_key or "").startswith(CHILD_KEY_PREFIX)

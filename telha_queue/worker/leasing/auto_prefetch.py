@@ -12,8 +12,7 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 from telha_queue._internal._worker import longest_run_secs
-from telha_queue.config import CONTROL_KINDS, MAX_BATCH_JOBS
-from telha_queue.engines.rules.prefetch import MIN_ATTEMPTS
+from telha_queue.config import CONTROL_KINDS, MAX_BATCH_JOBS, MIN_PREFETCH_ATTEMPTS
 from telha_queue.job import Exact, JobRecord
 from telha_queue.queue import Queue
 from telha_queue.worker.execution.outcome import Requeued
@@ -117,4 +116,4 @@ def _may_hold(task: AnyTask) -> bool:
     limits = task.limits
     if task.kind in CONTROL_KINDS or task.recurrence or limits.is_workflow or limits.is_process or limits.concurrency:
         return False
-    return limits.default_max_attempts is None or limits.default_max_attempts >= MIN_ATTEMPTS
+    return limits.default_max_attempts is None or limits.default_max_attempts >= MIN_PREFETCH_ATTEMPTS
