@@ -15,6 +15,7 @@ from cpython.unicode cimport PyUnicode_DecodeUTF8
 from libc.errno cimport EAGAIN, EBADF, EINTR, EPIPE, errno
 from libc.stdint cimport INT32_MAX, SIZE_MAX, UINT32_MAX, int64_t, uint32_t, uint64_t, uint8_t
 from libc.string cimport memcmp, memcpy
+from libcpp.atomic cimport atomic
 from libcpp.string cimport string
 
 from python.packed cimport Input, decode_cached, is_plain, put_record, put_u32, read_bytes, read_record, read_u32
@@ -23,7 +24,7 @@ from python.sockets cimport (
 )
 from python.values cimport checked_utf8
 from record.keys cimport JOB_ID_BYTES, SCOPE_BYTES
-from record.record cimport Bytes
+from record.record cimport Bytes, RecordView, is_nil
 from telha_queue._internal._codec cimport JobRecord
 from telha_queue._internal._facade cimport LeaseToken, NewJob
 
@@ -41,6 +42,7 @@ cdef enum:
     MAX_DEPTH = 16
     MAX_REQUEST_VALUES = 250_000  # bounds the memory of a decoded request; the largest transaction has under 100,000
     FIRST_READ_BYTES = 4096
+    MAX_SPARE_BYTES = 8 << 20
     TOKEN_HEAD_BYTES = 2 + SCOPE_BYTES + JOB_ID_BYTES + 8 + 4  # all but the worker id
 
 
@@ -74,7 +76,7 @@ cdef class Channel:
             self.is_usable = False
             self._send()
         finally:
-            recycle(&self._request, READ_BYTES)
+            _release(&self._request)
         return self.receive()
 
     cpdef receive(self):
@@ -87,7 +89,7 @@ cdef class Channel:
         except (TypeError, ValueError) as error:
             raise ConnectionError(f"the owner sent a malformed reply: {error}") from None
         if self._reply.size() > READ_BYTES:
-            recycle(&self._reply, 0)
+            _release(&self._reply)
         self.is_usable = True
         if is_ok:
             return result
@@ -135,7 +137,7 @@ cdef class Channel:
         cdef Py_ssize_t count
         while size < expected:
             if size == self._reply.size():
-                self._reply.resize(max(2 * size, <size_t>FIRST_READ_BYTES))
+                self._reply.resize(size + _grow_for_reply(&self._reply, expected))
             # A blocking recv would also be woken, in vain, when the owner reads the request.
             self._wait_for(POLLIN)
             count = receive_some(self._verified_descriptor(EBADF), &self._reply[size], self._reply.size() - size)
@@ -172,6 +174,15 @@ cdef class Channel:
                 self.wait(self._verified_descriptor(EBADF), events == POLLOUT)
 
 
+cdef size_t _grow_for_reply(string* buffer, size_t expected) except 0:
+    """Return how many more bytes to read into a full buffer. A frame's stated size is trusted only within limits."""
+    cdef size_t more = FIRST_READ_BYTES
+    if expected != SIZE_MAX:
+        more = min(expected - buffer.size(), max(buffer.size(), <size_t>MAX_SPARE_BYTES))
+    _borrow_spare(buffer, more)
+    return more
+
+
 cdef inline size_t _transferred(Py_ssize_t count) except? 0:
     if count > 0:
         return <size_t>count
@@ -190,6 +201,29 @@ def encode(value):
 def decode(bytes data not None, source=None):
     """Reverse `encode`, with the checks that apply to a request. Raises ValueError, TypeError or CorruptRecord."""
     return _decode(PyBytes_AS_STRING(data), <size_t>PyBytes_GET_SIZE(data), source, False)
+
+
+def unloaded_payloads(list jobs not None, uint64_t max_bytes):
+    """Return the first jobs whose payloads are stored separately and fit in `max_bytes`, and their ids."""
+    cdef JobRecord job
+    cdef const RecordView* view
+    cdef list unloaded = [], job_ids = []
+    for item in jobs:
+        job = <JobRecord?>item
+        view = job.view()
+        if is_nil(view.payload):
+            if view.payload_bytes > max_bytes:
+                break
+            max_bytes -= view.payload_bytes
+            unloaded.append(job)
+            job_ids.append(view.job_id.data[:JOB_ID_BYTES])
+    return unloaded, job_ids
+
+
+def set_payload(JobRecord job not None, bytes payload not None):
+    """Give a record its separately stored payload."""
+    with cython.critical_section(job):
+        job._payload = payload
 
 
 # Frames.
@@ -233,6 +267,33 @@ cdef void recycle(string* buffer, size_t kept_bytes) noexcept:
         buffer.swap(empty)
 
 
+# A client keeps one large buffer for all its connections. The allocator would return it to the system after each
+# frame, and faulting its pages in again costs more than the transfer. A thread that finds it in use does not wait.
+
+cdef string* _spare = new string()  # never destroyed, because daemon threads may outlive static destructors
+cdef atomic[bint] _is_spare_busy
+
+
+cdef inline void _borrow_spare(string* buffer, size_t more) noexcept:
+    """Move a buffer's contents to the spare one, if only that has room for `more` bytes."""
+    cdef size_t needed = buffer.size() + more
+    if needed <= max(buffer.capacity(), <size_t>READ_BYTES) or _is_spare_busy.exchange(True):
+        return
+    if _spare.capacity() >= needed:
+        _spare.assign(buffer[0])
+        _spare.swap(buffer[0])
+    _is_spare_busy.store(False)
+
+
+cdef inline void _release(string* buffer) noexcept:
+    """Empty a client's buffer. A large one becomes the spare, or is freed."""
+    if READ_BYTES < buffer.capacity() <= MAX_SPARE_BYTES and not _is_spare_busy.exchange(True):
+        if buffer.capacity() > _spare.capacity():
+            _spare.swap(buffer[0])
+        _is_spare_busy.store(False)
+    recycle(buffer, READ_BYTES)
+
+
 # Encoding.
 
 
@@ -248,7 +309,7 @@ cdef int _put(string* out, value, int depth) except -1:
         _put_head(out, c"u" if overflow else c"i", <uint64_t>value if overflow else <uint64_t>number, 8)
     elif type(value) is bytes:
         _put_head(out, c"b", <uint64_t>PyBytes_GET_SIZE(value), 4)
-        out.append(PyBytes_AS_STRING(value), <size_t>PyBytes_GET_SIZE(value))
+        _put_blob(out, <bytes>value)
     elif type(value) is str:
         _put_text(out, c"s", <str>value)
     elif type(value) is tuple:
@@ -312,6 +373,12 @@ cdef inline int _put_head(string* out, char first, uint64_t number, size_t numbe
     return 0
 
 
+cdef inline int _put_blob(string* out, bytes blob) except -1:
+    _borrow_spare(out, <size_t>PyBytes_GET_SIZE(blob))
+    out.append(PyBytes_AS_STRING(blob), <size_t>PyBytes_GET_SIZE(blob))
+    return 0
+
+
 cdef int _put_text(string* out, char first, str text) except -1:
     """Append a byte and a span."""
     if PyUnicode_IS_COMPACT_ASCII(text):
@@ -348,7 +415,7 @@ cdef int _put_plain_job(string* out, NewJob job) except -1:
     out.push_back(tag)
     _put_text(out, <char>job.priority, job.kind)
     put_u32(out, <uint32_t>PyBytes_GET_SIZE(job.payload))
-    out.append(PyBytes_AS_STRING(job.payload), <size_t>PyBytes_GET_SIZE(job.payload))
+    _put_blob(out, job.payload)
     _put(out, job.idempotency_key, 0)
     if tag != c"J":
         _put(out, job.group, 0)

@@ -4,6 +4,8 @@ import socket
 from collections.abc import Callable
 from typing import Any, final
 
+from telha_queue._internal._codec import JobRecord
+
 @final
 class Channel:
     greeting: Any
@@ -23,5 +25,7 @@ class Channel:
 
 def encode(value: object) -> bytes: ...
 def decode(data: bytes, source: object = None) -> Any: ...
+def unloaded_payloads(jobs: list[JobRecord], max_bytes: int) -> tuple[list[JobRecord], list[bytes]]: ...
+def set_payload(job: JobRecord, payload: bytes) -> None: ...
 
 __pyx_capi__: dict[str, object]

@@ -11,6 +11,7 @@ from telha_queue.client.engine import ServerEngine
 from telha_queue.client.local_transport import LocalTransport
 from telha_queue.config import MAX_INLINE_BYTES
 from telha_queue.engines.interface import (
+    MAX_LEASE_BYTES,
     FailureInfo,
     FinishResult,
     JobRecords,
@@ -25,6 +26,7 @@ from telha_queue.errors import JobError
 from telha_queue.facade.tickets import pack_ticket
 from telha_queue.job import JobRecord
 from telha_queue.model.transitions import Command, Operation
+from telha_queue.shared.payloads import preload
 from telha_queue.shared.protocol import encode_terms
 from telha_queue.shared.update_calls import update_call, update_many_call
 
@@ -128,8 +130,9 @@ class LocalEngine(ServerEngine):
     def _receive_leases(self, jobs: JobRecords) -> JobRecords:
         """Also load large payloads, as the RPCs do, so that a handler can read them while the server is down."""
         super()._receive_leases(jobs)
+        preload(self._call, jobs, MAX_LEASE_BYTES)
         try:
-            for job in jobs:
+            for job in jobs:  # those that remain if the server is older, or has no shared-mode socket
                 if job.payload_bytes > MAX_INLINE_BYTES:
                     job.payload  # noqa: B018
         except JobError:  # the lease succeeded, and reading the payload tries again

@@ -27,6 +27,7 @@ from telha_queue.engines.separate_calls import finish_separately
 from telha_queue.errors import InvalidArgument, UnsupportedByEngine
 from telha_queue.model.transitions import Operation
 from telha_queue.shared.older_values import metering_in, with_older_findings
+from telha_queue.shared.payloads import PRELOAD_BYTES, preload
 from telha_queue.shared.protocol import NEW_JOBS, REVISION, Channel, decode, encode, encode_terms
 
 _NO_METERING = 0, 0, 0, None, None
@@ -70,6 +71,7 @@ class BridgedCalls:
             except UnsupportedByEngine:
                 self._older_owner = pool.owner_instance
             else:
+                preload(pool.call, finished[1], PRELOAD_BYTES)
                 return finished
         return finish_separately(cast(Engine, self), tokens, results, failures, accept_late, n, terms, now_us)
 
@@ -116,6 +118,8 @@ class _OlderOwner:
         setattr(self._channel, name, value)
 
     def call(self, method: str, args: tuple[Any, ...], call_id: Any = None) -> Any:
+        if method == "load_payloads":
+            return []  # each record then loads its own
         if method == "finish_many":
             args = _without_prefetch(*args)
         if self._channel.greeting.revision >= 1:

@@ -43,6 +43,7 @@ from telha_queue.shared import update_calls
 from telha_queue.shared.election import require_files
 from telha_queue.shared.inheritance import allowances
 from telha_queue.shared.older_releases import older_functions
+from telha_queue.shared.payloads import read_payloads
 from telha_queue.shared.protocol import METHODS, NEW_JOBS, PROPERTIES, PROTOCOL, REVISION, SOCKET_NAME, Greeting, encode
 from telha_queue.shared.settings import to_settings
 from telha_queue.shared.validation import CALL_CHECKS, check_keys, check_time, checks_by_method
@@ -278,6 +279,7 @@ class Service:
             **{name: partial(_read_property, self._queue, name) for name in PROPERTIES},
             **{name: partial(_run, self._queue, name) for name in (*CALL_CHECKS, *NEW_JOBS, *update_calls.PARAMETERS)},
             "now_us": self._queue.now_us,
+            "load_payloads": lambda job_ids: read_payloads(self._queue._engine.load_payload, job_ids),
             "configure": self._queue._store_settings,
             "settings": lambda _: _resolved(self._queue),
             "ready_ticket": self._waits.ticket,

@@ -81,6 +81,7 @@ def valid_arguments(method: str, lease: JobRecord, now_us: int) -> tuple[Any, ..
         "scope": SCOPE.key,
         "name": SCOPE.name,
         "job_id": job_id,
+        "job_ids": [job_id],
         "worker_id": "worker",
         "state": JobState.PENDING,
         "job": full,
