@@ -7,7 +7,7 @@ which defines the rules, raises the errors and converts subclasses to their base
 
 cimport cython
 from cpython.bytes cimport PyBytes_AS_STRING, PyBytes_FromStringAndSize, PyBytes_GET_SIZE
-from cpython.object cimport PyObject_GenericGetAttr
+from cpython.object cimport PyObject_GenericGetAttr, PyObject_TypeCheck, PyTypeObject
 from libc.stdint cimport INT64_MAX, UINT32_MAX, int64_t, uint64_t
 from libcpp.string cimport string
 
@@ -271,8 +271,9 @@ def new_jobs(specs, int64_t max_payload_bytes, now_us, bint atomic, first=0, exa
     cdef tuple spec
     if (type(specs) is list or type(specs) is tuple) and is_simple_count(len(specs)):
         specs = list(specs)  # copy, so that other threads cannot modify it; generators take the slow path
-        for item in specs:
-            if type(item) is not _spec_type() or len(<tuple>item) != SPEC_FIELDS:
+        spec_type = _spec_type()
+        for item in specs:  # as in the slow path, the methods of a subclass, such as TaskSpec, are not called
+            if not PyObject_TypeCheck(item, <PyTypeObject*>spec_type) or len(<tuple>item) != SPEC_FIELDS:
                 break
             spec = <tuple>item
             if spec[8] is not None or spec[9] is not None or spec[10] is not None or spec[11] is not None \

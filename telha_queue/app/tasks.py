@@ -168,7 +168,11 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
 
     def spec(self, /, *args: P.args, **kwargs: P.kwargs) -> TaskSpec[R]:
         """Describe a job for a `Flow` method or `Queue.enqueue_many`, without enqueuing it."""
-        return TaskSpec.of(self.task._spec(self._payload(args, kwargs)), self._decode_result, self._scope)
+        task, payload = self.task, self._payload(args, kwargs)
+        options = tracing.with_context(task.defaults) if tracing.is_enabled() else task.defaults
+        spec: TaskSpec[R] = TaskSpec(task.kind, payload, **options)
+        spec.decode_result, spec.scope = self._decode_result, self._scope
+        return spec
 
     def options(self, **options: Unpack[JobOptions]) -> Self:
         """Return a copy that uses these options. `depends_on` also takes handles."""

@@ -15,6 +15,7 @@ from telha_queue.facade import arguments
 from telha_queue.job import Exact, JobSpec, Lease, Unique
 from telha_queue.scope import Scope
 from telha_queue.testing import START_US, memory_queue
+from telha_queue.workflows import TaskSpec
 
 ACME = Scope.named("acme")
 LIMIT_BYTES = 1000
@@ -45,6 +46,7 @@ NUMBERS = st.one_of(
 HEADERS = st.one_of(
     st.none(), st.none(), st.dictionaries(STRINGS, STRINGS, max_size=2), st.sampled_from([{}, "a", {"k": "x" * 1024}])
 )
+PLAIN_SPECS = st.sampled_from([JobSpec("kind"), TaskSpec("kind", cost=7), TaskSpec("")])
 SPECS = st.builds(
     JobSpec,
     *(STRINGS, PAYLOADS, NUMBERS, NUMBERS, st.sampled_from([None, 1, 0.5, "x"]), STRINGS, NUMBERS, HEADERS),
@@ -85,7 +87,7 @@ def test_new_job_matches_reference(spec):
     )
 
 
-@given(st.lists(st.one_of(SPECS, st.just("kind").map(JobSpec), st.none()), max_size=5), st.booleans())
+@given(st.lists(st.one_of(SPECS, PLAIN_SPECS, st.none()), max_size=5), st.booleans())
 def test_new_jobs_matches_reference(specs, atomic):
     for batch in (specs, tuple(specs)):
         assert outcome(lambda batch=batch: _facade.new_jobs(batch, LIMIT_BYTES, START_US, atomic)) == outcome(
