@@ -20,7 +20,8 @@ from libcpp.string cimport string
 
 from python.packed cimport Input, decode_cached, is_plain, put_record, put_u32, read_bytes, read_record, read_u32
 from python.sockets cimport (
-    POLLIN, POLLOUT, begin_spin, file_id, keeps_spinning, poll, pollfd, receive_some, send_some,
+    MSG_DONTWAIT, MSG_PEEK, POLLIN, POLLOUT, begin_spin, file_id, keeps_spinning, poll, pollfd, receive_some, recv,
+    send_some,
 )
 from python.values cimport checked_utf8
 from record.keys cimport JOB_ID_BYTES, SCOPE_BYTES
@@ -66,18 +67,31 @@ cdef class Channel:
 
     cpdef call(self, str method, tuple args, tuple call_id=None):
         """Run a method in the owner and return its result or raise its error. Raises ConnectionError if broken."""
-        cdef size_t limit_bytes = min(self.max_request_bytes, <size_t>MAX_REQUEST_BYTES)
-        if not self.is_usable:
-            raise ConnectionError("the connection is closed, or an earlier call did not finish")
-        try:
-            write_frame(&self._request, (method, args, call_id))
-            if self._request.size() > limit_bytes:
-                raise PayloadTooLarge("the request", size_bytes=self._request.size(), limit_bytes=limit_bytes)
-            self.is_usable = False
-            self._send()
-        finally:
-            _release(&self._request)
-        return self.receive()
+        _prepare_request(self, (method, args, call_id))
+        return _finish_call(self)
+
+    def begin(self, str method, tuple args, tuple call_id):
+        """Start a call without blocking, and return whether the whole request was sent. `finish` must follow."""
+        cdef Py_ssize_t count = 0
+        cdef int descriptor = self._fileno()
+        _prepare_request(self, (method, args, call_id))
+        if file_id(descriptor) == self._file:
+            count = send_some(descriptor, self._request.data(), self._request.size())
+        if count > 0:  # an error recurs in `finish`
+            self._request.erase(0, <size_t>count)
+        return self._request.empty()
+
+    def has_result(self):
+        """Return whether `finish` would return at once. False for an error, and for a reply of more than 8 KiB."""
+        cdef char[8192] reply
+        cdef Py_ssize_t count = recv(self._fileno(), reply, sizeof(reply), MSG_DONTWAIT | MSG_PEEK)
+        if count < HEADER_BYTES + 6 or <size_t>count != frame_bytes(reply, <size_t>count):
+            return False
+        return memcmp(&reply[<size_t>HEADER_BYTES], b"(\2\0\0\0T", 6) == 0  # a pair that starts with True
+
+    def finish(self):
+        """Complete the call that `begin` has started, as `call` would."""
+        return _finish_call(self)
 
     cpdef receive(self):
         """Read one reply, such as the greeting, and return its result or raise its error."""
@@ -189,6 +203,30 @@ cdef inline size_t _transferred(Py_ssize_t count) except? 0:
     if count == -EAGAIN:
         return 0
     raise ConnectionError(-count, strerror(-count)) if count else ConnectionError("the owner closed the connection")
+
+
+cdef int _prepare_request(Channel channel, tuple request) except -1:
+    cdef size_t limit_bytes = min(channel.max_request_bytes, <size_t>MAX_REQUEST_BYTES)
+    if not channel.is_usable:
+        raise ConnectionError("the connection is closed, or an earlier call did not finish")
+    try:
+        write_frame(&channel._request, request)
+        if channel._request.size() > limit_bytes:
+            raise PayloadTooLarge("the request", size_bytes=channel._request.size(), limit_bytes=limit_bytes)
+    except BaseException:
+        _release(&channel._request)
+        raise
+    channel.is_usable = False
+    return 0
+
+
+cdef object _finish_call(Channel channel):
+    try:
+        if not channel._request.empty():
+            channel._send()
+    finally:
+        _release(&channel._request)
+    return channel.receive()
 
 
 def encode(value):

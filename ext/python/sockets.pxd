@@ -12,6 +12,7 @@ cdef extern from "storage/platform.hpp" namespace "telha::platform" nogil:
 cdef extern from "<sys/socket.h>" nogil:
     enum:
         MSG_DONTWAIT
+        MSG_PEEK
     Py_ssize_t recv(int descriptor, void* data, size_t size, int flags)
 
 cdef extern from "<poll.h>" nogil:
