@@ -13,6 +13,7 @@ from libcpp.vector cimport vector
 from posix.unistd cimport getpid
 
 from keeper.keeper cimport Renewer as CoreRenewer
+from python.sockets cimport begin_spin, keeps_spinning
 from telha_queue._internal._channel cimport Channel
 from telha_queue._internal._keeper cimport Renewer
 
@@ -90,6 +91,27 @@ cdef class PoolBase:
         """Run a method exactly once, even if owners die meanwhile. Returned records load their data from `source`."""
         return _call_when_admitted(self, method, args, writes, source)
 
+    def begin_write(self, str method, tuple args, source):
+        """Start a `call` that writes, without blocking. Return None if it would first have to wait for the owner."""
+        cdef BegunWrite write = BegunWrite.__new__(BegunWrite)
+        cdef int64_t wall_us = wall_clock_us()
+        cdef Connection connection = _acquire(self)
+        try:
+            if type(connection.channel) is not Channel or self._is_closed or self._green_limits \
+                    or _needs_clock(self, wall_us):
+                return None
+            self._writer_pid = connection.pid
+            connection.sequence = max(wall_us, connection.sequence + 1)
+            write.pool, write.method, write.args, write.source = self, method, args, source
+            write.channel = connection.channel
+            write.is_sent = write.channel.begin(method, args, (connection.slot, connection.sequence, False))
+            write.is_worth_polling = write.is_sent and begin_spin(&(<Channel>write.channel)._spin)
+            write.connection = connection
+            return write
+        finally:
+            if write.connection is None:
+                _release(self, connection)
+
     def _call(self, str method, tuple args, bint writes, source, bint is_final=False):
         return _call(self, method, args, writes, source, is_final)
 
@@ -106,6 +128,35 @@ cdef class PoolBase:
         with suppress(IndexError):
             while True:
                 self._pop_idle().disconnect()
+
+
+@cython.final
+cdef class BegunWrite:
+    """A call that holds its connection until it is finished, by any one thread."""
+
+    cdef readonly object channel
+    cdef readonly bint is_sent  # otherwise no reply comes before `finish`
+    cdef readonly bint is_worth_polling  # rather than sleeping; see python/sockets.pxd
+    cdef PoolBase pool
+    cdef Connection connection
+    cdef str method
+    cdef tuple args
+    cdef object source
+
+    def has_result(self):
+        """Return whether `finish` would return at once."""
+        cdef bint is_ready = self.channel.has_result()
+        self.is_worth_polling = self.is_worth_polling and keeps_spinning(&(<Channel>self.channel)._spin, is_ready)
+        return is_ready
+
+    def finish(self):
+        """Return the result, resending the call if necessary. May block, unless `has_result`."""
+        cdef Connection connection = self.connection
+        if connection is None:
+            raise RuntimeError("the write is already finished")
+        self.connection = None
+        _assign_to_thread(connection)
+        return _call(self.pool, self.method, self.args, True, self.source, True, connection)
 
 
 def is_from_signal_handler(error):
@@ -133,8 +184,8 @@ cdef object _call_when_admitted(PoolBase pool, str method, tuple args, bint writ
     return _call(pool, method, args, writes, source, False)
 
 
-cdef object _call(PoolBase pool, str method, tuple args, bint writes, source, bint is_final):
-    cdef Connection connection = _acquire(pool)
+cdef object _call(PoolBase pool, str method, tuple args, bint writes, source, bint is_final, Connection begun=None):
+    cdef Connection connection = _acquire(pool) if begun is None else begun
     cdef int64_t wall_us = wall_clock_us()
     cdef int sends = 0
     cdef bint may_have_run = False
@@ -144,14 +195,18 @@ cdef object _call(PoolBase pool, str method, tuple args, bint writes, source, bi
             raise StoreClosed
         if writes:
             pool._writer_pid = connection.pid
-        connection.sequence = max(wall_us, connection.sequence + 1)
+        if begun is None:
+            connection.sequence = max(wall_us, connection.sequence + 1)
         while True:
             channel = connection.channel
             if channel is None:
                 channel = pool._connect(connection, may_have_run and writes)
             is_sent = False
             try:
-                if not 0 <= wall_us - pool._clock_synced_at < pool._clock_sync_us:
+                if begun is not None and sends == 0:
+                    is_sent = True
+                    return _finish(channel, source)
+                if _needs_clock(pool, wall_us):
                     pool.clock.advance_to(channel.call("now_us", ()))
                     pool._clock_synced_at = wall_us
                 is_sent = True
@@ -201,6 +256,18 @@ cdef object _exchange(channel, str method, tuple args, tuple call_id, source):
         (<Channel>channel).source = None
 
 
+cdef object _finish(Channel channel, source):
+    channel.source = source
+    try:
+        return channel.finish()
+    finally:
+        channel.source = None
+
+
+cdef inline bint _needs_clock(PoolBase pool, int64_t wall_us) noexcept:
+    return not 0 <= wall_us - pool._clock_synced_at < pool._clock_sync_us
+
+
 cdef inline bint _is_usable(channel) except -1:
     return (<Channel>channel).is_usable if type(channel) is Channel else channel is not None and channel.is_usable
 
@@ -213,11 +280,15 @@ cdef Connection _acquire(PoolBase pool):
         except IndexError:
             connection = pool._new_connection()
         if connection.pid == getpid():  # also covers forks from C that skip Python's fork handlers
-            thread = threading.get_ident()
-            with cython.critical_section(connection):
-                connection.thread, connection.probe_time = thread, 0
+            _assign_to_thread(connection)
             return connection
         connection.disconnect()
+
+
+cdef inline _assign_to_thread(Connection connection):
+    thread = threading.get_ident()
+    with cython.critical_section(connection):
+        connection.thread, connection.probe_time = thread, 0
 
 
 cdef _release(PoolBase pool, Connection connection):

@@ -3,7 +3,7 @@
 import threading
 from collections import deque
 from collections.abc import Callable
-from typing import Any
+from typing import Any, final
 
 from typing_extensions import disjoint_base
 
@@ -22,6 +22,14 @@ class Connection:
     def interrupt(self) -> None: ...
     def disconnect(self) -> None: ...
 
+@final
+class BegunWrite:
+    channel: Channel
+    is_sent: bool
+    is_worth_polling: bool
+    def has_result(self) -> bool: ...
+    def finish(self) -> Any: ...
+
 @disjoint_base
 class PoolBase:
     _idle: deque[Connection]
@@ -30,6 +38,7 @@ class PoolBase:
     _is_closed: bool
     def __init__(self, clock_sync_us: int) -> None: ...
     def call(self, method: str, args: tuple[Any, ...] = (), writes: bool = False, source: object = None) -> Any: ...
+    def begin_write(self, method: str, args: tuple[Any, ...], source: object) -> BegunWrite | None: ...
     def _call(
         self, method: str, args: tuple[Any, ...], writes: bool, source: object, is_final: bool = False
     ) -> Any: ...

@@ -125,6 +125,10 @@ class Background(Generic[R]):
         self._claim = threading.Lock()
         weakref.finalize(self, self._inbox.notify, closes=True).atexit = False
 
+    def drain(self) -> None:
+        """Wait briefly until every request has been served."""
+        self._inbox.drain()
+
     def finish_before_closing(self, queue: Queue) -> None:
         """Serve the remaining requests before a queue is closed or the program exits, even if their callers left."""
         queue._before_close.add(self._inbox.drain)

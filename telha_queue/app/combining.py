@@ -13,21 +13,25 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from itertools import chain, groupby, repeat
 from operator import attrgetter
-from typing import Any, TypeVar, cast
+from typing import TYPE_CHECKING, Any, TypeVar, cast
 
-from telha_queue._internal._facade import new_job
+from telha_queue._internal._facade import NewJob, new_job
 from telha_queue._internal.green import green_library
 from telha_queue._internal.named_tuples import field_values
 from telha_queue._internal.retry_period import is_late
 from telha_queue.app.background import Background, Inbox, Request, answer
+from telha_queue.app.loop_writes import LoopWrites
 from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.engines.interface import JobGroup, TransactionResult
-from telha_queue.engines.optional import has_database
+from telha_queue.engines.optional import has_database, shares_directory
 from telha_queue.errors import CorruptRecord, JobError, ServerUnreachable, StorageError, TooBusy
 from telha_queue.job import JobRecord, JobSpec, Unique
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.transaction import Transaction, WriteSet
+
+if TYPE_CHECKING:
+    from telha_queue._internal._pool import BegunWrite
 
 T = TypeVar("T")
 
@@ -46,12 +50,14 @@ _DEFAULTS = field_values(JobSpec(""))[2:]
 class _Write(Request):
     """Its outcome is None if nothing was stored, and the caller must write for itself."""
 
-    __slots__ = ("item", "scope", "size_bytes")
+    __slots__ = ("begun", "item", "scope", "size_bytes")
 
     def __init__(self, loop: asyncio.AbstractEventLoop | None, scope: Scope | None, item: Any, size_bytes: int) -> None:
         """`item` is a new job or, without a scope, the `WriteSet` of a step."""
         Request.__init__(self, loop)
         self.scope, self.item, self.size_bytes = scope, item, size_bytes
+        self.begun: BegunWrite | None = None
+        """The call, if an event loop has already started it."""
 
 
 class Combiner:
@@ -70,6 +76,10 @@ class Combiner:
         """A counter that needs no lock."""
         self._is_server = not (queue._is_shared or has_database(queue._engine))
         self._combines_threads = queue._engine.capabilities.networked
+        self._loop_writes = LoopWrites(queue, self._thread)
+        self._latest: _Write | None = None
+        self._was_alone = False
+        """Whether `_latest`, the last request of a coroutine, came after the answer to the one before."""
 
     def enqueue(self, scope: Scope, kind: str, payload: bytes, options: Mapping[str, Any]) -> JobRecord:
         """Like `Queue.enqueue`."""
@@ -97,10 +107,25 @@ class Combiner:
         """Like `enqueue`, but return None, with nothing stored, if the job needs a write of its own."""
         if (request := self._request(asyncio.get_running_loop(), scope, kind, payload, options)) is None:
             return None
-        self._thread.submit(request)
-        await request.future
+        is_alone = self._latest is not None and not self._latest.is_open
+        # After concurrent calls, this is probably the first of several, which should share a write.
+        if is_alone and self._was_alone:
+            request.begun = self._begin(scope, request.item)
+        self._latest, self._was_alone = request, is_alone
+        if request.begun is not None:
+            await self._loop_writes.wait(request, request.begun, _OVERDUE_SECS)
+        else:
+            self._loop_writes.hand_over()  # so that a loop's jobs are stored in the order of its calls
+            self._thread.submit(request)
+            await request.future
         record: JobRecord | None = request.result()
         return record
+
+    def _begin(self, scope: Scope, job: NewJob) -> BegunWrite | None:
+        queue = self._queue
+        if not shares_directory(queue._engine) or (scope.key not in queue._named_scopes and scope.name is not None):
+            return None
+        return queue._engine.begin_enqueue(scope.key, job, queue._now_us())
 
     def transaction(self) -> Transaction:
         """Like `Queue.transaction`. One that updates a single job and writes data, as a step does, may be combined."""
@@ -164,21 +189,26 @@ class _Writer:
 
     def serve(self, inbox: Inbox[_Write]) -> None:
         by_scope: dict[bytes | None, list[_Write]] = {None: []}
-        size_bytes = 0
+        begun, size_bytes = [], 0
         for _ in range(min(len(inbox.requests), MAX_BATCH_JOBS)):
             request = inbox.requests.popleft()
+            if request.begun is not None:
+                begun.append([request])
+                continue
             by_scope.setdefault(None if request.scope is None else request.scope.key, []).append(request)
             if (size_bytes := size_bytes + request.size_bytes) >= MAX_WRITE_BYTES:
                 break
         self._due_at = time.monotonic() + _OVERDUE_SECS
-        batches = by_scope.pop(None), [*chain.from_iterable(by_scope.values())]
+        batches = *begun, by_scope.pop(None), [*chain.from_iterable(by_scope.values())]
         try:
             for batch in filter(None, batches):
                 self._write(batch)
         except (ServerUnreachable, TooBusy) as error:
             # An overdue write admits no request, so the unsent ones have waited for as long as it was retried.
             outcome = None if isinstance(error, TooBusy) else ServerUnreachable(str(error))
-            answer(chain(*batches, inbox.take()), repeat(outcome))
+            remaining = [each for each in chain(*batches, inbox.take()) if each.is_open]
+            inbox.requests.extend([each for each in remaining if each.begun is not None])  # they may have been stored
+            answer((each for each in remaining if each.begun is None), repeat(outcome))
         self._due_at = math.inf
 
     def _write(self, batch: Sequence[_Write]) -> None:
@@ -198,7 +228,9 @@ class _Writer:
         self._write(batch[len(batch) // 2 :])
 
     def _store(self, batch: Sequence[_Write]) -> Sequence[object]:
-        """Write either steps, or jobs that are grouped by scope."""
+        """Write either steps, or jobs that are grouped by scope, or finish one call that has begun."""
+        if batch[0].begun is not None:
+            return [batch[0].begun.finish()]
         queue, engine, groups = self._queue, self._queue._engine, []
         if batch[0].scope is None:
             changes, puts = [each.item.changes[0] for each in batch], [put for each in batch for put in each.item.puts]

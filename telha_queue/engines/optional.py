@@ -7,9 +7,13 @@ through one, even for a runtime-checkable protocol since Python 3.12.
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any, Protocol, TypeGuard
+from typing import TYPE_CHECKING, Any, Protocol, TypeGuard
 
 from telha_queue.job import LAST_ID, JobRecord
+
+if TYPE_CHECKING:
+    from telha_queue._internal._facade import NewJob
+    from telha_queue._internal._pool import BegunWrite
 
 ANY_JOB = LAST_ID
 
@@ -27,6 +31,7 @@ class SharingEngine(Protocol):
 
     launcher: Any
 
+    def begin_enqueue(self, scope: bytes, job: NewJob, now_us: int) -> BegunWrite | None: ...
     def describe_owner(self) -> dict[str, Any]: ...
 
 

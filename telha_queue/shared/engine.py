@@ -8,8 +8,9 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
+from telha_queue._internal._facade import NewJob
 from telha_queue._internal._keeper import Renewer
-from telha_queue._internal._pool import forwarder, socket_renewer
+from telha_queue._internal._pool import BegunWrite, forwarder, socket_renewer
 from telha_queue._internal.clock import GuardedClock
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import Capabilities, JobRecords, Kinds, LeaseToken, Outcomes, kind_pairs
@@ -73,6 +74,10 @@ class SharedEngine(BridgedCalls):
     def describe_owner(self) -> dict[str, Any]:
         """See `service.describe_process`. Raises UnsupportedByEngine if the owner is an older release."""
         return dict(self._pool.call("describe"))
+
+    def begin_enqueue(self, scope: bytes, job: NewJob, now_us: int) -> BegunWrite | None:
+        """Start an `enqueue` without blocking, or return None if that is not possible now."""
+        return self._pool.begin_write(METHODS["enqueue"].wire_name, (scope, job, now_us), self)
 
     def set_scope_name(self, scope: bytes, name: str) -> None:
         named = scope_as_stored(scope, name)
