@@ -105,6 +105,23 @@ def read_row(values, source):
     return row
 
 
+def fields_of(bytes element not None):
+    """Split a packed array element into its fields, each of which is a parameter in the binary format."""
+    cdef const unsigned char* data = element
+    cdef Py_ssize_t at = 16  # after the headers of the element and of its first field, which ends with the size
+    cdef Py_ssize_t size
+    cdef list fields = []
+    while at <= len(element):
+        if data[at - 4] >= 0x80:  # NULL
+            size = 0
+            fields.append(None)
+        else:
+            size = data[at - 4] << 24 | data[at - 3] << 16 | data[at - 2] << 8 | data[at - 1]
+            fields.append(element[at:at + size])
+        at += size + 8
+    return fields
+
+
 def derived_columns(JobRecord job not None):
     """Return (ready, moved_at, not_before, expires_at) for a job's row."""
     cdef Derived derived = _derive(job.view())
@@ -193,8 +210,10 @@ cdef class JobWrites:
             records.append(record)
         return records
 
-    def update_leased(self, dict rows not None, tokens, commands, int64_t now_us, policy_of):
-        cdef Command c_command
+    def update_leased(
+        self, dict rows not None, tokens, commands, results, size_t max_inline_bytes, int64_t now_us, policy_of
+    ):
+        cdef Command parsed, c_command
         cdef Policy policy
         cdef RecordView after
         cdef string value
@@ -207,7 +226,7 @@ cdef class JobWrites:
         cdef JobRecord record
         cdef dict records = {}
         last_command = self
-        for item, command in zip(tokens, commands, strict=True):
+        for item, command, result in zip(tokens, commands, results or [None] * len(tokens), strict=True):
             token = <LeaseToken?>item
             row = rows.get(item.job_id)
             if row is None or row.id in records:
@@ -217,7 +236,11 @@ cdef class JobWrites:
             if view.has_dependents >= 0 or (token.scope_key != NULL and memcmp(token.scope_key, key, keys.SCOPE_BYTES)):
                 return None
             if command is not last_command:
-                read_command(command, &c_command)
+                read_command(command, &parsed)
+            c_command = parsed
+            if result is not None:  # as in `with_result`
+                c_command.result_bytes = len(result)
+                c_command.result = _optional(None if <size_t>len(result) > max_inline_bytes else result)
             if previous == NULL or not equal(previous.kind, view.kind):
                 policy = read_policy(policy_of(row.job.kind))
             last_command, previous = command, view

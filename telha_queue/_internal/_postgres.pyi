@@ -26,6 +26,7 @@ class Row:
         """Give the job its separately stored payload, so that it need not load it."""
 
 def read_row(values: Sequence[Any], source: RecordSource | None) -> Row: ...
+def fields_of(element: bytes) -> list[bytes | None]: ...
 def derived_columns(job: JobRecord) -> tuple[bool, int, int | None, int | None]: ...
 
 @disjoint_base
@@ -69,10 +70,12 @@ class JobWrites:
         rows: dict[bytes, Row],
         tokens: Sequence[LeaseToken],
         commands: Sequence[Command],
+        results: Sequence[bytes | None] | None,
+        max_inline_bytes: int,
         now_us: int,
         policy_of: Callable[[str], Policy],
     ) -> list[JobRecord] | None:
-        """Apply one fenced command per token to the rows, and return the updated jobs.
+        """Apply one fenced command per token, and return the updated jobs. The caller stores large results.
 
         Returns None if a job is missing, repeated, rejected or has dependents. The write must then be discarded.
         """

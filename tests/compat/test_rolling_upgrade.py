@@ -1,4 +1,4 @@
-"""Processes of release 99142fb and of this one share a queue before, during and after its upgrade."""
+"""Processes of an earlier release and of this one share a queue before, during and after its upgrade."""
 
 import json
 import os
@@ -25,11 +25,22 @@ with telha_queue.connect(sys.argv[1]) as queue:
     queue.set_limit("one", kinds=["first", "second"], by="group", running=1, rate=(100_000, 1))
     queue.keep_changes(1_000_000)
 """
+WRITE_JOBS = """
+import sys, telha_queue
+scope = telha_queue.Scope.named("shop")
+with telha_queue.connect(sys.argv[1]) as queue:
+    queue.enqueue(scope, "single", max_attempts=1)
+    queue.enqueue_many(scope, [telha_queue.JobSpec("bulk", max_attempts=1)] * 2)
+    for job in queue.lease_many(scope, 2, kinds="released", worker_id="old"):
+        assert job.payload == bytes(9000)
+        queue.release(job)
+    assert not queue.fsck().findings
+"""
 
 
-@pytest.fixture(scope="module")
-def old():
-    return build_release("99142fb")
+@pytest.fixture(scope="module", params=["99142fb", "edc7009c"], ids=["0.1.0", "0.3.0"])
+def old(request):
+    return build_release(request.param)
 
 
 class Process:
@@ -99,6 +110,18 @@ def test_releases_work_side_by_side(request, old, postgres, postgres_schema, tmp
         check_order(queue, len(ran))
         assert not queue.fsck().findings
     assert_fully_upgraded(postgres, postgres_schema)
+
+
+def test_jobs_that_an_earlier_release_wrote_are_not_prefetched(old, postgres_url):
+    with connect(postgres_url) as queue:
+        for kind in "single", "bulk", *["released", "untouched"] * 2:
+            queue.enqueue(SCOPE, kind, bytes(9000))
+        subprocess.run([sys.executable, "-c", WRITE_JOBS, postgres_url], env=environment(old), check=True)
+        for kind, count in {"single": 1, "bulk": 1, "released": 1, "untouched": 2}.items():
+            queue.enqueue(SCOPE, "first")
+            lease = queue.lease_next(SCOPE, "first", worker_id="w")
+            _, leased = queue.finish_many([lease], n=1, kinds=kind, worker_id="w", prefetch=9, prefetch_bytes=10**6)
+            assert len(leased) == count, kind
 
 
 def check_order(queue, jobs):

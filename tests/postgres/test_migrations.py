@@ -55,7 +55,7 @@ def wait_for_lock_request(server, mode):
 
 
 @pytest.mark.matrix(keep=["postgres-1"])
-@pytest.mark.parametrize("version", [1, 2, 0])
+@pytest.mark.parametrize("version", [1, 2, 3, 0])
 @pytest.mark.parametrize("endpoint", ["postgres", "pgbouncer"])
 def test_concurrent_connections_create_or_upgrade_the_queue(request, postgres, postgres_schema, endpoint, version):
     url, log_bytes = request.getfixturevalue(endpoint).url(schema=postgres_schema), postgres.log.stat().st_size
@@ -71,7 +71,7 @@ def test_concurrent_connections_create_or_upgrade_the_queue(request, postgres, p
 
 
 @pytest.mark.matrix
-@pytest.mark.parametrize("version", [1, 2])
+@pytest.mark.parametrize("version", [1, 2, 3])
 def test_connect_works_behind_a_long_transaction(postgres, postgres_url, postgres_schema, version, monkeypatch):
     monkeypatch.setattr(migration_steps, "CONNECT_WAIT_SECS", 0)
     create_schema(postgres, postgres_schema, version)
@@ -85,7 +85,10 @@ def test_connect_works_behind_a_long_transaction(postgres, postgres_url, postgre
 
 
 @pytest.mark.matrix
-@pytest.mark.parametrize(("version", "table", "mode"), [(1, "job", "ShareLock"), (2, "change", "AccessExclusiveLock")])
+@pytest.mark.parametrize(
+    ("version", "table", "mode"),
+    [(1, "job", "ShareLock"), (2, "change", "AccessExclusiveLock"), (3, "blob", "AccessExclusiveLock")],
+)
 def test_upgrade_yields_to_a_reader_that_then_writes(postgres, postgres_url, postgres_schema, version, table, mode):
     create_schema(postgres, postgres_schema, version)
     log_bytes = postgres.log.stat().st_size
@@ -120,17 +123,17 @@ def test_upgrade_continues_after_a_kill(postgres, postgres_url, postgres_schema,
 
 
 @pytest.mark.matrix
-@pytest.mark.parametrize("version", [1, 2])
+@pytest.mark.parametrize("version", [1, 2, 3])
 def test_printed_sql_upgrades_the_queue(postgres, postgres_url, postgres_schema, version):
     create_schema(postgres, postgres_schema, version)
     with pytest.raises(psycopg.IntegrityError, match="needs schema version"):
-        postgres.execute(migration_sql(postgres_url, after=3 - version))
+        postgres.execute(migration_sql(postgres_url, after=version % 3 + 1))
     postgres.execute(migration_sql(postgres_url))
     assert_fully_upgraded(postgres, postgres_schema)
 
 
 @pytest.mark.matrix
-@pytest.mark.parametrize("version", [1, 2])
+@pytest.mark.parametrize("version", [1, 2, 3])
 def test_role_that_cannot_upgrade(postgres, postgres_url, postgres_schema, role, version, caplog):
     create_schema(postgres, postgres_schema, version)
     postgres.execute(f"""

@@ -5,13 +5,12 @@ from unittest.mock import patch
 
 import pytest
 
+from telha_queue import Scope, connect
 from telha_queue.engines.interface import JobGroup, NewJob
-from telha_queue.engines.postgres.single_insert import INSERT_ONE, INSERTED
-from telha_queue.engines.postgres.write import APPLIED
 from tests.postgres.activity import wait_until_blocked
 from tests.postgres.engines import NOW, OTHER_SCOPE, SCOPE, enqueue, open_engine
 
-TABLES = ("receipt", "job", "arrival", "count_delta")
+TABLES = ("receipt", "job", "arrival", "count_delta", "blob")
 
 
 @pytest.fixture
@@ -20,10 +19,10 @@ def engine(postgres_url):
         yield engine
 
 
-def statement_of(engine, **options):
-    with patch.object(engine.database, "write", wraps=engine.database.write) as write:
-        enqueue(engine, **options)
-    return write.call_args.args
+def needs_write_v1(engine):
+    with patch.object(engine, "_statement_of", wraps=engine._statement_of) as statement_of:
+        enqueue(engine)
+    return statement_of.called
 
 
 def take_rows(engine):
@@ -31,15 +30,20 @@ def take_rows(engine):
     return [engine.database.write(delete % table) for table in TABLES]
 
 
-def test_it_writes_the_same_rows_once(engine):
+def test_it_writes_the_same_rows_once(postgres_url):
     """After a migration, compare the statement with `write_v1` and raise the version in it."""
-    for not_before in (None, NOW + 1):
-        sql, arguments = statement_of(engine, not_before=not_before)
-        take_rows(engine)
-        assert [engine.database.write(sql, arguments) for _ in range(2)] == [[(INSERTED,)], [(APPLIED,)]]
-        rows = take_rows(engine)
-        engine.database.write("SELECT {schema}.write_v1($1, $2, $3, $4, $5, $6, $7, $8)", arguments)
-        assert take_rows(engine) == rows
+    cases = {}, {"delay_secs": 5, "max_attempts": 9}, {"payload": bytes(9000)}, {"group": "eu", "expires_secs": 9}
+    with connect(postgres_url) as queue:
+        engine = queue._engine
+        for options in cases:
+            with patch.object(engine, "_insert_one", wraps=engine._insert_one) as insert_one:
+                queue.enqueue(Scope.SYSTEM, "mail", **options)
+            assert engine._tries_insert_one
+            statement = engine._statement_of(insert_one.call_args.args[0])
+            engine.database.write(*statement)  # finds the receipt
+            rows = take_rows(engine)
+            engine.database.write(*statement)
+            assert take_rows(engine) == rows
 
 
 def test_it_sees_a_feed_that_was_enabled_while_it_waited(postgres, engine):
@@ -47,9 +51,9 @@ def test_it_sees_a_feed_that_was_enabled_while_it_waited(postgres, engine):
         enqueue(engine)
     with ThreadPoolExecutor() as threads, postgres.connect(autocommit=False) as connection:
         [(start,)] = connection.execute(engine.database.sql("SELECT {schema}.keep_changes_v1(100)"))
-        sent = threads.submit(statement_of, engine)
+        sent = threads.submit(needs_write_v1, engine)
         wait_until_blocked(postgres)
-    assert sent.result()[0] is INSERT_ONE
+    assert sent.result()
     assert [change.transition for change in engine.changes(None, start, 100).changes] == ["enqueued"]
 
 
@@ -57,9 +61,11 @@ def test_it_yields_to_a_later_schema_and_is_tried_again_after_tidying(engine):
     for _ in range(8):
         enqueue(engine)
     engine.database.write("CREATE OR REPLACE FUNCTION {schema}.schema_version() RETURNS integer RETURN 99")
-    assert [statement_of(engine)[0] is INSERT_ONE for _ in range(2)] == [True, False]
+    assert needs_write_v1(engine)
+    engine.database.write("CREATE OR REPLACE FUNCTION {schema}.schema_version() RETURNS integer RETURN 4")
+    assert needs_write_v1(engine)
     engine.tidy()
-    assert statement_of(engine)[0] is INSERT_ONE
+    assert not needs_write_v1(engine)
 
 
 def test_new_jobs_of_several_scopes_need_no_rules(engine):

@@ -8,7 +8,7 @@ import threading
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
-from functools import cache
+from functools import cache, partial
 from secrets import randbits
 from typing import Any, TypeVar
 from uuid import UUID
@@ -20,9 +20,10 @@ from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.reserved_slots import reserving
 from telha_queue.engines.postgres.rows import LeaseCache, Row
 from telha_queue.engines.postgres.scope_names import DeferredNames
+from telha_queue.engines.postgres.session import OwnedSession
 from telha_queue.engines.postgres.settings import SettingsCache
-from telha_queue.engines.postgres.single_insert import INSERT_ONE, INSERTED
-from telha_queue.engines.postgres.write import APPLIED_UNDER_LIMITS, LOST_RACE, NEARLY_FULL, Write
+from telha_queue.engines.postgres.single_insert import insert_one
+from telha_queue.engines.postgres.write import APPLIED, APPLIED_UNDER_LIMITS, LOST_RACE, NEARLY_FULL, Write
 from telha_queue.errors import JobError
 from telha_queue.scope import Scope
 
@@ -60,7 +61,7 @@ class EngineBase(ABC):
         [(self._has_claim_v2,)] = database.read(_HAS_CLAIM_V2)
         """Whether the schema has version 4. `tidy` notices an upgrade."""
         self._tries_insert_one = True
-        """False until the next `tidy` once `INSERT_ONE` has not applied, because it is then slower than `write_v1`."""
+        """False until the next `tidy` once `insert_one` has not applied, because it is then slower than `write_v1`."""
         self._reset_process_state()
         database.after_fork(self._reset_process_state)
 
@@ -128,13 +129,38 @@ class EngineBase(ABC):
 
         Committing the same `Write` again returns True without applying it twice. May raise BacklogNearlyFull.
         """
+        database = self.database
+        if write.is_single_insert and write.call is None and self._may_insert_one():
+            write.call = self._new_call()
+            result = database.run(partial(self._insert_one, write), writes=True)
+        else:
+            [(result,)] = database.write(*self._statement_of(write), prepare=True)
+        if result == NEARLY_FULL:
+            raise BacklogNearlyFull
+        if result == LOST_RACE:
+            return False
+        self._after_commit(write, result)
+        return True
+
+    def _may_insert_one(self) -> bool:
+        if not self._tries_insert_one or not self.database.prepares or self.database.in_transaction:
+            return False
+        self._tries_insert_one = is_migrated = self._is_migrated()
+        return is_migrated
+
+    def _insert_one(self, write: Write, session: OwnedSession) -> int:
+        """Make one attempt at a single insert, and return the result of `write_v1`."""
+        database = self.database
+        if not database.is_in_doubt:
+            if insert_one(session, write, database.checks_clock, database.lock_clause):
+                return APPLIED
+            self._tries_insert_one = False
+        result: int = database.attempt_write(session, *self._statement_of(write), prepare=True)[0][0]
+        return result
+
+    def _statement_of(self, write: Write) -> tuple[str, list[Any]]:
         arguments = self._arguments_of(write)
-        statement = _write_statement(len(arguments))
-        if write.is_single_insert and self._tries_insert_one and self.database.prepares and write.call:
-            self._tries_insert_one = is_migrated = self._is_migrated()
-            statement = INSERT_ONE if is_migrated else statement
-        is_insert_one = statement is INSERT_ONE
-        statement += self.database.lock_clause
+        statement = _write_statement(len(arguments)) + self.database.lock_clause
         if write.costs:
             costs = list(write.costs), list(write.costs.values())
             statement, arguments = _followed_by("store_costs_v1", statement, arguments, costs)
@@ -142,15 +168,7 @@ class EngineBase(ABC):
             statement, arguments = _followed_by("report_cost_v1", statement, arguments, write.reported_cost)
         if write.reserved_slots:
             statement, arguments = reserving(statement, arguments, write.reserved_slots)
-        [(result,)] = self.database.write(statement, arguments, prepare=True)
-        if is_insert_one and result != INSERTED:
-            self._tries_insert_one = False
-        if result == NEARLY_FULL:
-            raise BacklogNearlyFull
-        if result == LOST_RACE:
-            return False
-        self._after_commit(write, result)
-        return True
+        return statement, arguments
 
     def _arguments_of(self, write: Write) -> list[Any]:
         if write.call is None and not self.database.is_borrowed:

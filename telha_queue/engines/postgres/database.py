@@ -140,15 +140,15 @@ class Database:
         """Like `read`. The statement is resent after a lost connection, so it must be idempotent or have a receipt."""
         if (session := self._thread.session) is not None:
             return session.execute(sql, params, prepare)
+        return self.run(lambda session: self.attempt_write(session, sql, params, prepare), writes=True)
 
-        def attempt(session: OwnedSession) -> Rows:
-            # A resent call must wait for its first request, to learn its outcome.
-            rows = session.execute(sql.replace(_LOCK_TIMEOUT, "") if self._thread.is_in_doubt else sql, params, prepare)
-            if self._thread.is_in_doubt:  # it may have found its work done, by a commit that is not yet replicated
-                session.await_standby()
-            return rows
-
-        return self.run(attempt, writes=True)
+    def attempt_write(self, session: OwnedSession, sql: str, params: Sequence[Any], prepare: bool) -> Rows:
+        """Make one attempt of `write`, within `run`."""
+        # A resent call must wait for its first request, to learn its outcome.
+        rows = session.execute(sql.replace(_LOCK_TIMEOUT, "") if self._thread.is_in_doubt else sql, params, prepare)
+        if self._thread.is_in_doubt:  # it may have found its work done, by a commit that is not yet replicated
+            session.await_standby()
+        return rows
 
     def await_standby(self) -> None:
         """Wait until what this thread has read is as durable as a write. In a transaction, its commit waits."""

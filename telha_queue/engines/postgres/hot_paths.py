@@ -35,7 +35,7 @@ from telha_queue.engines.postgres.backlogs import BacklogNearlyFull
 from telha_queue.engines.postgres.leasing import Claim, Leasing
 from telha_queue.engines.postgres.working_set import WorkingSet
 from telha_queue.engines.postgres.write import Write
-from telha_queue.engines.rules.updates import endings, fenced, fenced_many, update, with_result
+from telha_queue.engines.rules.updates import endings, fenced, fenced_many, update
 from telha_queue.errors import JobError, ServerUnreachable
 from telha_queue.job import JobRecord
 from telha_queue.model.transitions import Command, Operation
@@ -145,7 +145,7 @@ class HotPaths(Leasing):
                     costs[record.job_id.bytes] = job.cost
                 if len(job.payload) > MAX_INLINE_BYTES:
                     write.blobs[record.job_id.bytes, False] = job.payload
-        write.is_single_insert = count == 1 and not costs and not write.blobs
+        write.is_single_insert = count == 1 and not costs
         try:
             self._commit(write)  # it has no conditions, so it cannot lose a race
         except BacklogNearlyFull:
@@ -201,11 +201,12 @@ class HotPaths(Leasing):
     ) -> JobRecords | None:
         """Add the updates of cached leases to a write. Returns their records, or None if a job needs the rules."""
         if results is not None:
-            commands = [*map(with_result, commands, results)]
             for token, result in zip(tokens, results, strict=True):
                 if result is not None and len(result) > MAX_INLINE_BYTES:
                     write.blobs[token.job_id, True] = result
-        return write.update_leased(self._leases.rows, tokens, commands, write.now_us, self._policy)
+        return write.update_leased(
+            self._leases.rows, tokens, commands, results, MAX_INLINE_BYTES, write.now_us, self._policy
+        )
 
     def _random_bits(self, count: int) -> Iterable[int]:
         """Return the random parts of new job ids, by default from one system call."""

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from functools import lru_cache
+from itertools import chain
 from struct import Struct
 from typing import Any
 
@@ -26,22 +27,18 @@ _NULL = _length(-1)
 
 def encode(parameters: Sequence[Any]) -> tuple[list[bytes | None], list[int]]:
     """Return the values and their libpq formats."""
-    values: list[bytes | None] = []
-    formats = []
-    for value in parameters:
-        value_format = _TEXT
-        if value is None or type(value) is bytes:
-            value_format = _BINARY
-        elif isinstance(value, int):
-            value = b"%d" % value
+    values, formats = list(parameters), [_BINARY] * len(parameters)
+    for index, value in enumerate(parameters):
+        if type(value) is bytes or value is None:
+            continue
+        if isinstance(value, int):
+            values[index], formats[index] = b"%d" % value, _TEXT
         elif isinstance(value, (list, tuple)):
-            value, value_format = _array(value) if value else (b"{}", _TEXT)
+            values[index], formats[index] = _array(value) if value else (b"{}", _TEXT)
         elif isinstance(value, str):
-            value = _text(value)
+            values[index], formats[index] = _text(value), _TEXT
         else:
-            value, value_format = bytes(memoryview(value)), _BINARY
-        values.append(value)
-        formats.append(value_format)
+            values[index] = bytes(memoryview(value))
     return values, formats
 
 
@@ -62,24 +59,26 @@ def bytea_array(items: Sequence[bytes | None]) -> bytes:
 
 def array_of(elements: Sequence[bytes]) -> bytes | None:
     """Join packed composite values into a binary array. Returns None if there are none."""
-    return _array_header(1, 0, _ANY_USER_TYPE, len(elements), 1) + b"".join(elements) if elements else None
+    return b"".join([_array_header(1, 0, _ANY_USER_TYPE, len(elements), 1), *elements]) if elements else None
 
 
 def pack_rows(rows: Collection[Sequence[Any]], *types: int) -> bytes | None:
     """Pack rows whose fields have the given types. Returns None if there are none."""
-    elements = []
+    if not rows:
+        return None
+    parts = [_array_header(1, 0, _ANY_USER_TYPE, len(rows), 1)]  # joined once, because a value may be large
     for row in rows:
-        fields = b"".join(map(_field, types, row))
-        elements.append(_pair(len(fields) + 4, len(types)) + fields)
-    return array_of(elements)
+        fields = [*chain.from_iterable(map(_field, types, row))]
+        parts += _pair(sum(map(len, fields)) + 4, len(types)), *fields
+    return b"".join(parts)
 
 
-def _field(oid: int, value: Any) -> bytes:
+def _field(oid: int, value: Any) -> tuple[bytes, ...]:
     if value is None:
-        return _pair(oid, -1)
+        return (_pair(oid, -1),)
     if oid == BYTEA:
-        return _pair(oid, len(value)) + bytes(value)
-    return _bigint(oid, 8, value) if oid == BIGINT else _boolean(oid, 1, value)
+        return _pair(oid, len(value)), value
+    return (_bigint(oid, 8, value) if oid == BIGINT else _boolean(oid, 1, value),)
 
 
 def _quoted(text: str) -> bytes:

@@ -206,11 +206,12 @@ class OwnedSession(Session):
         """Return whether the connection is idle and the server has not closed it. Needs no round trip."""
         if self.pgconn.transaction_status != TransactionStatus.IDLE or self.pgconn.pipeline_status:
             return False
-        with suppress(psycopg.Error):
+        try:
             self.pgconn.consume_input()  # the server's farewell message, if any
             self.pgconn.consume_input()  # the end of the stream
-            return True
-        return False
+        except psycopg.Error:
+            return False
+        return True
 
     def close(self) -> None:
         """Close the connection, which rolls back any open transaction. Idempotent."""

@@ -29,7 +29,7 @@ class Write(JobWrites):
     """
 
     is_single_insert = False
-    """Whether it only adds one pending job, without a key, dependencies, a cost or a blob."""
+    """Whether it only adds one pending job, without a key, dependencies or a cost."""
     reserved_slots: Sequence[ReservedSlot] = ()
     costs: Mapping[bytes, int] = {}
     """By job id, for the new jobs whose cost is not 1 and the others whose cost changes."""

@@ -1,0 +1,77 @@
+"""Prefetching beside other claims and older schemas. tests/engine/test_prefetch.py covers its rules."""
+
+from unittest.mock import patch
+
+import pytest
+
+from telha_queue import JobSpec, JobState, Scope, connect
+from telha_queue.engines.postgres import migration
+from telha_queue.errors import PermissionDenied
+from telha_queue.postgres import migrate
+from tests.postgres.schemas import create_schema
+
+SCOPE, PLAIN = Scope.named("shop"), JobSpec("mail", b"1")
+
+
+@pytest.fixture
+def queue(postgres_url):
+    with connect(postgres_url) as queue:
+        yield queue
+
+
+def enqueue(queue, specs, scope=SCOPE):
+    return [job.job_id for job in queue.enqueue_many(scope, specs, atomic=True)]
+
+
+def start(queue):
+    queue.enqueue(SCOPE, "first")
+    return queue.lease_next(SCOPE, "first", worker_id="w")
+
+
+def refill(queue, lease=None, prefetch=3, **options):
+    options |= {"n": 1, "worker_id": "w", "prefetch": prefetch, "prefetch_bytes": prefetch}
+    return [job.job_id for job in queue.finish_many([lease or start(queue)], **options)[1]]
+
+
+def test_locked_jobs_are_skipped_and_use_no_room(postgres, queue):
+    ids = enqueue(queue, [PLAIN] * 10)
+    with postgres.connect(autocommit=False) as other:
+        lock = queue.database.sql("SELECT FROM {schema}.job WHERE id = ANY (%s) FOR UPDATE")
+        other.execute(lock, [[job_id.bytes for job_id in ids[2:7]]])
+        assert refill(queue) == ids[:2] + ids[7:9]
+
+
+def test_jobs_that_are_left_are_not_locked(queue):
+    ids = enqueue(queue, [PLAIN, PLAIN, PLAIN._replace(max_attempts=1), PLAIN])
+    assert refill(queue) == ids[:2]
+    assert queue.database.read("SELECT count(*) FROM {schema}.job WHERE ready AND xmax = 0") == [(2,)]
+
+
+def test_pauses_and_long_filters_apply(queue):
+    kinds = [f"kind {number}." for number in range(100)]
+    ids = enqueue(queue, [JobSpec(kind) for kind in (kinds[0], "mail", *kinds[1:10])])
+    assert refill(queue, prefetch=20, scope=SCOPE, kinds=kinds) == [ids[0], *ids[2:]]
+    enqueue(queue, [PLAIN], paused := Scope.named("paused"))
+    queue.pause(paused)
+    later = enqueue(queue, [PLAIN])
+    assert refill(queue) == [ids[1], *later]
+
+
+def test_write_that_lost_a_race_leaves_no_leases_behind(queue, postgres_url):
+    ids, lease = enqueue(queue, [PLAIN] * 10), start(queue)
+    with connect(postgres_url) as other:
+        other.cancel(SCOPE, lease.job_id)
+    assert refill(queue, lease) == ids[:4]
+    assert queue.counts()[JobState.LEASED] == 4
+
+
+def test_schema_3_prefetches_nothing_until_it_is_upgraded(postgres, postgres_schema, postgres_url):
+    create_schema(postgres, postgres_schema, 3)
+    with patch.object(migration, "upgrade", side_effect=PermissionDenied("not the owner")):
+        queue = connect(postgres_url)
+    with queue:
+        ids = [queue.enqueue(SCOPE, "mail").job_id for _ in range(5)]
+        assert refill(queue) == ids[:1]
+        migrate(postgres_url)
+        queue.reap_expired()
+        assert refill(queue) == ids[1:]
