@@ -106,7 +106,7 @@ class Loan(Generic[T]):
             async with _turn_on(connection):  # one call's rollback to its savepoint could undo another's job
                 self._caller.require_current()
                 if source is not connection and not session.in_transaction():
-                    await source.exec_driver_sql("SELECT")  # any statement makes SQLAlchemy send BEGIN
+                    await session.begin(source)
                 if not session.in_transaction():
                     raise InvalidArgument(application.NO_TRANSACTION)
                 return await self._run(session.for_database, session.cancel)

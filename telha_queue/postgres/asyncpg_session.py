@@ -27,6 +27,8 @@ _CANCELLED = "57014"
 _LOOP_CHECK_SECS = 1
 _BEGIN_COMMAND = re.compile(r"\s*(BEGIN|START)\b", re.IGNORECASE)
 _ENDING_COMMAND = re.compile(r"\s*(ABORT|COMMIT|END|RELEASE|ROLLBACK)\b", re.IGNORECASE)
+_beginning: set[int] = set()
+"""The ids of the connections in `begin`. Their BEGIN may be logged after another call has seen its effect."""
 
 
 class AsyncpgSession(Session):
@@ -38,7 +40,7 @@ class AsyncpgSession(Session):
         self._loop = asyncio.get_running_loop()
         self._statement: asyncio.Task[Any] | None = None
         self._saw_end = self._may_have_written = False
-        self._had_begun = self.in_transaction()
+        self._had_begun = self.in_transaction() and id(connection) not in _beginning
         self._logged = getattr(connection, "_con", connection)  # a pool's proxy stops working when it is released
         if hasattr(self._logged, "add_query_logger"):  # since asyncpg 0.29
             self._logged.add_query_logger(self._note_end)
@@ -68,6 +70,14 @@ class AsyncpgSession(Session):
         raise InvalidArgument(
             "the connection is closed or back in its pool; pass the one that runs the application's transaction"
         )
+
+    async def begin(self, source: Any) -> None:
+        """Make a SQLAlchemy connection send BEGIN, as any statement does."""
+        _beginning.add(id(self._connection))
+        try:
+            await source.exec_driver_sql("SELECT")
+        finally:
+            _beginning.discard(id(self._connection))
 
     async def cancel(self) -> None:
         """Cancel the running `execute`, if any. A `script` always finishes, so that savepoints stay balanced."""

@@ -100,6 +100,34 @@ def test_calls_in_other_tasks_join_the_callers_transaction(postgres, app, task, 
     assert [job.priority for job in app.queue.list()] == [7] * 3
 
 
+def test_call_may_start_while_another_begins_the_transaction(postgres, app, task, monkeypatch):
+    execute, calls = asyncpg.Connection.execute, []
+
+    async def main():
+        async with Caller(postgres.dsn, "scoped-asyncpg") as caller:
+            await caller.end("commit")
+            bound = task.using(caller.source)
+
+            async def begin_slowly(connection, query):
+                """Start another call after the server has answered BEGIN, and before asyncpg has logged it."""
+                monkeypatch.setattr(asyncpg.Connection, "execute", execute)
+                with connection._time_and_log(query, (), None):
+                    tag = await execute(connection, query)
+                    calls.append(asyncio.create_task(late_call))
+                    while len(connection._query_loggers) < 2:
+                        await next_iteration()
+                return tag
+
+            monkeypatch.setattr(asyncpg.Connection, "execute", begin_slowly)
+            late_call = bound.enqueue_async([])
+            await bound.enqueue_async([])
+            await calls[0]
+            await caller.end("commit")
+
+    asyncio.run(main())
+    assert app.queue.ready_count() == 2
+
+
 @pytest.mark.parametrize("how", ["rollback", "commit"])
 @pytest.mark.parametrize("kind", KINDS)
 def test_call_never_joins_the_next_transaction(postgres, app, task, monkeypatch, kind, how):
