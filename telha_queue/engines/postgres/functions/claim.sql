@@ -320,7 +320,9 @@ BEGIN
     END IF;
     IF v_is_long THEN
         v_ready_kinds := p_kinds;
-        IF cardinality(p_kinds) > 8 AND p_scope IS NOT NULL AND NOT (v_is_scheduled OR v_has_pauses OR v_prefetches) THEN
+        IF cardinality(p_kinds) > 8 AND p_scope IS NOT NULL
+            AND NOT (v_is_scheduled OR v_has_pauses OR v_prefetches)
+        THEN
             v_rows := {schema}.lock_head_v1(p_scope, v_exact_kinds, p_prefixes, v_after, p_n, p_max_bytes, p_now);
         END IF;
         IF v_rows IS NULL THEN

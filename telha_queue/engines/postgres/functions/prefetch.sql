@@ -1,7 +1,7 @@
 -- Chooses the jobs that a claim leases beyond its free slots. See rules/prefetch.py.
 --
 -- SQL cannot read a record, so the client marks a plain job when it inserts it: with 2 if it has enough attempts of its
--- own, or 1 if that depends on the queue's default. The mark is kept in `stamp_floor`, which is otherwise unused without
+-- own, or 1 if that depends on the queue's default. The mark is kept in `stamp_floor`, which has no other use without
 -- a `stamp_worker`. Earlier releases set no mark, and an update by any release clears it.
 
 -- Locks the plain jobs that follow p_after, up to the first other job. Requires the settings of claim_v2.
