@@ -30,7 +30,7 @@ OPERATIONS: dict[str, dict[str, int]] = {
     "stats": {"stats": 1},
     "complete": {"completed": 1},
     "complete_many": {"completed": 4},
-    "finish_many": {"completed": 4, "failed": 1, "dead": 1, "leased": 2},
+    "finish_many": {"completed": 4, "failed": 1, "dead": 1, "leased": 4},
     "fail": {"failed": 1, "dead": 1},
     "release": {"released": 1, "dead": 1},
     "retry": {"retried": 1},
@@ -44,6 +44,10 @@ OPERATIONS: dict[str, dict[str, int]] = {
 }
 SCOPES = (Scope.SYSTEM, Scope.named("acme"), Scope.named("other"))
 MAX_PENDING_JOBS = 400
+DOCUMENT_BYTES = 20_000
+PREFETCH = {"prefetch": 3, "prefetch_bytes": 2 * DOCUMENT_BYTES}
+# Weights by payload size. Five of the largest make an append that mode `sync` writes through the page cache.
+BATCH_PAYLOAD_BYTES = {60: 24, 5000: 4, DOCUMENT_BYTES: 3, 110_000: 1}
 stdout_lock = threading.Lock()
 
 
@@ -113,6 +117,10 @@ class Caller:
             return
         emit(self.name, "ok", "unique", f"{job.key.hex()} {job.value.hex()}")
 
+    def enqueue_batch(self, scope: Scope, kind: str) -> None:
+        (size,) = self.random.choices(list(BATCH_PAYLOAD_BYTES), list(BATCH_PAYLOAD_BYTES.values()))
+        self.call("enqueue_many", scope, [JobSpec(kind, self.random.randbytes(size))] * 5, detail=kind)
+
     def produce(self) -> None:
         while True:
             self.count += 1
@@ -121,7 +129,7 @@ class Caller:
             scope, kind = self.random.choice(SCOPES), f"{self.seed}:{self.name}:{self.count}"
             payload = self.random.randbytes(5000 if self.count % 9 == 0 else 60)
             if self.count % 8 == 0:
-                self.call("enqueue_many", scope, [JobSpec(kind, payload)] * 5, detail=kind)
+                self.enqueue_batch(scope, kind)
                 continue
             self.call(
                 "enqueue",
@@ -154,7 +162,8 @@ class Caller:
             if leases and self.random.random() < 0.6:
                 failed = [Failure(leases.pop(), "error")] if self.random.random() < 0.5 else []
                 results = [self.random.choice((None, b"done", self.random.randbytes(5000))) for _ in leases]
-                finished = self.call("finish_many", leases, results, failed, scope=scope, n=2, worker_id=self.name)
+                refill = self.random.choice(({"n": 2}, {"n": 1, **PREFETCH}))
+                finished = self.call("finish_many", leases, results, failed, scope=scope, worker_id=self.name, **refill)
                 leases = finished and finished[1]
             self.call("complete_many", leases) if leases else None
             return

@@ -94,6 +94,7 @@ def test_any_sectors_of_an_unacknowledged_write_may_be_lost(queue, path):
 def test_concurrent_and_deferred_writes_of_any_size_survive(queue, path):
     rng = Random(SEED)
     added = [rng.randbytes(int(2 ** rng.uniform(0, 18))) for _ in range(200)]
+    added[50::50] = map(rng.randbytes, (600_000, 600_001, 2**20))  # these bypass direct I/O
 
     def enqueue(payload: bytes) -> None:
         is_deferred = len(payload) % 3 == 0

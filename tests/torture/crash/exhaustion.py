@@ -16,8 +16,9 @@ from tests.torture.crash import mounts
 from tests.torture.crash.ledger import FaultLedger, count_lost_and_phantom
 from tests.torture.harness import Harness, Request, Result, total
 
-DISK_BYTES = 12 * 2**20
-PAYLOADS = (100, 4096, 200 * 1024)
+DISK_BYTES = 20 * 2**20
+"""Recovery copies the WAL to SST files. It can reach the free space plus the 4.4 MiB that mode `group` preallocates."""
+PAYLOADS = (100, 4096, 20_000, 200 * 1024)
 MEMTABLES = (64 * 1024, 512 * 1024, 64 * 2**20)
 """With the smallest, a flush, compaction or MANIFEST write hits the full disk first; with the largest, the WAL does."""
 MODES = ("sync", "group", "os")
@@ -90,7 +91,7 @@ def _run_and_check(args: list[object], path: Path, folder: Path, label: str, exp
 
 DISK = Harness(
     name="full-disk",
-    description="Fills a 12 MiB disk",
+    description="Fills a 20 MiB disk",
     unit="disks",
     ci=6,
     nightly=600,

@@ -14,11 +14,12 @@ from random import Random
 from typing import TextIO
 
 from telha_queue import Failure, JobRecord, JobSpec, Queue, QueueConfig, Scope, Unique
+from tests.rocks.kill_worker import PREFETCH
 from tests.torture.crash.observer import Observer
 
 SCOPE = Scope.named("failover")
 BATCH_JOBS = 5
-PAYLOAD_BYTES = 300
+PAYLOAD_BYTES = (300, 300, 300, 5000)
 OBSERVED_SHARE = 0.1
 
 
@@ -31,7 +32,8 @@ class Client:
 
     def run(self, jobs: int) -> None:
         """Enqueue `jobs` jobs, and work until none is ready."""
-        payloads = [f"{self._name}.{number}".encode().ljust(PAYLOAD_BYTES) for number in range(jobs)]
+        sizes = self._random.choices(PAYLOAD_BYTES, k=jobs)
+        payloads = [f"{self._name}.{number}".encode().ljust(size) for number, size in enumerate(sizes)]
         while payloads:
             self._record("enqueued", self._enqueue(payloads))
             if self._random.random() < OBSERVED_SHARE:
@@ -73,7 +75,7 @@ class Client:
         failed = [Failure(job, "error", delay_secs=0) for job in jobs[:1] if self._random.random() < 0.3]
         done = jobs[len(failed) :]
         outcomes, leased = self._queue.finish_many(
-            done, [b"result"] * len(done), failed, scope=SCOPE, n=BATCH_JOBS, worker_id=self._name
+            done, [b"result"] * len(done), failed, scope=SCOPE, n=2, worker_id=self._name, **PREFETCH
         )
         self._record("completed", outcomes[: len(done)])
         self._record("failed", outcomes[len(done) :])

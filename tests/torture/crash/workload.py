@@ -20,7 +20,7 @@ from random import Random
 from typing import Any
 from uuid import UUID
 
-from telha_queue import JobSpec, JobState, Queue, QueueConfig
+from telha_queue import JobState, Queue, QueueConfig
 from telha_queue.errors import InvalidTransition, JobError, LeaseConflict, StorageError
 from tests.rocks.kill_worker import SCOPES, Caller, emit, records_in
 from tests.torture.crash.observer import Observer, run_deferred
@@ -89,7 +89,7 @@ class Worker(Caller):
                 expires_secs=expires_secs,
             )
         elif roll < 0.5:
-            self.call("enqueue_many", scope, [JobSpec(kind, payload)] * 5, detail=kind)
+            self.enqueue_batch(scope, kind)
         elif roll < 0.92:
             self.work_once()
         else:
