@@ -24,7 +24,7 @@ class AppendBuffer {
   }
 
   IOStatus append(const rocksdb::Slice& data) noexcept {
-    if (is_deferring && hold(data)) return IOStatus::OK();
+    if (is_deferring && data.size() < kLargeBytes && hold(data)) return IOStatus::OK();
     std::lock_guard file_lock(file_mutex_);
     write_held();
     write(data);
@@ -40,6 +40,7 @@ class AppendBuffer {
 
  private:
   static constexpr size_t kMaxHeldBytes = 1 << 20;
+  static constexpr size_t kLargeBytes = 512 << 10;  // copying this much costs more than a write of its own
 
   bool hold(const rocksdb::Slice& data) noexcept {
     std::lock_guard lock(held_mutex_);

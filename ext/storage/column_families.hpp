@@ -45,13 +45,14 @@ inline constexpr int kMemtablesPerFamily = 3;
 // Key prefix of a priority band: scope, state, priority. Rows within a band are inserted in key order.
 inline constexpr size_t kBandBytes = 34;
 
-// Memtables are sized by write volume. `jobs` gets three writes for each write to `ids`, `idempotency` or `payloads`.
-// Metadata gets a small receipt per call from another process. Few jobs have rows in the other column families.
+// Memtables are sized by write volume. `jobs` gets three writes for each write to `ids`, `idempotency`, `payloads` or
+// `results`. Metadata gets a small receipt per call from another process. Few jobs have rows in the other column
+// families. Each full memtable starts a new WAL, and writers wait for the fsync of the old one.
 inline uint64_t memtable_bytes(ColumnFamily family, const Settings& settings) noexcept {
   constexpr uint64_t kMinBytes = 64 << 10;
   switch (family) {
     case ColumnFamily::kJobs: return settings.memtable_bytes;
-    case ColumnFamily::kResults:
+    case ColumnFamily::kMeta:
     case ColumnFamily::kExpiries:
     case ColumnFamily::kData:
     case ColumnFamily::kUnique:

@@ -5,7 +5,6 @@
 // mapped again. A mapping is used for one period at most, so that GuardedCopy's conditions were checked recently.
 #pragma once
 
-#include <fcntl.h>
 #include <linux/magic.h>
 #include <sys/mman.h>
 #include <sys/vfs.h>
@@ -28,10 +27,9 @@ class MappedWal final : public WalFile {
   MappedWal(int fd, std::string path) noexcept : WalFile(fd, std::move(path)), can_map_(overwrites_in_place(fd)) {}
   ~MappedWal() override { unmap(); }
 
-  // Starts writeback, which keeps a later fsync short.
   IOStatus RangeSync(uint64_t offset, uint64_t bytes, const Options&, Debug*) override {
-    (void)::sync_file_range(fd_, static_cast<off_t>(offset), static_cast<off_t>(bytes), SYNC_FILE_RANGE_WRITE);
-    return IOStatus::OK();  // that fsync reports any error
+    start_writeback(offset, bytes);
+    return IOStatus::OK();
   }
 
   IOStatus Close(const Options& options, Debug* debug) override {

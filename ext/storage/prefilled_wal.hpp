@@ -12,6 +12,7 @@
 #include <cerrno>
 #include <cstdint>
 #include <cstring>
+#include <utility>
 
 #include "storage/wal_file.hpp"
 
@@ -26,15 +27,20 @@ class PrefilledWal final : public WalFile {
   // Writing everything twice does not pay for a WAL that is hardly used, or for large appends.
   static constexpr uint64_t kPlainAppends = 64;
   static constexpr size_t kMaxMeanBytes = 64 << 10;
+  // A large append goes through the page cache, so that the disk works while the batch is inserted into the memtables.
+  // So does the next append, which is usually the rest of the batch: a direct write would wait for that writeback.
+  static constexpr size_t kLargeBytes = 512 << 10;
+  static_assert(kPageBytes + kLargeBytes <= kBufferBytes);
 
   int append(const char* data, size_t bytes) noexcept override {
     const uint64_t end = size_ + bytes;
     const size_t head = size_ % kPageBytes, tail = end % kPageBytes;
     const bool is_busy = ++appends_ > kPlainAppends;
+    const bool is_in_large_batch = std::max(bytes, std::exchange(last_bytes_, bytes)) >= kLargeBytes;
     mean_bytes_ = (7 * mean_bytes_ + bytes) / 8;
     if (is_busy && end > filled_ && mean_bytes_ <= kMaxMeanBytes) fill_after(end);
     int error = 0;
-    if (is_busy && !has_fill_failed_ && head + bytes <= kBufferBytes) {
+    if (is_busy && !has_fill_failed_ && !is_in_large_batch) {
       const size_t padded = round_up(head + bytes, kPageBytes);
       std::memcpy(buffer_ + head, data, bytes);
       std::memset(buffer_ + head + bytes, 0, padded - head - bytes);
@@ -44,6 +50,7 @@ class PrefilledWal final : public WalFile {
     } else {
       set_direct(false);
       error = write(data, bytes, size_);
+      if (bytes >= kLargeBytes) start_writeback(size_ - head, head + bytes - tail);
     }
     const size_t added = std::min(bytes, tail);
     if (error == 0) std::memcpy(buffer_ + tail - added, data + bytes - added, added);
@@ -79,6 +86,7 @@ class PrefilledWal final : public WalFile {
   }
 
   uint64_t appends_ = 0;
+  size_t last_bytes_ = 0;
   size_t mean_bytes_ = 0;  // moving average per append
   bool supports_direct_ = true;
   bool is_direct_ = false;

@@ -32,6 +32,7 @@ cdef extern from "rocksdb/status.h" namespace "rocksdb" nogil:
 cdef extern from "rocksdb/options.h" namespace "rocksdb" nogil:
     cdef cppclass ReadOptions:
         ReadOptions() noexcept
+        bint fill_cache
         const Slice* iterate_upper_bound
 
 cdef extern from "rocksdb/iterator.h" namespace "rocksdb" nogil:

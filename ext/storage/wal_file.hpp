@@ -3,6 +3,7 @@
 // RocksDB skips a zero tail during replay, and the sync mark distinguishes it from records that were lost.
 #pragma once
 
+#include <fcntl.h>
 #include <unistd.h>
 
 #include <cstdint>
@@ -34,6 +35,11 @@ class WalFile : public PlainFile {
     filled_ = end;
     has_fill_failed_ = write(zeros, end - begin, begin) != 0;
     if (has_fill_failed_) remove_zeros();
+  }
+
+  // Keeps a later fsync short. That fsync reports any error.
+  void start_writeback(uint64_t offset, uint64_t bytes) noexcept {
+    (void)::sync_file_range(fd_, static_cast<off_t>(offset), static_cast<off_t>(bytes), SYNC_FILE_RANGE_WRITE);
   }
 
   uint64_t filled_ = 0;  // end of the zeros

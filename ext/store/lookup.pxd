@@ -15,7 +15,8 @@ from record.keys cimport (
 from record.record cimport RecordView, Row, archived_row_of, equal, row_of
 from storage.rocksdb cimport PinnableSlice, ReadOptions, RocksStatus, Slice
 from storage.storage cimport (
-    ARCHIVE, CODE_NOT_FOUND, IDS, JOBS, PAYLOADS, ColumnFamily, Status, status_corrupt, status_from_read, status_of,
+    ARCHIVE, CODE_NOT_FOUND, IDS, JOBS, PAYLOADS, RESULTS, ColumnFamily, Status, status_corrupt, status_from_read,
+    status_of,
 )
 from store.settlement_log cimport apply_settlement_log
 from store.store cimport CallGuard, Store, bytes_of, decode_row
@@ -27,7 +28,10 @@ cdef enum:
 cdef inline Status get_value(Store* store, ColumnFamily family, Slice key, PinnableSlice* out) noexcept nogil:
     """Read one value. Returns CODE_NOT_FOUND if the key does not exist."""
     cdef ReadOptions options
-    cdef RocksStatus rocks_status = store.database.db().Get(options, store.database.family(family), key, out)
+    cdef RocksStatus rocks_status
+    # A payload or result is usually read once. Caching it would only evict the blocks of jobs and indexes.
+    options.fill_cache = family != PAYLOADS and family != RESULTS
+    rocks_status = store.database.db().Get(options, store.database.family(family), key, out)
     if rocks_status.IsNotFound():
         return status_of(CODE_NOT_FOUND)
     return status_from_read(rocks_status)

@@ -3,6 +3,7 @@
 
 #include <rocksdb/write_batch.h>
 
+#include <algorithm>
 #include <cstring>
 
 #include "cache/finished_windows.hpp"
@@ -61,9 +62,10 @@ inline void check_reads(Status* status) noexcept {
 
 // Clears and returns the calling thread's batch, invalidating any earlier use of it.
 inline rocksdb::WriteBatch* reset_thread_batch() noexcept {
-  constexpr size_t kMaxRetainedBytes = 1 << 20;  // a larger buffer is not reused
+  // Growing a buffer copies its payloads again, so a large one is reused for as long as the batches are large.
+  constexpr size_t kAlwaysKeptBytes = 2 << 20, kMaxKeptBytes = 16 << 20;
   ThreadBatch& state = ThreadBatch::of_thread();
-  if (state.batch.GetDataSize() > kMaxRetainedBytes) {
+  if (state.batch.Data().capacity() > std::clamp(4 * state.batch.GetDataSize(), kAlwaysKeptBytes, kMaxKeptBytes)) {
     state.batch = rocksdb::WriteBatch();
   } else {
     state.batch.Clear();
