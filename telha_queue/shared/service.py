@@ -279,7 +279,7 @@ class Service:
             **{name: partial(_read_property, self._queue, name) for name in PROPERTIES},
             **{name: partial(_run, self._queue, name) for name in (*CALL_CHECKS, *NEW_JOBS, *update_calls.PARAMETERS)},
             "now_us": self._queue.now_us,
-            "load_payloads": lambda job_ids: read_payloads(self._queue._engine.load_payload, job_ids),
+            "load_payloads": lambda ids: read_payloads(cast(RocksEngine, self._queue._engine).load_payload, ids),
             "configure": self._queue._store_settings,
             "settings": lambda _: _resolved(self._queue),
             "ready_ticket": self._waits.ticket,
