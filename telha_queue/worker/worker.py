@@ -236,6 +236,7 @@ class Worker:
             self._slots.outcomes,
             late=policy.late,
             linger=self._slots.prefetches,
+            has_held_jobs=lambda: bool(self._slots.held),
             begin_refill=lambda: self._poller.begin_refill(),
             end_refill=lambda refill, records: self._poller.end_refill(refill, records),
             on_batch_done=self._on_batch_done,

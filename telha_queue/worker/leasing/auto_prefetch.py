@@ -29,6 +29,8 @@ MAX_HELD_JOBS = 240
 HOLD_SECS = 0.25
 """A job that has not started by then is released. That leaves as long again for the lease and the release."""
 _TICK_SECS = 0.025
+_MAX_STALL = 0.6
+"""The most time that the rate leaves out. On a slow queue, this keeps a write to about 125 ms, so it is not overdue."""
 
 
 class AutoPrefetch:
@@ -51,7 +53,7 @@ class AutoPrefetch:
         """The number in a row."""
         self._counted_since = self._held_at = time.monotonic()
         self._counted_jobs = 0
-        self._jobs_per_sec = 0.0
+        self._jobs_per_sec = self._stalled_secs = 0.0
         self._lock = threading.Lock()
         self._is_watching = False
 
@@ -59,6 +61,10 @@ class AutoPrefetch:
         """Count the jobs of a write."""
         self._counted_jobs += len(jobs)
         self._short_jobs = self._short_jobs + len(jobs) if longest_run_secs(jobs) < WORK_SECS else 0
+
+    def note_stall(self, secs: float) -> None:
+        """Count the time that the average slot has waited for a refill. Held jobs run without such waits."""
+        self._stalled_secs += secs
 
     def arguments(self, n: int) -> dict[str, Any]:
         """Return the further arguments of `Queue.finish_many` for a refill of `n` slots."""
@@ -86,8 +92,10 @@ class AutoPrefetch:
         """Return the recent jobs per second. It includes idle time, so an earlier burst does not count."""
         now = time.monotonic()
         if (elapsed_secs := now - self._counted_since) >= _TICK_SECS:
-            self._jobs_per_sec = self._counted_jobs / elapsed_secs
-            self._counted_since, self._counted_jobs = now, 0
+            rate = self._counted_jobs / (elapsed_secs - min(self._stalled_secs, _MAX_STALL * elapsed_secs))
+            # A call that leases more jobs than it finishes seems slow, so the latest rate alone would oscillate.
+            self._jobs_per_sec += (rate - self._jobs_per_sec) * (0.5 if elapsed_secs < HOLD_SECS else 1)
+            self._counted_since, self._counted_jobs, self._stalled_secs = now, 0, 0.0
         return self._jobs_per_sec
 
     def _watch(self) -> None:

@@ -63,6 +63,7 @@ class OutcomeWriter:
         *,
         late: str,
         linger: bool,
+        has_held_jobs: Callable[[], bool],
         begin_refill: Callable[[], Refill | None],
         end_refill: Callable[[Refill, Sequence[JobRecord]], None],
         on_batch_done: Callable[[Sequence[RunningJob]], None],
@@ -73,6 +74,7 @@ class OutcomeWriter:
         self._outcomes = outcomes
         self._late = late
         self._linger = linger
+        self._has_held_jobs = has_held_jobs
         self._begin_refill = begin_refill
         self._end_refill = end_refill
         self._on_batch_done = on_batch_done
@@ -167,7 +169,7 @@ class OutcomeWriter:
             self._end_refill(refill, leased)
         stored, self._unstored = split_stored(batch)
         self._conclude(stored)
-        if self._unstored or self._outcomes:
+        if self._unstored or (self._outcomes and not self._has_held_jobs()):
             self.wake()
 
     def _resolve_unstored(self) -> None:

@@ -59,6 +59,7 @@ class Refill(NamedTuple):
     """Keyword arguments of `Queue.finish_many`."""
     needs_poll: bool
     """Whether other capacity was freed as well."""
+    started_at: float
 
 
 class Poller:
@@ -364,7 +365,7 @@ class Poller:
                     arguments = {**self._lease_options(), "scope": self._scope, "n": n, "kinds": kinds}
                     if self._prefetch is not None and share is not self._slots.spare:
                         arguments |= self._prefetch.arguments(n)
-                    self._open_refills.append(refill := Refill(share, arguments, needs_poll))
+                    self._open_refills.append(refill := Refill(share, arguments, needs_poll, time.monotonic()))
                     return refill
             self._leasing.release()
         self._slots.release_finished()
@@ -377,6 +378,8 @@ class Poller:
             self._give_back(records)
             return
         share, is_full = refill.share, False
+        if self._prefetch is not None:
+            self._prefetch.note_stall((time.monotonic() - refill.started_at) * share.free / max(share.total, 1))
         try:
             if self._stopping.is_set():
                 self._give_back(records)
