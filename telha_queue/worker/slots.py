@@ -189,6 +189,11 @@ class Slots:
                 self._notify_locked()
             return started
 
+    def pause_hand_over(self) -> None:
+        """Start no held job before the next write, because an outcome of unknown size is about to wait for it."""
+        with self._lock:
+            self._unwritten_bytes = _UNLIMITED
+
     def take_overdue(self) -> list[RunningJob]:
         """Remove the held jobs if their time has passed. The caller must release those that are returned."""
         with self._lock:

@@ -113,6 +113,22 @@ def test_outcome_does_not_wait_for_long_held_jobs(queue, start_worker, wait_unti
     proceed.set()
 
 
+def test_failure_does_not_wait_for_held_jobs(queue, start_worker, wait_until):
+    proceed = threading.Event()
+
+    @task("x")
+    def x(job):
+        if job.payload == b"bad":
+            raise ValueError("bad input")
+        assert not job.payload or proceed.wait(2 * TIMEOUT_SECS)
+
+    jobs = queue.enqueue_many(ACME, [x.spec(b"long"), x.spec(), x.spec(b"bad"), *[x.spec(b"long")] * 20])
+    worker = start_worker(x, concurrency=2, prefetch="auto")
+    wait_until(lambda: queue.get(ACME, jobs[2].job_id).attempts == 1)
+    wait_until(lambda: worker.load()["general"] == (2, 2, HELD - 1))
+    proceed.set()
+
+
 def most_held(task_options=(), max_jobs=None, **options):
     """Drain a backlog, and return the most jobs that a handler saw waiting in the worker."""
     waiting = []

@@ -361,6 +361,8 @@ class Executor:
         job._flush_progress()
         if outcome is not DONE:
             outcome = self._add_backoff(job, limit_result_size(outcome, self._queue.config.max_payload_bytes))
+        if type(outcome) is Failed:  # its exception keeps the handler's variables alive until it is reported
+            self._slots.pause_hand_over()
         job.set_outcome(outcome)
         self._slots.outcomes.append(job)
         if self._slots.throttled and self._slots.held:  # a cooldown must not wait for them
