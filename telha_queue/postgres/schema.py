@@ -16,6 +16,7 @@ def migrate(url: str, *, patience_secs: float = 30) -> list[str]:
 
     Waits for index builds, which wait for older transactions. An interrupted call may be repeated. Raises
     UnsupportedVersion for an incompatible schema, and TooBusy if another transaction holds a table for `patience_secs`.
+    If that only postpones lz4 compression, it logs a warning instead.
     """
     with closing(Database(url, patience_secs=patience_secs, checks_schema=False)) as database:
         address = database.address

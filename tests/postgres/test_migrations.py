@@ -102,6 +102,28 @@ def test_upgrade_yields_to_a_reader_that_then_writes(postgres, postgres_url, pos
     assert_fully_upgraded(postgres, postgres_schema)
 
 
+def test_long_reader_only_postpones_compression(postgres, postgres_url, postgres_schema, monkeypatch, caplog):
+    monkeypatch.setattr(migration_steps, "CONNECT_WAIT_SECS", 3600)
+    create_schema(postgres, postgres_schema, 3)
+    with ThreadPoolExecutor() as threads, postgres.connect(autocommit=False) as reader:
+        reader.execute(f"SELECT FROM {postgres_schema}.job")
+        assert migrate(postgres_url, patience_secs=0)
+        assert "lz4 is not enabled yet" in caplog.text
+        threads.submit(run_job, postgres_url).result(60)
+    wait_for_background_upgrade()
+    assert_fully_upgraded(postgres, postgres_schema)
+
+
+@pytest.mark.parametrize("condition", ["disk_full", "raise_exception"])
+def test_connect_survives_a_failed_upgrade(postgres_url, add_migration, condition, caplog):
+    migrate(postgres_url)
+    add_migration(f"DO $$ BEGIN RAISE {condition}; END $$;")
+    run_job(postgres_url)
+    assert "could not be upgraded" in caplog.text
+    with pytest.raises(errors.StorageError):
+        migrate(postgres_url)
+
+
 @pytest.mark.matrix
 @pytest.mark.parametrize("ends_build", [False, True])
 def test_upgrade_continues_after_a_kill(postgres, postgres_url, postgres_schema, ends_build):

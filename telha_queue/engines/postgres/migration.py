@@ -23,6 +23,7 @@ from telha_queue.errors import (
     InvalidPath,
     JobError,
     PermissionDenied,
+    ServerUnreachable,
     StorageError,
     TooBusy,
     UnsupportedVersion,
@@ -88,8 +89,8 @@ def require_current(session: Session, address: Address, create: bool) -> None:
             applied = upgrade(session, address, session.timeout_secs)
             if applied and version:
                 log.info("%s: upgraded the schema from version %d to %d", address.name, version, latest_version())
-    except (PermissionDenied, TooBusy) as error:
-        if version == 0:
+    except (PermissionDenied, StorageError, TooBusy) as error:  # also a full disk, or an event trigger that forbids DDL
+        if version == 0 or isinstance(error, (ServerUnreachable, UnsupportedVersion)):
             raise
         problem = (
             f"{address.name} has schema version {version} and could not be upgraded to {latest_version()}; "

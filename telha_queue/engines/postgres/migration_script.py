@@ -97,6 +97,8 @@ class Step(NamedTuple):
     name: str
     """The index, the table, or `table.column`."""
     sql: str
+    is_optional: bool = False
+    """Whether `migrate` succeeds without it if the table stays locked."""
 
 
 class Migration(NamedTuple):
@@ -172,7 +174,7 @@ END $$;"""
 def _step(match: re.Match[str]) -> Step:
     if match["column"]:
         sql = f"DO $$ BEGIN IF {HAS_LZ4} THEN\n    {match[0]}\nEND IF; END $$;"
-        return Step("ALTER", f"{match['table']}.{match['column']}", sql)
+        return Step("ALTER", f"{match['table']}.{match['column']}", sql, is_optional=True)
     return Step(match[0].split()[0], match["created"] or match["dropped"] or match["altered"], match[0])
 
 

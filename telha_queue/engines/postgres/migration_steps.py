@@ -19,7 +19,7 @@ from telha_queue.engines.postgres.failures import ROLLED_BACK, sqlstate
 from telha_queue.engines.postgres.migration_script import HAS_LZ4, LOCK_TIMEOUT, NAMESPACE, Step, steps
 from telha_queue.engines.postgres.session import OwnedSession, Session, log
 from telha_queue.engines.postgres.timeouts import KEEPALIVES, NO_TIME_LIMITS, set_statement
-from telha_queue.errors import JobError
+from telha_queue.errors import JobError, TooBusy
 
 T = TypeVar("T")
 
@@ -58,24 +58,44 @@ def finish(address: Address, patience_secs: float) -> None:
     """Run the pending steps, or wait for the process that is running them.
 
     An index build waits for older transactions without a limit. Raises TooBusy if a table stays locked for
-    `patience_secs`.
+    `patience_secs`, unless only optional steps remain.
     """
-    while not retry_while_locked(partial(_try_to_finish, address), patience_secs):
-        time.sleep(_FIRST_PAUSE_SECS * 10)
+    try:
+        while not retry_while_locked(partial(_try_to_finish, address), patience_secs):
+            time.sleep(_FIRST_PAUSE_SECS * 10)
+    except TooBusy as error:
+        with _session(address) as session:
+            if not all(step.is_optional for step in pending(session)):
+                raise
+        log.warning("the schema is usable, but lz4 is not enabled yet; run telha migrate again later: %s", error)
 
 
 def finish_in_background(address: Address) -> None:
-    """Run the pending steps in a thread, unless another process is running them, and wait for it briefly."""
+    """Run the pending steps in a thread, unless another process is running them.
+
+    Waits briefly, and only for the first attempt: a table that it finds locked may stay so for hours.
+    """
+    found_lock = threading.Event()
+
+    def attempt() -> None:
+        try:
+            _try_to_finish(address)
+        except JobError as error:
+            if sqlstate(error) in _LOCK_CONFLICTS:
+                found_lock.set()
+            raise
 
     def run() -> None:
         try:
-            retry_while_locked(partial(_try_to_finish, address), math.inf)
+            retry_while_locked(attempt, math.inf)
         except JobError as error:
             log.warning("the schema upgrade is incomplete; run telha migrate as the schema's owner: %s", error)
 
     thread = threading.Thread(target=run, name="telha-migrate", daemon=True)
     thread.start()
-    thread.join(CONNECT_WAIT_SECS)
+    deadline = time.monotonic() + CONNECT_WAIT_SECS
+    while thread.is_alive() and not found_lock.is_set() and time.monotonic() < deadline:
+        thread.join(_FIRST_PAUSE_SECS)
     if thread.is_alive():
         log.info("%s: finishing the schema upgrade in the background", address.name)
 
