@@ -78,6 +78,17 @@ def test_cancelled_job_does_not_start_after_the_deadline(queue, blocked):
     assert queue.get(ACME, cancelled).dead_reason == "cancelled"
 
 
+def test_jobs_of_a_slow_lease_are_not_held(queue, start_worker, monkeypatch):
+    refill = poller.Refill
+    monkeypatch.setattr(poller, "Refill", lambda *fields: refill(*fields[:-1], started_at=fields[-1] - 2000))
+    x = task("x")(lambda job: None)
+    queue.enqueue_many(ACME, [x.spec()] * 20)
+    worker = start_worker(x, concurrency=2, prefetch="auto")
+    assert worker.wait_idle()
+    assert worker.counters.total("released") >= HELD
+    assert worker.counters.total("completed") == 20
+
+
 def test_failed_release_is_retried(queue, blocked, wait_until, monkeypatch):
     transaction, errors = queue.transaction, [StorageError("the disk is full")] * 2
 
@@ -168,7 +179,7 @@ def test_nothing_is_held(options):
 
 def test_app_holds_tasks_by_default_but_no_part_of_a_workflow(monkeypatch):
     app, held, hold = App("unused"), [], auto_prefetch.AutoPrefetch.hold
-    monkeypatch.setattr(auto_prefetch.AutoPrefetch, "hold", lambda self, jobs: held.extend(jobs) or hold(self, jobs))
+    monkeypatch.setattr(auto_prefetch.AutoPrefetch, "hold", lambda *args: held.extend(args[1]) or hold(*args))
     plain, child = (app.task(kind)(lambda: None) for kind in ("plain", "child"))
     parent = app.workflow("parent")(lambda flow: flow.gather("children", [child.spec()] * 5))
     with memory_queue() as queue:

@@ -27,7 +27,7 @@ MIN_SHORT_JOBS = 256
 MAX_HELD_JOBS = 240
 """A crash uses an attempt of each."""
 HOLD_SECS = 0.25
-"""A job that has not started by then is released. That leaves as long again for the lease and the release."""
+"""A job that has not started by then is released. If its lease call took longer, it gets less time."""
 _TICK_SECS = 0.025
 _MAX_STALL = 0.6
 """The most time that the rate leaves out. On a slow queue, this keeps a write to about 125 ms, so it is not overdue."""
@@ -75,7 +75,7 @@ class AutoPrefetch:
             return {}
         return {"prefetch": count, "prefetch_bytes": MAX_HELD_BYTES, "prefetch_kinds": self._kinds}
 
-    def hold(self, jobs: Sequence[RunningJob]) -> None:
+    def hold(self, jobs: Sequence[RunningJob], requested_at: float) -> None:
         """Keep leased jobs for the next free slots, or release them if no thread can watch them."""
         with self._lock:
             try:
@@ -86,7 +86,7 @@ class AutoPrefetch:
                 self._give_back(jobs)
             else:
                 self._held_at = time.monotonic()
-                self._slots.hold(jobs, self._held_at + HOLD_SECS)
+                self._slots.hold(jobs, min(self._held_at + HOLD_SECS, requested_at + 2 * HOLD_SECS))
 
     def _measure_rate(self) -> float:
         """Return the recent jobs per second. It includes idle time, so an earlier burst does not count."""

@@ -384,7 +384,7 @@ class Poller:
             if self._stopping.is_set():
                 self._give_back(records)
             else:
-                self._admit_refill(share, self._track(share, records), refill.arguments["n"])
+                self._admit_refill(refill, self._track(share, records))
                 is_full = len(records) >= refill.arguments["n"]
         except JobError:  # the next poll hits the same error and reports it
             self._give_back(records)
@@ -420,11 +420,12 @@ class Poller:
                 log.warning("job %s: could not release it, so its lease will expire: %s", record.job_id, result)
         self._deadline.note_answer()
 
-    def _admit_refill(self, share: Share, jobs: Sequence[RunningJob], n: int) -> None:
+    def _admit_refill(self, refill: Refill, jobs: Sequence[RunningJob]) -> None:
         """Start the first `n` jobs. The others are held before that, so that no finished job misses them."""
-        started = self._slots.add(share, jobs[:n])
+        n = refill.arguments["n"]
+        started = self._slots.add(refill.share, jobs[:n])
         if self._prefetch is not None and len(jobs) > n:
-            self._prefetch.hold(jobs[n:])
+            self._prefetch.hold(jobs[n:], refill.started_at)
             started += self._slots.hand_over()
         self._start_jobs(started)
 
