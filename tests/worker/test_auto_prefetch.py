@@ -6,7 +6,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from telha_queue import App, JobState, Scope
+from telha_queue import App, JobState, Scope, connect
 from telha_queue.errors import ConfigError, StorageError
 from telha_queue.testing import memory_queue
 from telha_queue.worker import Lane, Worker, slots, task
@@ -101,6 +101,34 @@ def test_failed_release_is_retried(queue, blocked, wait_until, monkeypatch):
     expire(blocked.worker)
     wait_until(lambda: queue.counts()[JobState.LEASED] == 2)
     assert not errors
+
+
+def test_blocked_release_does_not_strand_later_held_jobs(queue, start_worker, wait_until, monkeypatch):
+    unlocked, release_all, refill = threading.Event(), auto_prefetch.release_all, poller.Refill
+    monkeypatch.setattr(poller, "Refill", lambda *fields: refill(*fields[:-1], started_at=fields[-1] - 2000))
+    monkeypatch.setattr(auto_prefetch, "release_all", lambda *args: unlocked.wait() and release_all(*args))
+    x = task("x")(lambda job: None)
+    queue.enqueue_many(ACME, [x.spec()] * 40)
+    start_worker(x, concurrency=2, prefetch="auto")
+    try:
+        wait_until(lambda: queue.counts()[JobState.PENDING] == 0)
+    finally:
+        unlocked.set()
+
+
+class TestOnPostgres:
+    @pytest.fixture
+    def queue(self, postgres_url):
+        with connect(postgres_url) as queue:
+            yield queue
+
+    def test_locked_row_delays_only_its_own_release(self, postgres, queue, blocked, wait_until):
+        with postgres.connect(autocommit=False) as other:
+            lock = queue.database.sql("SELECT FROM {schema}.job WHERE id = %s FOR UPDATE")
+            other.execute(lock, [blocked.ids[5].bytes])
+            expire(blocked.worker)
+            wait_until(lambda: queue.counts()[JobState.LEASED] == 3)
+        wait_until(lambda: blocked.worker.counters.total("released") == HELD)
 
 
 def test_stop_releases_held_jobs(queue, blocked):

@@ -33,6 +33,10 @@ from telha_queue.model.transitions import Command, Operation
 _CLAIMED = f"SELECT {ROW_COLUMNS} FROM {{schema}}.job WHERE state = 1 AND claim = $1"
 # Not prepared, because a plan that was made for a small table would go on reading all of it.
 _PAYLOADS = "SELECT id, value FROM {schema}.blob WHERE id = ANY ($1::bytea[]) AND NOT is_result"
+_LOCKED = """
+WITH free AS (SELECT id FROM {schema}.job WHERE id = ANY ($1::bytea[]) FOR NO KEY UPDATE SKIP LOCKED)
+SELECT id FROM {schema}.job WHERE id = ANY ($1::bytea[]) EXCEPT TABLE free
+"""
 _MAX_LOADED_BYTES = 4 * 1024 * 1024
 """A claim loads large payloads up to this total. The others are loaded on first access."""
 _UNFINISHED = b""
@@ -83,6 +87,10 @@ class Leasing(Operations):
         self, scope: bytes | None, n: int, max_bytes: int, kinds: Kinds, worker_id: str, ttl_us: int, now_us: int
     ) -> JobRecords:
         return self._lease(Claim(scope, n, max_bytes, kinds, worker_id, ttl_us, now_us))
+
+    def locked_among(self, ids: Sequence[bytes]) -> set[bytes]:
+        """Return the jobs that a write would now wait for, because another transaction has locked their rows."""
+        return {job_id for (job_id,) in self.database.read(_LOCKED, [bytea_array(ids)])}
 
     def _lease(self, claim: Claim) -> JobRecords:
         with self._unreceived.guard() as sent:

@@ -3,10 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from contextlib import suppress
 
+from telha_queue.engines.optional import has_database
 from telha_queue.errors import JobError, StorageError, TooBusy
 from telha_queue.job import JobRecord, Outcomes
 from telha_queue.queue import Queue
+
+
+def locked_ids(queue: Queue, leases: Sequence[JobRecord]) -> set[bytes]:
+    """Return the jobs that are known to be locked by a transaction. One would delay the release of all the others."""
+    if has_database(queue._engine):
+        with suppress(JobError):  # the release reports it
+            return queue._engine.locked_among([lease.job_id.bytes for lease in leases])
+    return set()
 
 
 def release_together(queue: Queue, leases: Sequence[JobRecord]) -> list[JobRecord]:
