@@ -89,7 +89,7 @@ test: build .venv/.browser ## Run the quick test suite: make test [ARGS="tests/u
 test-programs: .venv/.made
 	@$(SYSTEM) $(TELHA_ROCKSDB) pgbouncer iproute2 uwsgi nginx zsh fish || true # their tests report a missing one
 
-test-all: test-programs ## Run the full test suite (about 40 minutes)
+test-all: test-programs ## Run the full test suite (about 45 minutes)
 	@$(MAKE) --no-print-directory test ARGS="$(PARALLEL) $(ARGS)"
 
 test-part: ## Run all tests of one part (under 10 minutes): make test-part PART=worker
