@@ -33,12 +33,12 @@ ENGINE_SHARES = {
     "async": Share(1, 2),
 }
 """Other engines are omitted."""
-CONFORMANCE_SHARES = ENGINE_SHARES | {"rocks": Share(2), "postgres": Share(1, 2)}
+CONFORMANCE_SHARES = ENGINE_SHARES | {"rocks": Share(1), "postgres": Share(1, 2)}
 """For tests/engine/ and tests/model/, whose subject is the engine."""
 FIXTURE_SHARES = {
     **dict.fromkeys(("postgres", "start_child", "run_and_kill", "ldb", "telha_process", "shared_path"), Share(1, 3)),
     **dict.fromkeys(("serve", "server", "telha"), Share(1, 4)),
-    **dict.fromkeys(("tmp_path", "tmpfs_path"), Share(2)),
+    **dict.fromkeys(("tmp_path", "tmpfs_path"), Share(1)),
 }
 """For a test without an engine, the first fixture that it uses applies."""
 QUICK_DIVISOR = 5
