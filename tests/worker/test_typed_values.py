@@ -14,11 +14,13 @@ import numpy as np
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from pydantic import VERSION, BaseModel, BeforeValidator, Field, PlainSerializer, PlainValidator, create_model
+from pydantic import BaseModel, BeforeValidator, Field, PlainSerializer, PlainValidator, create_model
+from pydantic_core import SchemaValidator
 from typing_extensions import TypedDict
 
 from telha_queue.errors import InvalidType
 from telha_queue.worker import JSON, MSGPACK
+from telha_queue.worker.codecs import typed_schemas
 from tests.worker.test_typed import codec_of
 
 
@@ -83,8 +85,10 @@ def test_model_with_an_iterable_can_be_sent_repeatedly():
         assert each.messages == [{"role": "user", "content": PARTS}]
 
 
-@pytest.mark.skipif(VERSION.startswith("2.12."), reason="a model's own validator cannot be replaced")
-def test_rules_apply_inside_models():
+@pytest.mark.parametrize("as_in_2_12", [False, True])
+def test_rules_apply_inside_models(monkeypatch, as_in_2_12):
+    if as_in_2_12:
+        monkeypatch.setattr(typed_schemas, "SchemaValidator", lambda *arguments: SchemaValidator(*arguments))
     request = Request(messages=[{"role": "system", "content": "Be brief."}, {"role": "user", "content": PARTS}])
     assert deliver(Request, request) == request
     strict = create_model("Strict", block=(TextBlock, ...), __config__={"extra": "forbid"})

@@ -124,7 +124,7 @@ class TypedFormat:
             validate_json = partial(_decode_unrounded, validate_json)
         if not self._has_lazy_models:
             return validate_json
-        return lambda encoded, **options: read_model_iterators(validate_json(encoded, **options))
+        return lambda encoded: read_model_iterators(validate_json(encoded))
 
     def _dumper_of(self, adapter: TypeAdapter[Any], bytes_as: Literal["base64", "utf8"]) -> Callable[..., bytes]:
         if not self.has_iterables:
@@ -137,13 +137,11 @@ class TypedFormat:
         try:
             return self.decode(encoded)
         except ValidationError:
-            with suppress(ValidationError):
-                return self._decode_known_fields(encoded)
-            return self._decode(encoded, extra="ignore")  # for a model that has kept its own validator
+            return self._decode_known_fields(encoded)
 
     @cached_property
     def _decode_known_fields(self) -> Callable[..., Any]:
-        """Unlike `decode` with `extra="ignore"`, this keeps the extra fields of a model that allows them."""
+        """Unlike pydantic's `extra="ignore"`, this keeps the extra fields of a model that allows them."""
         return self._decoder_of(build_validator(ignoring_unknown_fields(self._schema), _CORE_CONFIG).validate_json)
 
     def _encode(self, value: Any) -> bytes:
@@ -260,8 +258,8 @@ def explain(error: ValueError, skipped_levels: int = 0) -> str:
     return "; ".join(parts)
 
 
-def _decode_unrounded(validate_json: Callable[..., Any], encoded: bytes, **options: Any) -> Any:
-    valid = validate_json(encoded, **options)
+def _decode_unrounded(validate_json: Callable[..., Any], encoded: bytes) -> Any:
+    valid = validate_json(encoded)
     return unrounded(from_json(encoded), valid) if may_have_long_integer(encoded) else valid
 
 

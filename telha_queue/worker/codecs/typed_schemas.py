@@ -7,7 +7,7 @@ items, and the serializer of one member consumes them before the next is tried. 
 from __future__ import annotations
 
 from abc import ABCMeta
-from collections.abc import Generator, Iterable, Iterator, Mapping
+from collections.abc import Callable, Generator, Iterable, Iterator, Mapping
 from contextlib import suppress
 from typing import Any, Literal, get_args, get_origin, get_type_hints
 
@@ -45,25 +45,40 @@ def names_generator(hint: Any, outer: tuple[Any, ...] = ()) -> bool:
     return is_generator or any(names_generator(each, (*outer, hint)) for each in get_args(resolved))
 
 
-def ignoring_unknown_fields(node: Any) -> Any:
+def ignoring_unknown_fields(schema: Any) -> Any:
     """Copy a schema, so that it ignores the fields that it would forbid. Those that it allows are still kept."""
-    if type(node) in (list, tuple):
-        return type(node)(map(ignoring_unknown_fields, node))
-    if type(node) is not dict:
-        return node
-    copied = {key: ignoring_unknown_fields(each) for key, each in node.items()}
-    for key in "extra_behavior", "extra_fields_behavior":
-        if node.get(key) == "forbid":
-            copied[key] = "ignore"
-    return copied
+    keys = "extra_behavior", "extra_fields_behavior"
+    return _rewritten(schema, lambda node: {key: "ignore" for key in keys if node.get(key) == "forbid"})
 
 
 def build_validator(schema: Any, config: CoreConfig) -> SchemaValidator:
     """Build the validator of a rewritten schema, including its models."""
     try:
         return SchemaValidator(schema, config, _use_prebuilt=False)
-    except TypeError:  # pydantic 2.12 always reuses a model's own validator
-        return SchemaValidator(schema, config)
+    except TypeError:  # pydantic 2.12 lacks the option
+        return SchemaValidator(_rewritten(schema, _hide_validator), config)
+
+
+def _rewritten(node: Any, changes: Callable[[dict[Any, Any]], dict[str, Any]]) -> Any:
+    """Copy a schema, and update each dict in it with its `changes`."""
+    if type(node) in (list, tuple):
+        return type(node)(_rewritten(each, changes) for each in node)
+    if type(node) is not dict:
+        return node
+    return {key: _rewritten(each, changes) for key, each in node.items()} | changes(node)
+
+
+def _hide_validator(node: dict[Any, Any]) -> dict[str, Any]:
+    # A custom `__init__` must be called, and always uses the model's own validator.
+    is_replaceable = node.get("type") in ("model", "dataclass") and not node.get("custom_init")
+    return {"cls": _proxy_of(node["cls"])} if is_replaceable and hasattr(node.get("cls"), "__pydantic_fields__") else {}
+
+
+def _proxy_of(cls: Any) -> type:
+    """Return a class that accepts and creates instances of `cls`, but has no validator or serializer to reuse."""
+    proxy = ABCMeta(cls.__name__, (), {"__new__": lambda _: cls.__new__(cls)})
+    proxy.register(cls)
+    return proxy
 
 
 class EagerSchema:
@@ -107,8 +122,7 @@ class EagerSchema:
         if hasattr(node.get("cls"), "__pydantic_fields__") and self._has_iterable(node):
             self.has_lazy_models = True
             if self._purpose == "serializer":  # given the class itself, pydantic would reuse its lazy serializer
-                copied["cls"] = ABCMeta(node["cls"].__name__, (), {})
-                copied["cls"].register(node["cls"])
+                copied["cls"] = _proxy_of(node["cls"])
         return copied
 
     def _as_list(self, node: dict[str, Any], hint: Any, kept: tuple[type, ...]) -> Any:
