@@ -168,9 +168,7 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
 
     def spec(self, /, *args: P.args, **kwargs: P.kwargs) -> TaskSpec[R]:
         """Describe a job for a `Flow` method or `Queue.enqueue_many`, without enqueuing it."""
-        task, payload = self.task, self._payload(args, kwargs)
-        options = tracing.with_context(task.defaults) if tracing.is_enabled() else task.defaults
-        spec: TaskSpec[R] = TaskSpec(task.kind, payload, **options)
+        spec: TaskSpec[R] = self.task._spec(TaskSpec, self._payload(args, kwargs))  # `TaskSpec.of` would copy it
         spec.decode_result, spec.scope = self._decode_result, self._scope
         return spec
 
@@ -204,6 +202,9 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
         Await the call before ending the transaction. Once it is running, it never joins a later one: on psycopg, a
         commit or rollback waits for it, or the call raises InvalidArgument with nothing written. asyncpg cannot wait,
         so it may reject the commit or rollback, or the call may raise StorageError with the outcome "unknown".
+
+        On a driver's own connection, the call starts when its coroutine first runs, like the driver's `execute`, and
+        joins the transaction that is open then. `asyncio.create_task` alone does not start it.
         """
         changed = self._copy()
         changed._transaction = connection, notify

@@ -35,7 +35,10 @@ class CallerTransaction:
             self._transaction = self._sqlalchemy_transaction()
 
     def has_ended(self) -> bool:
-        """Return whether the transaction, or SQLAlchemy's savepoint, is known to have ended."""
+        """Return whether the transaction, or SQLAlchemy's savepoint, is known to have ended.
+
+        A driver reports only whether some transaction is open, so a later one looks the same.
+        """
         if self._transaction is not None:
             return not self._transaction.is_active
         return self._is_idle() and not self._was_idle

@@ -41,6 +41,7 @@ from telha_queue.worker.typed import Typed
 
 P = ParamSpec("P")
 R = TypeVar("R")
+S = TypeVar("S", bound=JobSpec)
 T = TypeVar("T")
 
 BATCH_WAIT_SECS = 0.05
@@ -192,9 +193,10 @@ class _Task(Generic[R]):
                 warm_up(self.keeps_result)
             _ = self.output and self.output.format
 
-    def _spec(self, payload: bytes) -> JobSpec:
+    def _spec(self, spec_class: type[S], payload: bytes) -> S:
         """Build a `JobSpec`, adding the current trace context to its headers."""
-        return JobSpec(self.kind, payload, **tracing.with_context(self.defaults))
+        options = tracing.with_context(self.defaults) if tracing.is_enabled() else self.defaults
+        return spec_class(self.kind, payload, **options)
 
     def _enqueue(self, queue: Queue, scope: Scope, payload: bytes) -> JobRecord:
         options = tracing.with_context(self.defaults) if tracing.is_enabled() else self.defaults
@@ -222,7 +224,7 @@ class BytesTask(_Task[R]):
 
     def spec(self, payload: bytes = b"") -> JobSpec:
         """Build a `JobSpec` for `Queue.enqueue_many`."""
-        return self._spec(payload)
+        return self._spec(JobSpec, payload)
 
     def enqueue(self, queue: Queue, scope: Scope, payload: bytes = b"") -> JobRecord:
         """Enqueue a job for this task; see `Queue.enqueue`."""
@@ -290,7 +292,7 @@ class Task(_Task[R], Generic[P, R]):
 
     def spec(self, *args: P.args, **kwargs: P.kwargs) -> JobSpec:
         """Build a `JobSpec` for `Queue.enqueue_many`. Raises TypeError if the arguments do not match the handler."""
-        return self._spec(self.codec.encode(self._binder.bind(args, kwargs)))
+        return self._spec(JobSpec, self.codec.encode(self._binder.bind(args, kwargs)))
 
     def enqueue(self, queue: Queue, scope: Scope, *args: P.args, **kwargs: P.kwargs) -> JobRecord:
         """Enqueue a job; see `Queue.enqueue`. Raises TypeError if the arguments do not match the handler."""
