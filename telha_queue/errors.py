@@ -175,7 +175,7 @@ class JobAwaited(JobError):
 class NotEnded(JobError):
     """`Queue.wait` timed out before the job was completed or dead. Nothing was changed.
 
-    `state` is the last observed state as an int.
+    `state` is the last observed state as an int, or pending if an outage prevented every read.
     """
 
     def __init__(self, job_id: UUID, *, state: int, waited_secs: float) -> None:

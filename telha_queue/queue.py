@@ -729,6 +729,9 @@ class Queue(QueueBase):
         another scope, and StoreClosed if the queue is closed meanwhile. Ctrl-C interrupts the wait within 50 ms. If the
         job dies and is retried before this call observes it, the wait continues. The timeout uses real time, even with
         a manual clock.
+
+        During an outage, it raises ServerUnreachable when the retry period ends, or a few seconds after a nonzero
+        timeout. In the latter case, the error is also a NotEnded.
         """
         key, id_bytes = scope_key(scope), check.uuid_bytes(job_id)
         return wait_until_finished(check.duration_us("timeout_secs", timeout_secs), key, id_bytes, self._engine)

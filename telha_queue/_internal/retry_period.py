@@ -6,27 +6,47 @@ import math
 import threading
 import time
 from collections.abc import Callable
+from contextvars import ContextVar
 from typing import TypeVar
 
-from telha_queue.errors import ServerUnreachable, TooBusy
+from telha_queue.errors import NotEnded, ServerUnreachable, TooBusy
 
 T = TypeVar("T")
 
+DEFAULT_PERIOD_SECS = 30
 LAST_ATTEMPT_SECS = 2.0
 """A call whose time is up still gets this long, because the server may be well and the process merely busy."""
 
 
+class Unanswered(NotEnded):
+    """A timeout that ended a retry period. It is also the error being retried, because programs may expect either."""
+
+    @staticmethod
+    def class_for(error: Exception | None) -> type[Unanswered]:
+        """Return the subclass for the last attempt's error, or for None if that attempt has not ended."""
+        return _Busy if isinstance(error, TooBusy) else _Unreachable
+
+
+class _Unreachable(Unanswered, ServerUnreachable):
+    """A timeout during an outage."""
+
+
+class _Busy(Unanswered, TooBusy):
+    """A timeout while the server or the pool has no capacity."""
+
+
 class _Call(threading.local):
     queued_secs = 0.0
-    deadline = math.inf
 
 
 _call = _Call()
+_deadlines: ContextVar[dict[int, float] | None] = ContextVar("telha_deadlines", default=None)
+"""Per context, because tasks and greenlets share a thread. Keyed by thread, because a new one may copy the context."""
 
 
 def remaining_secs(period_secs: float) -> float:
     """Return the part of a retry period that this thread's call may still use."""
-    left_secs = min(period_secs - _call.queued_secs, _call.deadline - time.monotonic())
+    left_secs = min(period_secs - _call.queued_secs, current_deadline() - time.monotonic())
     return min(period_secs, max(left_secs, LAST_ATTEMPT_SECS))
 
 
@@ -35,14 +55,21 @@ def is_late() -> bool:
     return _call.queued_secs > LAST_ATTEMPT_SECS
 
 
+def current_deadline() -> float:
+    """Return the deadline of the enclosing `run_until`, or infinity."""
+    deadlines = _deadlines.get()
+    return deadlines.get(threading.get_ident(), math.inf) if deadlines else math.inf
+
+
 def run_until(deadline: float, work: Callable[..., T], *arguments: object) -> T:
     """Call `work`, whose retry periods end at a monotonic time."""
-    previous = _call.deadline
+    previous, own = _deadlines.get(), {threading.get_ident(): deadline}
     try:
-        _call.deadline = deadline
+        _deadlines.set(own)
         return work(*arguments)
     finally:
-        _call.deadline = previous
+        own.clear()  # a task that `work` has started may outlive it
+        _deadlines.set(previous)
 
 
 class QueuedCalls:
@@ -73,7 +100,7 @@ class QueuedCalls:
             return work()
         except (ServerUnreachable, TooBusy) as error:
             is_answered = False
-            if isinstance(error, ServerUnreachable) and _call.deadline == math.inf:
+            if isinstance(error, ServerUnreachable) and current_deadline() == math.inf:
                 self._failure, self._failed_at = str(error), time.monotonic()
                 self._period_secs = min(self._period_secs, self._failed_at - called_at)
             raise

@@ -10,7 +10,7 @@ from contextlib import suppress
 from typing import Any, Generic, TypeVar
 from uuid import UUID
 
-from telha_queue._internal.retry_period import run_until
+from telha_queue._internal.retry_period import Unanswered, run_until
 from telha_queue.app.source import Access, QueueSource
 from telha_queue.config import MAX_INLINE_BYTES
 from telha_queue.errors import InvalidType, JobFailed, NotEnded, ServerUnreachable, TooBusy
@@ -39,14 +39,6 @@ def may_return_none(task: Task[..., Any]) -> bool:
     return False
 
 
-class _Unanswered(NotEnded, ServerUnreachable):
-    """A timeout during an outage. Programs may expect either error."""
-
-
-class _Busy(NotEnded, TooBusy):
-    """A timeout while the server or the pool has no capacity."""
-
-
 class _Timeout:
     """Ends the reads of a call at its timeout, with NotEnded, even if the queue does not answer.
 
@@ -71,11 +63,11 @@ class _Timeout:
         except (ServerUnreachable, TooBusy) as error:
             if self.remaining_secs():
                 raise
-            raise self._error(_Busy if isinstance(error, TooBusy) else _Unanswered) from error
+            raise self._error(error) from error
 
     async def wait(self, read: asyncio.Future[T]) -> T:
         if self._deadline < math.inf and not await self._source.ends_by(self._deadline, read):
-            raise self._error(_Unanswered)
+            raise self._error(None)
         return await read
 
     async def access(self) -> Access:
@@ -83,8 +75,8 @@ class _Timeout:
             return access
         return await self.wait(self._source.in_thread(self._source.access))
 
-    def _error(self, error_class: type[NotEnded]) -> NotEnded:
-        error = error_class(self._job.job_id, state=self._job.state, waited_secs=self.secs)
+    def _error(self, cause: Exception | None) -> NotEnded:
+        error = Unanswered.class_for(cause)(self._job.job_id, state=self._job.state, waited_secs=self.secs)
         error.add_note("the queue did not answer in time, so this is the job's state when its handle was created")
         return error
 

@@ -13,6 +13,7 @@ from functools import partial
 from itertools import repeat
 
 from telha_queue._internal.green import green_library
+from telha_queue._internal.retry_period import Unanswered
 from telha_queue.app.background import Background, Inbox, Request, answer, wake
 from telha_queue.engines.optional import ANY_JOB, reads_finished_jobs
 from telha_queue.errors import NotEnded, UnsupportedByEngine
@@ -60,8 +61,10 @@ class Waiters:
         if len(self._direct_calls) < DIRECT_CALLS or self._queue._engine.capabilities.remote or green_library():
             try:
                 self._direct_calls.append(None)
-                with suppress(NotEnded):
-                    return self._queue.wait(job.scope, job.job_id, timeout_secs)
+                return self._queue.wait(job.scope, job.job_id, timeout_secs)
+            except Unanswered:  # another read would only delay the error
+                raise
+            except NotEnded:
                 return None
             finally:
                 del self._direct_calls[-1:]

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any
 from telha_queue._internal.clock import Clock
 from telha_queue._internal.green import grpc_uses_gevent
 from telha_queue._internal.postgres_url import is_postgres_url, may_contain_password
+from telha_queue._internal.retry_period import DEFAULT_PERIOD_SECS
 from telha_queue.config import QueueConfig
 from telha_queue.errors import ConfigError
 from telha_queue.queue import Queue
@@ -25,7 +26,7 @@ def connect(
     *,
     token: str | None = None,
     tls: bool | str = False,
-    patience_secs: float = 30,
+    patience_secs: float = DEFAULT_PERIOD_SECS,
     config: QueueConfig | None = None,
     clock: Clock | None = None,
     create: bool = True,
@@ -78,7 +79,7 @@ def connect_async(
     *,
     token: str | None = None,
     tls: bool | str = False,
-    patience_secs: float = 30,
+    patience_secs: float = DEFAULT_PERIOD_SECS,
     config: QueueConfig | None = None,
     clock: Clock | None = None,
     create: bool = True,

@@ -6,13 +6,15 @@ import os
 import threading
 import time
 from collections.abc import Callable, Hashable
-from contextlib import ExitStack, suppress
+from contextlib import ExitStack
 from functools import partial
+from typing import cast
 
-from telha_queue._internal.retry_period import QueuedCalls, remaining_secs
+from telha_queue._internal.locks import call_locked
+from telha_queue._internal.retry_period import DEFAULT_PERIOD_SECS, QueuedCalls, remaining_secs
 from telha_queue.queue import Queue
 
-_MAX_WAIT_SECS = 33
+_MAX_WAIT_SECS = 1.1 * DEFAULT_PERIOD_SECS
 """Longer than a retry period. The opening thread may need a lock that a waiting one holds, such as a log handler's."""
 
 
@@ -36,12 +38,10 @@ class QueueCache:
             return entry[1]
         called_at = time.monotonic()
         lock, calls = self._openers.setdefault(key, (threading.RLock(), QueuedCalls()))
-        try:
-            lock.acquire(timeout=remaining_secs(_MAX_WAIT_SECS))
-            return calls.run(called_at, partial(self._open, key, open_queue, settings))
-        finally:
-            with suppress(RuntimeError):  # the wait timed out or was interrupted
-                lock.release()
+        attempt = partial(calls.run, called_at, partial(self._open, key, open_queue, settings))
+        opened: list[Queue] = []
+        call_locked(cast("threading.Lock", lock), remaining_secs(_MAX_WAIT_SECS), lambda: opened.append(attempt()))
+        return opened[0] if opened else attempt()
 
     def _open(self, key: tuple[int, Hashable], open_queue: Callable[[], Queue], settings: object) -> Queue:
         entry = self._entries.get(key)

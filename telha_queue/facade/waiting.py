@@ -10,11 +10,21 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Sequence
 from typing import NamedTuple, TypeVar
+from uuid import UUID
 
 from telha_queue._internal.clock import Clock
+from telha_queue._internal.retry_period import Unanswered, run_until
 from telha_queue.engines.interface import Engine, Kinds
-from telha_queue.errors import CorruptRecord, JobNotFound, NotEnded, PermissionDenied, StorageError
-from telha_queue.job import FINISHED_STATES, ID_BYTES, JobRecord, JobRecords
+from telha_queue.errors import (
+    CorruptRecord,
+    JobNotFound,
+    NotEnded,
+    PermissionDenied,
+    ServerUnreachable,
+    StorageError,
+    TooBusy,
+)
+from telha_queue.job import FINISHED_STATES, ID_BYTES, JobRecord, JobRecords, JobState
 from telha_queue.scope import SCOPE_BYTES
 
 T = TypeVar("T")
@@ -40,7 +50,11 @@ class LeaseRequest(NamedTuple):
 def lease_within(
     wait_us: int, request: LeaseRequest, engine: Engine, now_us: Clock, after_sleep: Callable[[], object]
 ) -> JobRecords:
-    """Lease jobs, waiting up to `wait_us` for the first one. Returns an empty list on timeout."""
+    """Lease jobs, waiting up to `wait_us` for the first one. Returns an empty list on timeout.
+
+    The timeout does not end the retries in an outage. An empty list would tell the caller that the queue is drained,
+    and a lease whose reply was abandoned would cost its job an attempt.
+    """
     if wait_us == 0:
         return _lease_now(request, engine, now_us())
     deadline_ns = time.monotonic_ns() + 1000 * wait_us
@@ -85,16 +99,32 @@ def read_again(read: Callable[..., T], *arguments: object) -> T:
 
 def wait_until_finished(wait_us: int, scope: bytes, job_id: bytes, engine: Engine) -> JobRecord:
     """Return the job once it is completed or dead. Raises NotEnded on timeout, JobNotFound or StoreClosed."""
-    deadline_ns = time.monotonic_ns() + 1000 * wait_us
-    while True:
-        ticket = read_again(engine.finished_ticket, job_id)
-        record = read_again(engine.get, scope, job_id)
-        if record.state in FINISHED_STATES:
-            return record
-        remaining_us = (deadline_ns - time.monotonic_ns()) // 1000
-        if remaining_us <= 0:
-            raise NotEnded(record.job_id, state=record.state, waited_secs=wait_us / 1_000_000)
-        engine.wait_finished(job_id, ticket, remaining_us)
+    wait_secs = wait_us / 1_000_000
+    deadline = time.monotonic() + wait_secs
+    state = JobState.PENDING
+
+    def wait() -> JobRecord:
+        nonlocal state
+        while True:
+            ticket = read_again(engine.finished_ticket, job_id)
+            record = read_again(engine.get, scope, job_id)
+            if (state := record.state) in FINISHED_STATES:
+                return record
+            remaining_us = int((deadline - time.monotonic()) * 1_000_000)
+            if remaining_us <= 0:
+                raise NotEnded(record.job_id, state=state, waited_secs=wait_secs)
+            engine.wait_finished(job_id, ticket, remaining_us)
+
+    if not wait_us:  # no read could meet this timeout, so it does not limit the retries
+        return wait()
+    try:
+        return run_until(deadline, wait)
+    except (ServerUnreachable, TooBusy) as error:
+        if time.monotonic() < deadline:
+            raise
+        timeout = Unanswered.class_for(error)(UUID(bytes=job_id), state=state, waited_secs=wait_secs)
+        timeout.add_note("the queue did not answer in time, so the job may be in a later state")
+        raise timeout from error
 
 
 def finished_among(engine: Engine, keys: Sequence[bytes]) -> dict[int, JobRecord | None]:

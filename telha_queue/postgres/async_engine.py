@@ -14,7 +14,7 @@ from typing import Any, TypeVar
 
 from telha_queue._internal._facade import token
 from telha_queue._internal.clock import Clock
-from telha_queue._internal.retry_period import QueuedCalls
+from telha_queue._internal.retry_period import QueuedCalls, current_deadline, remaining_secs, run_until
 from telha_queue.client.greenlets import blocking_load_error, in_greenlet, wait
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import Engine
@@ -107,9 +107,9 @@ class AsyncEngine(PostgresEngine):
         if name == "update_many" and args[1][0].operation is Operation.EXTEND:
             future = self.urgent_executor.submit(self.database.urgently, work)
         else:
-            future = self._executor.submit(self._queued.run, time.monotonic(), work)
+            future = self._executor.submit(run_until, current_deadline(), self._queued.run, time.monotonic(), work)
         try:
-            return wait(self._result_of(future))
+            return wait(self._result_of(future, remaining_secs(self.database.patience_secs)))
         except asyncio.CancelledError:
             if name in _LEASE_METHODS and not future.cancel():
                 with suppress(RuntimeError):  # already closed
@@ -118,11 +118,11 @@ class AsyncEngine(PostgresEngine):
                     cleanup.add_done_callback(self._cleanups.discard)
             raise
 
-    async def _result_of(self, future: Future[T]) -> T:
+    async def _result_of(self, future: Future[T], period_secs: float) -> T:
         """Wait for a call. Waiting for a thread has the same time limit as waiting for a connection."""
         result = asyncio.wrap_future(future)
         try:
-            await asyncio.wait([result], timeout=max(self.database.patience_secs, MIN_POOL_WAIT_SECS))
+            await asyncio.wait([result], timeout=max(period_secs, MIN_POOL_WAIT_SECS))
             if future.cancel():
                 failure = self.database.failure
                 raise ServerUnreachable(failure) if failure else exhausted(self.database.address)

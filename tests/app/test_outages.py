@@ -7,14 +7,16 @@ import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
+from contextvars import copy_context
 from functools import partial
 from types import SimpleNamespace
 
 import pytest
 
-from telha_queue import App, Queue, connect
+from telha_queue import App, Queue, Scope, connect, connect_async
 from telha_queue._internal import retry_period
 from telha_queue.app.location import Location
+from telha_queue.client import greenlets
 from telha_queue.errors import JobFailed, NotEnded, ServerUnreachable, TooBusy
 from telha_queue.facade.queue_cache import QueueCache
 from tests.polling import TIMEOUT_SECS, wait_until
@@ -154,7 +156,37 @@ def test_blocking_timeouts_end_the_retries(postgres, monkeypatch, short_last_att
     with Server() as server, closing(App(server.dsn)) as app:
         handle = app.task(note).enqueue()
         server.stop()
-        for call in partial(handle.result, 0.01), partial(next, handle.output(timeout_secs=0.01)):
+        wait = partial(app.queue.wait, handle.scope, handle.job_id, 0.01)
+        for call in wait, partial(handle.result, 0.01), partial(next, handle.output(timeout_secs=0.01)):
             with pytest.raises(NotEnded) as raised:
                 call()
             assert isinstance(raised.value.__cause__, ServerUnreachable)
+
+
+@pytest.mark.matrix
+def test_async_wait_ends_the_retries(postgres, short_last_attempt):
+    async def main(server):
+        async with connect_async(server.dsn, patience_secs=3600) as queue:
+            job = await queue.enqueue(Scope.named("shop"), "note", b"")
+            server.stop()
+            waits = [queue.wait(job.scope, job.job_id, 0.01) for _ in range(30)]
+            return await asyncio.gather(*waits, return_exceptions=True)
+
+    with Server() as server:
+        assert all(
+            isinstance(each, ServerUnreachable) and isinstance(each, NotEnded) for each in asyncio.run(main(server))
+        )
+
+
+def test_deadline_does_not_reach_other_tasks():
+    both_started = asyncio.Barrier(2)
+
+    def remaining():
+        greenlets.wait(both_started.wait())
+        return retry_period.remaining_secs(30)
+
+    async def main():
+        return await asyncio.gather(greenlets.run(retry_period.run_until, 0, remaining), greenlets.run(remaining))
+
+    assert asyncio.run(main()) == [retry_period.LAST_ATTEMPT_SECS, 30]
+    assert retry_period.run_until(0, copy_context).run(retry_period.remaining_secs, 30) == 30

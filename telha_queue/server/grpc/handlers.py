@@ -9,6 +9,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import Any
 
+from telha_queue._internal.retry_period import Unanswered
 from telha_queue.config import MAX_BATCH_BYTES
 from telha_queue.errors import InvalidArgument, JobError, NotEnded, StorageError, TooBusy
 from telha_queue.facade.operations import OPERATIONS
@@ -260,9 +261,11 @@ def _wait(caller: Caller, request: Any) -> Any:
     job_scope = caller.session.find(job_id).scope if scope is None else scope
     for secs in caller.wait_slices(wait_secs):
         try:
-            return job_message(
-                caller.session.wait(job_scope, job_id, secs), caller.as_rows, with_blobs=not caller.as_rows
-            )
+            try:
+                job = caller.session.wait(job_scope, job_id, secs)
+            except Unanswered:  # a reply has only one error, so retry until there is a state or an outage to report
+                job = caller.session.wait(job_scope, job_id, 0)
+            return job_message(job, caller.as_rows, with_blobs=not caller.as_rows)
         except NotEnded as error:
             state = error.state
     raise NotEnded(job_id, state=state, waited_secs=wait_secs)
