@@ -31,16 +31,29 @@ def released(job):
 @task("finished")
 def finished(job):
     threading.Thread(target=lambda: (threading.main_thread().join(), print("sent")), daemon=False).start()
+
+@task("stopped")
+def stopped(job):
+    finished.function(job)
+    os.kill(os.getpid(), signal.SIGTERM)
+
+@task("thread", timeout_secs=0.2)
+def thread(job):
+    threading.Thread(target=time.sleep, args=[100], daemon=False).start()
+    time.sleep(100)
 """
 
 
-@pytest.mark.parametrize(("kind", "code"), [("hung", 7), ("cancelled", 0), ("released", 6), ("finished", 0)])
+@pytest.mark.parametrize(
+    ("kind", "code"), [("hung", 7), ("cancelled", 0), ("released", 6), ("finished", 0), ("stopped", 0), ("thread", 7)]
+)
 def test_exits_after_the_atexit_functions(telha_process, path, tmp_path, kind, code):
     (tmp_path / "tasks.py").write_text(MODULE)
     with Queue.open(path) as queue:
         queue.enqueue(Scope.SYSTEM, kind)
-    flags = [] if code else ["--batch"]
-    process = telha_process("worker", "tasks", "--concurrency", 1, "--grace-secs", 0, *flags, cwd=tmp_path)
+    flags = [] if code or kind == "stopped" else ["--batch"]
+    grace_secs = 30 if kind == "stopped" else 0
+    process = telha_process("worker", "tasks", "--concurrency", 1, "--grace-secs", grace_secs, *flags, cwd=tmp_path)
     output, errors = process.communicate(timeout=60)
     assert process.returncode == code, errors
-    assert output == ("sent\n" if kind == "finished" else "") + "atexit in MainThread\n"
+    assert output == ("sent\n" if kind in ("finished", "stopped") else "") + "atexit in MainThread\n"

@@ -6,8 +6,11 @@ import atexit
 import logging
 import multiprocessing
 import os
+import signal
 import threading
 import time
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager
 from multiprocessing.util import Finalize
 from typing import NamedTuple
 
@@ -16,6 +19,7 @@ from telha_queue.worker.execution.forks import flush_output
 log = logging.getLogger("telha_queue.worker")
 
 _MIN_WAIT_SECS = 1.0
+_MAX_WAIT_SECS = min(1e8, threading.TIMEOUT_MAX)  # macOS rejects a longer timer
 
 
 class ExitPlan(NamedTuple):
@@ -34,31 +38,44 @@ class ExitPlan(NamedTuple):
         """
         if self.deadline is None:
             return
-        waiter = threading.Thread(target=_join_threads, name="telha-exit", daemon=True)
-        waiter.start()
-        waiter.join(min(max(self.deadline - time.monotonic(), _MIN_WAIT_SECS), threading.TIMEOUT_MAX))
-        is_blocked = waiter.is_alive()
-        if is_blocked or self.has_abandoned_work:
-            Finalize(None, _kill_children, exitpriority=0)  # runs just before `multiprocessing` joins them at exit
-        if is_blocked:
-            try:
-                log.warning("exiting without waiting for the threads that are still running")
-                atexit._run_exitfuncs()
-                flush_output()
-            finally:
-                os._exit(self.code)
+        with _alarm(min(max(self.deadline - time.monotonic(), _MIN_WAIT_SECS), _MAX_WAIT_SECS), self._exit_now):
+            # The interpreter's own wait. It also stops the pools of `concurrent.futures`, and marks the main thread as
+            # finished, which other threads may be waiting for.
+            vars(threading)["_shutdown"]()
+        if self.has_abandoned_work:
+            _kill_children_at_exit()
+
+    def _exit_now(self) -> None:
+        try:
+            log.warning("exiting without waiting for the threads that are still running")
+            _kill_children_at_exit()
+            atexit._run_exitfuncs()
+            flush_output()
+        finally:
+            os._exit(self.code)
 
 
-def _join_threads() -> None:
-    """Do what the interpreter does, without a time limit, before it runs the `atexit` functions."""
-    hooks = getattr(threading, "_threading_atexits", [])  # these stop and join the pools of `concurrent.futures`
-    while hooks:
-        hooks.pop()()
-    main = threading.main_thread()
-    while threads := [each for each in threading.enumerate() if not (each.daemon or each is main) and each.is_alive()]:
-        threads[0].join()
+@contextmanager
+def _alarm(secs: float, action: Callable[[], None]) -> Iterator[None]:
+    """Call `action` if the block takes too long, in the main thread where possible: `atexit` functions expect that."""
+    with ExitStack() as stack:
+        if hasattr(signal, "setitimer"):
+            previous = signal.signal(signal.SIGALRM, lambda *_: action())
+            stack.callback(signal.signal, signal.SIGALRM, previous or signal.SIG_DFL)
+            stack.callback(signal.setitimer, signal.ITIMER_REAL, 0)
+            signal.setitimer(signal.ITIMER_REAL, secs)
+        else:  # no signal interrupts a wait on Windows
+            timer = threading.Timer(secs, action)
+            timer.daemon = True
+            timer.start()
+            stack.callback(timer.join)
+            stack.callback(timer.cancel)
+        yield
 
 
-def _kill_children() -> None:
-    for child in multiprocessing.active_children():
-        child.kill()
+def _kill_children_at_exit() -> None:
+    def kill() -> None:
+        for child in multiprocessing.active_children():
+            child.kill()
+
+    Finalize(None, kill, exitpriority=0)  # runs just before `multiprocessing` joins them
