@@ -10,6 +10,8 @@ from typing import Any, TextIO
 
 from telha_queue.worker.logs import all_loggers
 
+log = logging.getLogger("telha_queue.worker")
+
 _basic_config = logging.basicConfig
 
 
@@ -49,8 +51,8 @@ class CommandHandler(logging.StreamHandler[TextIO]):
 def intercept_basic_config(ours: logging.Handler, configure: Callable[[dict[str, Any]], None]) -> None:
     """Pass `configure` the settings of each `basicConfig` call that only our handler would disable.
 
-    `basicConfig` does nothing once the root logger has a handler. Adding ours only after importing the application
-    would miss the import's records, and still disable a call from a resource or a task.
+    `basicConfig` does nothing once the root logger has a handler. Ours must be there during the application's import,
+    which may add a filter to it or remove it, and where libraries that find no handler add one for standard error.
     """
 
     @wraps(_basic_config)
@@ -58,20 +60,40 @@ def intercept_basic_config(ours: logging.Handler, configure: Callable[[dict[str,
         with vars(logging)["_lock"]:  # as `basicConfig` does, because tasks may call it concurrently
             if settings.get("force") or logging.root.handlers != [ours]:
                 _basic_config(**settings)
-            else:
+                return
+            try:
                 configure(settings)
+            except (OSError, LookupError, TypeError, ValueError) as error:  # the original would have ignored the call
+                reason = str(error)
+            else:
+                return
+        log.warning("logging.basicConfig failed: %s", reason)  # under the lock, this could deadlock with a handler
 
     logging.basicConfig = basic_config
 
 
 def configure_beside(ours: logging.Handler, settings: dict[str, Any], *, owns_stderr: bool) -> None:
     """Run `basicConfig` as if our handler were absent. With `owns_stderr`, drop a second handler for standard error."""
-    root = logging.root
-    root.removeHandler(ours)
+    logging.root.handlers = handlers = _UncountedHandlers(ours, owns_stderr)
     try:
         _basic_config(**settings)
     finally:
-        root.handlers = [ours, *(each for each in root.handlers if not (owns_stderr and _is_stderr(each)))]
+        logging.root.handlers = handlers.copy()
+
+
+class _UncountedHandlers(list[logging.Handler]):
+    """Root handlers that `basicConfig` takes for none, while the records of other threads still reach them."""
+
+    def __init__(self, ours: logging.Handler, owns_stderr: bool) -> None:
+        super().__init__([ours])
+        self._owns_stderr = owns_stderr
+
+    def __len__(self) -> int:
+        return 0
+
+    def append(self, handler: logging.Handler) -> None:
+        if not (self._owns_stderr and _is_stderr(handler)):
+            super().append(handler)
 
 
 def application_level() -> int:

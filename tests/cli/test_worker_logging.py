@@ -25,6 +25,12 @@ def replace_root(level):
     root, handlers = dict(level=level, handlers=["file"]), dict(file={"()": file})
     logging.config.dictConfig(dict(version=1, disable_existing_loggers=False, handlers=handlers, root=root))
 
+class LoggingList(list):  # logs during basicConfig, as another thread may
+    def __iter__(self):
+        log.warning("before")
+        yield from self.copy()
+        log.warning("after")
+
 def in_task(): ...
 
 SETUP
@@ -44,6 +50,10 @@ CASES = {  # the set-up, --log-level, the levels in the file, and those on stand
     "basic": ("logging.basicConfig(handlers=[file(), logging.StreamHandler()], level='DEBUG')", None, DEBUG, INFO),
     "quiet": ("logging.basicConfig(handlers=[file()], level='WARNING')", None, WARNING, INFO),
     "stray": ("logging.basicConfig(level='DEBUG')", None, [], INFO),
+    "unwritable": ("logging.basicConfig(filename='missing/shop.log')", None, [], INFO),
+    "meanwhile": ("logging.basicConfig(handlers=LoggingList([logging.StreamHandler()]))", None, [], INFO),
+    "library": ("if not log.hasHandlers(): log.addHandler(logging.StreamHandler())", None, [], INFO),
+    "filter": ("logging.root.handlers[0].addFilter(lambda record: record.levelname != 'INFO')", None, [], WARNING),
     "root-level": ("logging.basicConfig(level='DEBUG'); logging.root.setLevel('DEBUG')", None, [], DEBUG),
     "named": ("log.addHandler(file()); log.setLevel('DEBUG')", None, DEBUG, DEBUG),
     "rotating": ("logging.root.addHandler(file(logging.handlers.RotatingFileHandler))", "warning", INFO, WARNING),
