@@ -14,6 +14,7 @@ from contextlib import ExitStack, contextmanager
 from multiprocessing.util import Finalize
 from typing import NamedTuple
 
+from telha_queue._internal.green import green_library
 from telha_queue.worker.execution.forks import flush_output
 
 log = logging.getLogger("telha_queue.worker")
@@ -59,12 +60,12 @@ class ExitPlan(NamedTuple):
 def _alarm(secs: float, action: Callable[[], None]) -> Iterator[None]:
     """Call `action` if the block takes too long, in the main thread where possible: `atexit` functions expect that."""
     with ExitStack() as stack:
-        if hasattr(signal, "setitimer"):
+        if hasattr(signal, "setitimer") and not green_library():
             previous = signal.signal(signal.SIGALRM, lambda *_: action())
             stack.callback(signal.signal, signal.SIGALRM, previous or signal.SIG_DFL)
             stack.callback(signal.setitimer, signal.ITIMER_REAL, 0)
             signal.setitimer(signal.ITIMER_REAL, secs)
-        else:  # no signal interrupts a wait on Windows
+        else:  # no signal interrupts a wait on Windows, and a handler must not block in the event loop of green threads
             timer = threading.Timer(secs, action)
             timer.daemon = True
             timer.start()
