@@ -7,6 +7,7 @@ import re
 import sys
 from collections.abc import Mapping
 from contextlib import ExitStack
+from importlib import import_module
 from typing import TYPE_CHECKING, Any
 
 import click
@@ -261,6 +262,9 @@ def worker(
     link = SupervisorLink.inherit()
     if processes is not None and link is None:
         raise click.exceptions.Exit(_supervise(processes))
+    import_module("telha_queue.app")  # loading needs it, and it can overlap the wait
+    if link is not None and not link.wait_to_load():
+        return
     current_link.set(link)
     app, source = found.load()
     settings = _worker_arguments(options, found.name.partition(":")[0])

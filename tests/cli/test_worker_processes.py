@@ -192,6 +192,20 @@ def test_startup_error_is_reported_once(queue, start, source, args, code, messag
     assert queue.get(ACME, job.job_id) == job
 
 
+def test_first_process_loads_before_any_other(start):
+    set_up = """
+import time
+if os.environ["TELHA_WORKER_PROCESS"] == "1":
+    time.sleep(0.3)
+    os.mkdir("tables")
+assert os.path.exists("tables")
+"""
+    Path("app.py").write_text(MODULE + set_up)
+    group = start("app")
+    assert len(group.expect("works on", 2)) == 2
+    assert not [line for line in group.lines if "while loading" in line["text"]]
+
+
 @pytest.mark.matrix
 def test_application_that_loads_only_once_stops_the_group(start):
     Path("app.py").write_text(f"{MODULE}\nos.mkdir('exclusive')")

@@ -26,8 +26,9 @@ from telha_queue.worker.logs import PROCESS_VARIABLE
 from telha_queue.worker.monitoring.group_status import GroupStatus
 from telha_queue.worker.monitoring.health import HealthServer
 from telha_queue.worker.monitoring.status import StatusLine
+from telha_queue.worker.processes.cpus import usable_cpus
 from telha_queue.worker.processes.signals import ShutdownSignals
-from telha_queue.worker.processes.supervisor_link import LINK_VARIABLE, START, START_REPORTING
+from telha_queue.worker.processes.supervisor_link import LINK_VARIABLE, LOAD, START, START_REPORTING, WAIT_VARIABLE
 from telha_queue.worker.worker import EXIT_DRAINED, EXIT_NOT_DRAINED, EXIT_REJECTED, EXIT_UNHEALTHY
 
 log = logging.getLogger("telha_queue.worker")
@@ -65,16 +66,17 @@ class _Child:
 
 
 class Supervisor:
-    """Keeps `count` processes of `command` running. Each must call `SupervisorLink.inherit` and `Worker.run`.
+    """Keeps `count` processes of `command` running. Each must use a `SupervisorLink` and call `Worker.run`.
 
-    The first process starts alone, so that an application that cannot load reports its error once.
+    The first process loads the application alone, so that an error is reported once. Meanwhile, the other CPUs start
+    the interpreters of further processes.
     """
 
     def __init__(self, command: Sequence[str], count: int) -> None:
         self._command = command
         self._count = count
         self._children: list[_Child] = []
-        self._start_at = {1: 0.0}
+        self._start_at = dict.fromkeys(range(1, min(count, usable_cpus()) + 1), 0.0)
         self._delay_secs: dict[int, float] = {}
         """The latest restart delay of each process number that has been restarted."""
         self._has_loaded = False
@@ -131,7 +133,7 @@ class Supervisor:
             try:
                 self._spawn(number)
             except OSError as error:
-                if not self._has_loaded:
+                if number == 1 and not self._has_loaded:
                     raise
                 self._schedule_restart(number, f"process {number} could not be created: {error}", 0)
 
@@ -141,6 +143,8 @@ class Supervisor:
             on_error.enter_context(sock)
             link = f"{child_end.fileno()} {os.getpid()} {self._count}"
             environment = {**os.environ, LINK_VARIABLE: link, PROCESS_VARIABLE: str(number)}
+            if number > 1 and not self._has_loaded:
+                environment[WAIT_VARIABLE] = "1"
             process = subprocess.Popen(self._command, env=environment, pass_fds=[child_end.fileno()])
             on_error.pop_all()
         sock.setblocking(False)
@@ -193,6 +197,11 @@ class Supervisor:
             self._health.start()
         self._has_loaded = True
         self._start_at = dict.fromkeys(range(2, self._count + 1), 0.0)
+        for child in self._children:
+            if child.number > 1:
+                del self._start_at[child.number]
+                with suppress(OSError):  # the process has died
+                    child.sock.send(LOAD)
         endpoint = "" if self._health is None else f"; health endpoint at {self._health.address}"
         log.info("supervisor %s started with --processes %d%s", self._status.worker_id, self._count, endpoint)
 
@@ -220,7 +229,7 @@ class Supervisor:
                     "raise --max-memory if this repeats"
                 )
             self._schedule_restart(child.number, event, time.monotonic() - child.started_at)
-        elif not self._has_loaded:
+        elif child.number == 1 and not self._has_loaded:
             if code <= 0:
                 raise ConfigError(f"{event} while loading the application")
             self._fail(code)  # the process has printed the reason

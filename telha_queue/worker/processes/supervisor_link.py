@@ -7,6 +7,7 @@ The worker sends lines of JSON, each an object with one key:
     rejected   the server does not let it lease, which a restart would not fix
     recycled   it has exceeded its memory limit and finished its jobs; the value is how many it has leased in all
 
+A process that is created beside the first one waits for the byte LOAD before it imports the application.
 The supervisor requests a shutdown by closing its direction. A forwarded signal would count as the second one, and end
 the grace period, whenever a terminal or systemd has signalled every process.
 """
@@ -28,7 +29,9 @@ from telha_queue.worker.monitoring.status import WorkerView
 
 LINK_VARIABLE = "TELHA_WORKER_LINK"
 """Holds the socket's descriptor, the supervisor's PID and the number of processes."""
-START, START_REPORTING = b"s", b"r"
+WAIT_VARIABLE = "TELHA_WORKER_WAIT"
+"""Set if the process must wait for LOAD."""
+LOAD, START, START_REPORTING = b"l", b"s", b"r"
 REPORT_INTERVAL_SECS = 0.5
 _LAST_REPORT_SECS = 1.0
 _PR_SET_PDEATHSIG = 1
@@ -62,13 +65,15 @@ class SupervisorLink:
     def fileno(self) -> int:
         return self._sock.fileno()
 
+    def wait_to_load(self) -> bool:
+        """Block until this process may load the application. Returns False if it must exit instead."""
+        return os.environ.pop(WAIT_VARIABLE, None) is None or self._receive() == LOAD
+
     def announce(self, worker: WorkerView, health: str | None, is_health_public: bool, grace_secs: float) -> bool:
         """Report that the worker is built, and wait for the supervisor. Returns whether the worker may start."""
         self.is_announced = True
         self._send(loaded={"health": health, "health_public": is_health_public, "grace_secs": grace_secs})
-        reply = b""
-        with suppress(ConnectionError):
-            reply = self._sock.recv(1)
+        reply = self._receive()
         if reply == START_REPORTING:
             finished = threading.Event()  # created only now, after any monkey-patching by the application
             thread = threading.Thread(target=self._report, args=(worker, finished), name="telha-report", daemon=True)
@@ -93,6 +98,12 @@ class SupervisorLink:
         while not is_last:
             is_last = finished.wait(REPORT_INTERVAL_SECS)
             self._send(status=worker.status())
+
+    def _receive(self) -> bytes:
+        try:
+            return self._sock.recv(1)
+        except ConnectionError:
+            return b""
 
     def _send(self, **message: object) -> None:
         with self._send_lock, suppress(OSError):  # the worker notices a lost supervisor by reading
