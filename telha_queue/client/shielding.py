@@ -105,6 +105,7 @@ class _Delegated:
                 _thread.start_new_thread(_serve, (inbox,))
             except RuntimeError:  # the process is exiting, or has too many threads
                 self.run()
+                return
         inbox.put(self)
 
     def run(self) -> None:
