@@ -38,6 +38,8 @@ TRACE_HEADERS = ("traceparent", "tracestate")
 """W3C trace context. It does not count against the header limits, and has MAX_HEADERS_BYTES of its own."""
 MIN_PREFETCH_ATTEMPTS = 3
 """A crash uses an attempt of every job that a worker holds, and must leave each a run and a retry."""
+MAX_CHECKED_LEASES = 16_384
+"""The most leases in one `Queue.check_leases`, which must cover a worker whose slots all run large batches."""
 MAX_BATCH_JOBS = 1000
 MAX_BATCH_BYTES = 16 * 1024 * 1024
 MAX_CONTINUATION_BYTES = 1024 * 1024

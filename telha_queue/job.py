@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from enum import IntEnum
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 from uuid import UUID
 
 from telha_queue._internal._codec import JobRecord as JobRecord
@@ -49,6 +49,10 @@ class JobState(IntEnum):
 
 
 FINISHED_STATES = (JobState.COMPLETED, JobState.DEAD)
+
+
+LeaseStatus = Literal["held", "cancelled", "lost", "missing"]
+"""A result of `Queue.check_leases`."""
 
 
 class Cause(IntEnum):

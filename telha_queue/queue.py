@@ -27,7 +27,7 @@ from telha_queue._internal.clock import MAX_TIME_US, Clock, ForkedClock, Guarded
 from telha_queue._internal.platform import require_rocksdb
 from telha_queue._internal.process import close_queues_before_stores, reserve_standard_descriptors, unwatch, watch
 from telha_queue.bulk import Bulk, BulkReport, action_of
-from telha_queue.config import MAX_BATCH_JOBS, MAX_IDEMPOTENCY_KEY_BYTES, MAX_SECS, QueueConfig
+from telha_queue.config import MAX_BATCH_JOBS, MAX_CHECKED_LEASES, MAX_IDEMPOTENCY_KEY_BYTES, MAX_SECS, QueueConfig
 from telha_queue.data import Data
 from telha_queue.engines.interface import (
     MAX_LEASE_BYTES,
@@ -40,6 +40,7 @@ from telha_queue.engines.interface import (
     kind_patterns,
     unfenced,
 )
+from telha_queue.engines.lease_status import check_leases
 from telha_queue.engines.optional import follows_clock, owns_directory, stores_clock
 from telha_queue.engines.rules import settings as setting_rules
 from telha_queue.errors import (
@@ -77,6 +78,7 @@ from telha_queue.job import (
     JobState,
     KindArgument,
     Lease,
+    LeaseStatus,
     Outcomes,
     ReapReport,
     Recovered,
@@ -357,6 +359,15 @@ class Queue(QueueBase):
         commands = [_extension(ttl_us)] * len(lease_tokens)
         return self._engine.update_many(lease_tokens, commands, atomic, self._now_us()) if lease_tokens else []
 
+    def check_leases(self, leases: Leases) -> builtins.list[LeaseStatus]:
+        """Return the status of up to 16,384 leases, with one call to the server and no write.
+
+        A lease is "held", "cancelled" if a cancellation ended it, "lost" if it ended in any other way, or "missing" if
+        its job no longer exists. Raises UnsupportedByEngine if the server or owner is older than 0.4.0.
+        """
+        self._now_us()  # raises StoreForked in a forked child
+        return check_leases(self._engine, check.tokens(leases, MAX_CHECKED_LEASES))
+
     def keeper(self) -> LeaseKeeper:
         """Create a `LeaseKeeper`, which renews leases in the background. It is closed with the queue.
 
@@ -503,6 +514,13 @@ class Queue(QueueBase):
         """Return a leased job to the queue without counting an attempt. It is due again after `delay_secs`."""
         lease_token, delay_us = token(lease), check.duration_us("delay_secs", delay_secs)
         return self._engine.update(lease_token, Command(Operation.RELEASE, delay_us=delay_us), self._now_us())
+
+    def reclaim(self, lease: JobRecord | Lease) -> JobRecord:
+        """End the lease of a holder that is known to be dead, exactly as the reaper would at its deadline.
+
+        Raises UnsupportedByEngine if the server or owner is older than 0.4.0.
+        """
+        return self._engine.update(token(lease), Command(Operation.RECLAIM), self._now_us())
 
     def throttle(self, lease: JobRecord | Lease, delay_secs: float, *, limit: str | None = None) -> JobRecord:
         """Release a job for `delay_secs`, at most a day, and hold back the jobs that share its limits for as long.

@@ -23,6 +23,7 @@ cdef enum Operation:
     SETTLE = 15
     LINK = 16
     RESET = 17
+    RECLAIM = 18
 
 cdef enum Cause:
     CAUSE_ERROR = 0

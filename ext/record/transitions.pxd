@@ -12,8 +12,8 @@ from libcpp.string cimport string
 from record.backoff cimport Policy, add_duration_us, backoff_us, count_failed_attempt, dead_reason_for
 from record.command cimport (
     APPLIED, CANCEL, CAUSE_CRASH, CAUSE_TIMEOUT, CHECKPOINT, COALESCE, COMPLETE, EXPIRE, EXTEND, FAIL,
-    INVALID_TRANSITION, LEASE, LEASE_CONFLICT, LINK, NOT_DUE, PROGRESS, REAP, RELEASE, RESCHEDULE, RESET, RESTORE,
-    SETTLE, STATS, Command, TransitionEvent,
+    INVALID_TRANSITION, LEASE, LEASE_CONFLICT, LINK, NOT_DUE, PROGRESS, REAP, RECLAIM, RELEASE, RESCHEDULE, RESET,
+    RESTORE, SETTLE, STATS, Command, TransitionEvent,
 )
 from record.keys cimport COMPLETED, DEAD, LEASED, PENDING, State
 from record.record cimport Bytes, NewEvent, RecordView, encode, equal, is_nil, nil, text
@@ -74,6 +74,8 @@ cdef inline int step(
         return set_has_dependents(after)
     if command.operation == RESET:
         return _reset(after, command, now_us, emitted)
+    if command.operation == RECLAIM:
+        return _set_reaped(after, now_us, policy, emitted) if _owns_lease(after, command) else LEASE_CONFLICT
     return _retry(after, command, now_us, emitted)
 
 
@@ -208,12 +210,18 @@ cdef inline int _release(
 
 
 cdef inline int _reap(RecordView* job, int64_t now_us, const Policy* policy, TransitionEvent* emitted) noexcept nogil:
-    cdef Bytes worker_id = job.worker_id
-    cdef const char* reason
     if job.state != LEASED or job.lease_deadline < 0:
         return INVALID_TRANSITION
     if add_duration_us(job.lease_deadline, policy.lease_grace_us) > now_us:
         return NOT_DUE
+    return _set_reaped(job, now_us, policy, emitted)
+
+
+cdef inline int _set_reaped(
+    RecordView* job, int64_t now_us, const Policy* policy, TransitionEvent* emitted
+) noexcept nogil:
+    cdef Bytes worker_id = job.worker_id
+    cdef const char* reason
     count_failed_attempt(job, True)
     job.reaped_worker_id = worker_id
     reason = dead_reason_for(job, True, policy)

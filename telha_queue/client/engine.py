@@ -44,7 +44,7 @@ from telha_queue.engines.separate_calls import finish_in_halves, finish_separate
 from telha_queue.errors import InvalidType, JobError, JobNotFound, NotEnded, UnsupportedByEngine
 from telha_queue.facade import arguments as check
 from telha_queue.facade.tickets import TICKET_BITS
-from telha_queue.job import KEY_BYTES, DeadJob, JobRecord, JobState, ReapReport, position_at
+from telha_queue.job import KEY_BYTES, DeadJob, JobRecord, JobState, LeaseStatus, ReapReport, position_at
 from telha_queue.model.transitions import Command, Operation
 from telha_queue.queue import Queue
 from telha_queue.reports import (
@@ -65,6 +65,7 @@ from telha_queue.wire.features import (
     DIAGNOSE_FEATURE,
     FINISH_FEATURE,
     METERING_FEATURE,
+    RECLAIM_FEATURE,
     SEARCH_FEATURE,
     SETTINGS_FEATURE,
     WORKERS_FEATURE,
@@ -89,6 +90,7 @@ _WAKE_COUNT_MASK = (1 << 64 - TICKET_BITS) - 1
 
 
 Pauses = list[Pause]  # inside the class, the `list` method shadows the builtin
+LeaseStatuses = list[LeaseStatus]
 Limits = list[LimitSpec]
 Overrides = list[OverrideSpec]
 Workers = list[WorkerInfo]
@@ -109,6 +111,7 @@ class ServerEngine:
 
     def __init__(self, transport: Transport) -> None:
         self.transport = transport
+        self.client_identity = transport.identity
         self._server = ServerFeatures(transport)
         self._scopes: dict[bytes, Scope] = {}
         self._unsent_names: dict[bytes, str] = {}
@@ -160,7 +163,15 @@ class ServerEngine:
         return leased[0] if leased else None
 
     def update(self, token: LeaseToken, command: Command, now_us: int) -> JobRecord:
+        if command.operation is Operation.RECLAIM:
+            with self._server.requiring("reclaim", RECLAIM_FEATURE):
+                return self._job("Reclaim", messages.ReclaimRequest(lease=lease_message(token)))
         return self._job(command.operation.name.title(), _update_request(token, command))
+
+    def check_leases(self, tokens: Sequence[LeaseToken]) -> LeaseStatuses:
+        request = messages.CheckLeasesRequest(packed=pack_tokens(tokens))
+        with self._server.requiring("check_leases", RECLAIM_FEATURE):
+            return [*self.transport.call("CheckLeases", request).statuses]
 
     def update_many(
         self, tokens: Sequence[LeaseToken], commands: Sequence[Command], atomic: bool, now_us: int

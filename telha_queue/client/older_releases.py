@@ -7,7 +7,7 @@ a new greeting. shared/older_releases.py does the same for the shared-mode socke
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager, suppress
+from contextlib import AbstractContextManager, contextmanager, suppress
 from typing import Any, TypeVar
 
 from telha_queue.client.transport import Transport
@@ -55,15 +55,18 @@ class ServerFeatures:
                 vars(error)["outcome"] = "unknown"  # a combined write must not be repeated
                 raise error
 
+    def requiring_metering(self, what: str) -> AbstractContextManager[None]:
+        return self.requiring(what, METERING_FEATURE)
+
     @contextmanager
-    def requiring_metering(self, what: str) -> Iterator[None]:
+    def requiring(self, what: str, feature: str) -> Iterator[None]:
         """Guard a call that older servers lack, including one that has replaced the server since the handshake."""
-        self.require(what, METERING_FEATURE)
+        self.require(what, feature)
         try:
             yield
         except _UNKNOWN_CALL:
             self._greet_again()
-            self.require(what, METERING_FEATURE)
+            self.require(what, feature)
             raise
 
     def write(self, name: str, request: Any, metering: str | None, call: Callable[[str, Any], T]) -> T:

@@ -92,6 +92,7 @@ class Transport:
 
     def __init__(self, address: ServerAddress) -> None:
         self._address = address
+        self.identity = f"{address.target} {address.token}"
         self._socket_path = ShortPath(address.target.removeprefix(UNIX)) if address.target.startswith(UNIX) else None
         options = [
             ("grpc.max_receive_message_length", -1),

@@ -226,7 +226,7 @@ class Engine(Protocol):
     def update(self, token: LeaseToken, command: Command, now_us: int) -> JobRecord:
         """Apply a command to a job, by the rules of model/transitions.py. The token supplies the worker and generation.
 
-        EXTEND, CHECKPOINT, PROGRESS, STATS, FAIL and RELEASE are fenced. A TTL of 0 selects the lease's original TTL.
+        EXTEND, CHECKPOINT, PROGRESS, STATS, FAIL, RELEASE and RECLAIM are fenced. A TTL of 0 selects the original TTL.
 
         RETRY, CANCEL and RESCHEDULE take an `unfenced` token, and raise InvalidTransition if the job's state does not
         allow them. A retried job reacquires its unique key; raises UniqueConflict if another job holds it.

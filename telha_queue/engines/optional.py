@@ -9,10 +9,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any, Protocol, TypeGuard
 
-from telha_queue.job import LAST_ID, JobRecord
+from telha_queue.job import LAST_ID, JobRecord, LeaseStatus
 
 if TYPE_CHECKING:
-    from telha_queue._internal._facade import NewJob
+    from telha_queue._internal._facade import LeaseToken, NewJob
     from telha_queue._internal._pool import BegunWrite
 
 ANY_JOB = LAST_ID
@@ -52,6 +52,19 @@ class FinishedReader(Protocol):
         """Given any earlier key of each job, return the finished ones by index, and None for those it cannot read."""
 
 
+class LeaseChecker(Protocol):
+    """Would otherwise need a round trip for each lease of `Queue.check_leases`."""
+
+    def check_leases(self, tokens: Sequence[LeaseToken]) -> list[LeaseStatus]: ...
+
+
+class AddressedEngine(Protocol):
+    """Reaches a server or a database."""
+
+    client_identity: str
+    """Equal for clients that reach one queue and may use the same leases. It may contain a secret."""
+
+
 class ClockFollower(Protocol):
     """Follows the clock of another process."""
 
@@ -77,6 +90,16 @@ def shares_directory(engine: object) -> TypeGuard[SharingEngine]:
 def has_database(engine: object) -> TypeGuard[DatabaseEngine]:
     """True for a direct connection to PostgreSQL."""
     return hasattr(engine, "xmin_age")
+
+
+def has_address(engine: object) -> TypeGuard[AddressedEngine]:
+    """True for PostgreSQL and for a server's client."""
+    return hasattr(engine, "client_identity")
+
+
+def checks_leases(engine: object) -> TypeGuard[LeaseChecker]:
+    """True in shared mode, for PostgreSQL and for a server's client."""
+    return hasattr(engine, "check_leases")
 
 
 def follows_clock(engine: object) -> TypeGuard[ClockFollower]:

@@ -677,12 +677,12 @@ def token(lease: JobRecord | Lease | LeaseToken) -> LeaseToken:
     return LeaseToken(scope_key(lease.scope), *holder(lease.job_id, lease.worker_id, lease.lease_generation))
 
 
-def tokens(leases: Iterable[JobRecord | Lease]) -> list[LeaseToken]:
-    """Convert up to 1,000 leases. One malformed lease fails the whole call; stale ones are left to the engine."""
+def tokens(leases: Iterable[JobRecord | Lease], limit: int = MAX_BATCH_JOBS) -> list[LeaseToken]:
+    """Convert up to `limit` leases. One malformed lease fails the whole call; stale ones are left to the engine."""
     if isinstance(leases, (JobRecord, Lease)):
         raise InvalidType("leases must be a list of leases, not a single lease")
     result: list[LeaseToken] = []
-    for lease in bounded_list("leases", leases):
+    for lease in bounded_list("leases", leases, limit):
         try:
             result.append(token(lease))
         except InvalidArgument as error:

@@ -110,6 +110,8 @@ class Operations:
     fail_many = Declaration(Queue.fail_many, Permission.LEASE, Check.CUSTOM, "FailMany", ("failures",))
     finish_many = Declaration(Queue.finish_many, Permission.LEASE, Check.CUSTOM, "FinishMany")
     release = Declaration(Queue.release, Permission.LEASE, Check.LEASE, "Release", ("lease",))
+    reclaim = Declaration(Queue.reclaim, Permission.LEASE, Check.LEASE, "Reclaim", ("lease",))
+    check_leases = Declaration(Queue.check_leases, Permission.LEASE, Check.LEASES, "CheckLeases", ("leases",))
     extend = Declaration(Queue.extend, Permission.LEASE, Check.LEASE, "Extend", ("lease",))
     extend_any = Declaration(Queue.extend_any, Permission.LEASE, Check.CUSTOM)
     extend_many = Declaration(Queue.extend_many, Permission.LEASE, Check.LEASES, "ExtendMany", ("leases",))

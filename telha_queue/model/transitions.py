@@ -42,6 +42,8 @@ class Operation(IntEnum):
     LINK = 16
     RESET = 17
     """EXTEND that also sets `attempts` and `crashes` to 0."""
+    RECLAIM = 18
+    """REAP of one lease, whatever its deadline."""
 
 
 class Rejection(IntEnum):
@@ -227,6 +229,14 @@ def _reap(record: RecordFields, command: Command, now_us: int, policy: Policy) -
         return Rejection.INVALID_TRANSITION
     if _add_duration_us(record.lease_deadline, policy.lease_grace_us) > now_us:
         return Rejection.NOT_DUE
+    return _set_reaped(record, now_us, policy)
+
+
+def _reclaim(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Rejection:
+    return _set_reaped(record, now_us, policy) if _owns_lease(record, command) else Rejection.LEASE_CONFLICT
+
+
+def _set_reaped(record: RecordFields, now_us: int, policy: Policy) -> RecordFields:
     failed = _count_failed_attempt(record, has_crashed=True)._replace(reaped_worker_id=record.worker_id)
     reason = _dead_reason_for(failed, has_crashed=True, policy=policy)
     pending = _set_backoff(failed, now_us, policy)
@@ -346,6 +356,7 @@ _RULES: dict[Operation, Callable[[RecordFields, Command, int, Policy], RecordFie
     Operation.SETTLE: _settle,
     Operation.LINK: _link,
     Operation.RESET: _reset,
+    Operation.RECLAIM: _reclaim,
 }
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import builtins
 import os
 import weakref
 from collections.abc import Callable, Sequence
@@ -15,7 +16,7 @@ from telha_queue._internal.clock import GuardedClock
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import Capabilities, JobRecords, Kinds, LeaseToken, Outcomes, kind_pairs
 from telha_queue.errors import ConfigError, JobError
-from telha_queue.job import JobRecord, JobState
+from telha_queue.job import JobRecord, JobState, LeaseStatus
 from telha_queue.model.transitions import Command
 from telha_queue.reports import Setting, SnapshotReport, WorkerInfo
 from telha_queue.scope import Scope, scope_as_stored, warn_if_lookalike
@@ -147,6 +148,9 @@ class SharedEngine(BridgedCalls):
 
     def finished_among(self, keys: Sequence[bytes]) -> dict[int, JobRecord | None]:
         return dict(self._pool.call("finished_among", (keys,), source=self))
+
+    def check_leases(self, tokens: Sequence[LeaseToken]) -> builtins.list[LeaseStatus]:
+        return [*self._pool.call("check_leases", (tokens,))]
 
     def wake(self) -> None:
         with suppress(JobError):  # closing, or losing the owner, has already ended every wait

@@ -14,6 +14,7 @@ PARAMETERS = {
     "progress": ("token", "progress", "detail", "ttl_us"),
     "stats": ("token", "detail"),
     "release": ("token", "delay_us"),
+    "reclaim": ("token",),
     "retry": ("scope", "job_id", "detail"),
     "cancel": ("scope", "job_id", "detail"),
     "reschedule": ("scope", "job_id", "priority", "not_before", "detail"),

@@ -18,6 +18,7 @@ from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.config import (
     MAX_BATCH_BYTES,
     MAX_BATCH_JOBS,
+    MAX_CHECKED_LEASES,
     MAX_IDEMPOTENCY_KEY_BYTES,
     MAX_KIND_BYTES,
     MAX_UNIQUE_KEY_BYTES,
@@ -183,6 +184,11 @@ def _checks(queue: Queue) -> dict[str, Check | None]:
         "values": validate_settings,
         "is_worker": partial(check.flag, "is_worker"),
     }
+
+
+def check_many_tokens(tokens: list[LeaseToken]) -> list[LeaseToken]:
+    """Validate the leases of `check_leases`."""
+    return [*map(check_token, check.bounded_list("leases", tokens, MAX_CHECKED_LEASES))]
 
 
 def check_keys(keys: list[bytes]) -> list[bytes]:

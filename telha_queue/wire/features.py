@@ -18,7 +18,9 @@ DIAGNOSE_FEATURE = "diagnose"
 """The Diagnose call."""
 TEXT_FEATURE = "text"
 """`SearchRequest.text`. The Python client evaluates that filter itself, and so needs no support for it."""
+RECLAIM_FEATURE = "reclaim"
+"""The Reclaim and CheckLeases calls."""
 FEATURES = (
     *(LIMITS_FEATURE, SEARCH_FEATURE, TEXT_FEATURE, WORKERS_FEATURE),
-    *(FINISH_FEATURE, SETTINGS_FEATURE, FENCE_FEATURE, METERING_FEATURE, DIAGNOSE_FEATURE),
+    *(FINISH_FEATURE, SETTINGS_FEATURE, FENCE_FEATURE, METERING_FEATURE, DIAGNOSE_FEATURE, RECLAIM_FEATURE),
 )

@@ -55,6 +55,10 @@ class PostgresEngine(HotPaths, Reads, LimitsAndPauses, Monitoring, ChangeFeed, W
         """See `SettingsCache.observe`."""
         return self._settings.observe()
 
+    @property
+    def client_identity(self) -> str:
+        return f"{self.database.name} {self.database.schema}"
+
     def finished_among(self, keys: Sequence[bytes]) -> dict[int, JobRecord | None]:
         if keys:
             self._note_awaited(keys[-1][-ID_BYTES:])  # that of the latest wait

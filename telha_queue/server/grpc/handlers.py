@@ -91,6 +91,7 @@ _ENCODERS: dict[str, Callable[[Any, bool], Any]] = {
     "Nothing": lambda *_: messages.Nothing(),
     "Done": lambda done, _: messages.Done(done=done),
     "Number": lambda number, _: messages.Number(number=number),
+    "LeaseStatuses": lambda statuses, _: messages.LeaseStatuses(statuses=statuses),
     "Moment": lambda at, _: messages.Moment(at=at),
     "ScopeList": lambda scopes, _: messages.ScopeList(scopes=map(scope_message, scopes)),
     "StateCounts": lambda counts, _: _state_counts(counts),

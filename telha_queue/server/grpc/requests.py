@@ -10,6 +10,7 @@ from collections.abc import Callable
 from typing import Any
 
 from telha_queue._internal._wire import unpack_jobs, unpack_new_jobs, unpack_tokens
+from telha_queue.config import MAX_CHECKED_LEASES
 from telha_queue.errors import InvalidArgument
 from telha_queue.job import Failure, JobSpec, JobState
 from telha_queue.server.grpc.bounds import MAX_LIST_ITEMS
@@ -81,6 +82,7 @@ _PACKED: dict[str, tuple[str, Callable[[bytes], Any]]] = {
     "CompleteManyRequest": ("leases", lambda packed: unpack_tokens(packed, MAX_LIST_ITEMS)),
     "FinishManyRequest": ("completed", lambda packed: unpack_tokens(packed, MAX_LIST_ITEMS)),
     "OperateManyRequest": ("jobs", lambda packed: unpack_jobs(packed, None, False, MAX_LIST_ITEMS)),
+    "CheckLeasesRequest": ("leases", lambda packed: unpack_tokens(packed, MAX_CHECKED_LEASES + 1)),
     "ExtendManyRequest": ("leases", lambda packed: unpack_tokens(packed, MAX_LIST_ITEMS)),
 }
 _DECODERS: dict[str, Callable[[Any], Any]] = {
