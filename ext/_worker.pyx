@@ -5,9 +5,11 @@ Nothing here decides what happens to a job: errors, timeouts, lanes and shutdown
 """
 
 cimport cython
-from libc.stdint cimport int64_t
+from libc.stdint cimport int64_t, uint64_t
+from libc.string cimport memcpy
 from libcpp.vector cimport vector
 
+from record.keys cimport JOB_ID_BYTES, KEY_BYTES, SCOPE_BYTES
 from record.record cimport RecordView, is_nil
 from telha_queue._internal._codec cimport JobRecord
 
@@ -49,10 +51,13 @@ cdef class RunningJobBase(JobBase):
     cdef readonly int64_t started_ns
     cdef public size_t thread_id
     cdef public double progressed_at
+    cdef public double checked_at
     cdef public bint has_outcome
     cdef public bint has_progress
+    cdef public bint is_cancelled
     cdef public bint is_finishing
     cdef public bint is_hung
+    cdef public bint is_interrupted
     cdef public bint is_starting
     cdef Py_ssize_t _result_bytes
     cdef int64_t _run_ns
@@ -119,6 +124,29 @@ def longest_run_secs(jobs):
     for job in jobs:
         longest_ns = max(longest_ns, (<RunningJobBase?>job)._run_ns)
     return <double>longest_ns / 1e9
+
+
+cdef struct PackedLease:  # `_LEASE` in worker/leasing/lock_file.py
+    char[SCOPE_BYTES] scope
+    char[JOB_ID_BYTES] job_id
+    uint64_t generation
+    uint64_t padding
+
+
+def pack_leases(jobs):
+    cdef vector[PackedLease] leases
+    cdef PackedLease lease
+    cdef JobRecord record
+    cdef const char* key
+    lease.padding = 0
+    for job in jobs:
+        record = <JobRecord?><object>(<RunningJobBase?>job).record
+        key = record._row.key()
+        memcpy(lease.scope, key, SCOPE_BYTES)
+        memcpy(lease.job_id, key + <int>KEY_BYTES - <int>JOB_ID_BYTES, JOB_ID_BYTES)
+        lease.generation = record.view().lease_generation
+        leases.push_back(lease)
+    return (<const char*>leases.data())[: leases.size() * sizeof(PackedLease)]
 
 
 def result_bytes(jobs):

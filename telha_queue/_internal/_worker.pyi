@@ -56,6 +56,12 @@ class RunningJobBase(JobBase):
     """True once the handler, a timeout or shutdown has claimed the outcome."""
     is_finishing: bool
     """True once the handler has returned."""
+    checked_at: float
+    """When its lease was last checked for a cancellation, on the monotonic clock."""
+    is_cancelled: bool
+    """The job was cancelled during this lease, or no longer exists."""
+    is_interrupted: bool
+    """`on_cancel` has been applied to the handler."""
     is_hung: bool
     """True while a cancelled coroutine keeps running past the cancellation timeout."""
     is_starting: bool
@@ -88,6 +94,9 @@ class RunningJobBase(JobBase):
         """Set `is_finishing`. Claim and set a `Done`, and return True, unless it needs any further handling."""
 
 def longest_run_secs(jobs: Iterable[RunningJobBase]) -> float: ...
+def pack_leases(jobs: Iterable[RunningJobBase]) -> bytes:
+    """Return the entries of a worker's lock file."""
+
 def result_bytes(jobs: Iterable[RunningJobBase]) -> int: ...
 def split_completions(
     jobs: Iterable[_Job], done_type: type

@@ -161,6 +161,7 @@ class WorkerOptions(TypedDict, total=False):
     stored_schedules: bool
     health_public: bool
     max_memory_bytes: int | None
+    early_reclaim: bool
 
 
 class JobOptions(TypedDict, total=False):

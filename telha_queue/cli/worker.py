@@ -206,8 +206,13 @@ def _worker_arguments(options: Mapping[str, Any], module_name: str) -> dict[str,
     type=arguments.secs,
     metavar="SECS",
     envvar=f"{ENV_PREFIX}LEASE_TTL_SECS",
-    help="Lease duration: how long jobs stay leased if the worker is killed. Defaults to the stored setting, then "
+    help="Lease duration: how long jobs stay leased if the machine is lost. Defaults to the stored setting, then "
     "$TELHA_JOBS_LEASE_TTL_SECS, then the owner's setting, then 300.",
+)
+@click.option(
+    "--early-reclaim/--no-early-reclaim",
+    default=None,
+    help="Whether workers on one machine reclaim a dead worker's jobs before their leases expire. The default is yes.",
 )
 @click.option("--health", metavar="ADDRESS", help="Serve health and status at a loopback HOST:PORT or unix:PATH.")
 @click.option("--health-public", is_flag=True, help="Allow any host in --health, and serve only probes and metrics.")

@@ -17,7 +17,20 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from enum import Enum
-from typing import Any, Concatenate, Generic, ParamSpec, Protocol, Self, TypedDict, TypeVar, Unpack, overload
+from typing import (
+    Any,
+    Concatenate,
+    Generic,
+    Literal,
+    ParamSpec,
+    Protocol,
+    Self,
+    TypedDict,
+    TypeVar,
+    Unpack,
+    get_args,
+    overload,
+)
 from uuid import UUID
 
 from telha_queue._internal._worker import Binder
@@ -43,6 +56,7 @@ P = ParamSpec("P")
 R = TypeVar("R")
 S = TypeVar("S", bound=JobSpec)
 T = TypeVar("T")
+OnCancel = Literal["notify", "interrupt"]
 
 BATCH_WAIT_SECS = 0.05
 _MAX_BATCH_WAIT_SECS = 3600
@@ -70,7 +84,7 @@ class Limits:
 
     __slots__ = (
         "backoff", "batch", "batch_wait_secs", "concurrency", "default_max_attempts", "is_async", "is_process",
-        "is_stopping", "is_workflow", "late", "progress_secs", "retries_timeout", "rules", "timeout_secs",
+        "is_stopping", "is_workflow", "late", "on_cancel", "progress_secs", "retries_timeout", "rules", "timeout_secs",
     )  # fmt: skip
 
     def __init__(
@@ -84,7 +98,10 @@ class Limits:
         is_process: bool,
         batch: int | None = None,
         batch_wait_secs: float | None = None,
+        on_cancel: OnCancel = "notify",
     ) -> None:
+        if on_cancel not in get_args(OnCancel):
+            raise ConfigError(f"on_cancel must be 'notify' or 'interrupt', not {on_cancel!r}")
         check_timeout("timeout_secs", timeout_secs)
         check_timeout("progress_secs", progress_secs)
         if batch is not None and (type(batch) is not int or not 1 <= batch <= MAX_BATCH_JOBS):
@@ -103,6 +120,7 @@ class Limits:
         self.progress_secs = progress_secs
         self.retries_timeout = retries_timeout
         self.concurrency = concurrency
+        self.on_cancel = on_cancel
         self.is_async = is_async
         self.is_process = is_process
         self.is_workflow = False
@@ -363,6 +381,7 @@ class HandlerOptions(TypedDict, total=False):
     cost: int
     keeps_result: bool
     output: Any
+    on_cancel: OnCancel
 
 
 class _TaskOptions(HandlerOptions, total=False):
@@ -424,6 +443,7 @@ def task(
     batch: int | None = None,
     batch_wait_secs: float | None = None,
     output: Any = None,
+    on_cancel: OnCancel = "notify",
 ) -> Any:
     """Declare a function as the handler for jobs of `kind`.
 
@@ -440,6 +460,9 @@ def task(
         or an exception for each job. With a codec, each further parameter receives a list with one value per job.
     batch_wait_secs: how long a partial batch waits for more jobs; 0.05 by default.
     output: the type of the values that the handler passes to `job.emit`, such as `str`.
+    on_cancel: "notify" sets `job.lost` within a second of a cancellation. "interrupt" also cancels a coroutine, once,
+        or kills a task process; a thread only gets `job.lost`. A batch is interrupted when all its unfinished jobs are
+        cancelled. The slot stays occupied until the handler has ended.
 
     See `App.task` for the rules of batches, `WorkflowOptions` for timeouts and codecs, and `TaskOptions` for processes.
 
@@ -456,6 +479,7 @@ def task(
             is_process=process,
             batch=batch,
             batch_wait_secs=batch_wait_secs,
+            on_cancel=on_cancel,
         )
         defaults = {"priority": priority, "max_attempts": max_attempts}
         if cost != 1:  # every argument slows down an enqueue

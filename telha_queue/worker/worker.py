@@ -8,7 +8,8 @@ A job passes through these components:
     OutcomeWriter   completes, fails or releases it, and in the same write leases the next job for its slot
 
 Meanwhile the queue's lease keeper renews leases without the GIL, and `LeaseMonitor` reports lost leases and timeouts
-to the executor. `Announcer` keeps the worker in `Queue.workers`.
+to the executor. `CancellationWatcher` finds cancelled jobs, `Reclaimer` reclaims the leases of dead workers, and
+`Announcer` keeps the worker in `Queue.workers`.
 """
 
 from __future__ import annotations
@@ -50,6 +51,7 @@ from telha_queue.worker.execution.stop_deadline import StopDeadline
 from telha_queue.worker.hooks import Middleware, ResourceFactory, validate_hooks
 from telha_queue.worker.lanes import Lane
 from telha_queue.worker.leasing.auto_prefetch import AutoPrefetch
+from telha_queue.worker.leasing.cancellations import CancellationWatcher
 from telha_queue.worker.leasing.cooldowns import Cooldowns
 from telha_queue.worker.leasing.lease_monitor import LeaseMonitor
 from telha_queue.worker.leasing.lease_recovery import LeaseRecovery
@@ -58,6 +60,7 @@ from telha_queue.worker.leasing.limited_outcomes import LimitedOutcomes
 from telha_queue.worker.leasing.outcome_writer import OutcomeWriter
 from telha_queue.worker.leasing.permissions import require_feature
 from telha_queue.worker.leasing.poller import Poller
+from telha_queue.worker.leasing.reclaimer import Reclaimer
 from telha_queue.worker.logs import enable_loggers
 from telha_queue.worker.monitoring.announcer import Announcer
 from telha_queue.worker.monitoring.counters import Counters
@@ -144,6 +147,8 @@ class Worker:
         pending ones skip the backoff.
     stored_schedules: also enqueue the jobs of the stored schedules in `scope`, whatever their kinds. `tasks` may then
         be empty. A token needs the permission `enqueue`.
+    early_reclaim: hold a lock file, by which the other workers on this machine reclaim this one's leases as soon as its
+        process and task processes have ended, regardless of `lease_grace_secs`. With `reaper`, also reclaim theirs.
 
     Raises ConfigError for invalid settings. All methods may be called from any thread.
     """
@@ -176,6 +181,7 @@ class Worker:
         stored_schedules: bool = False,
         health_public: bool = False,
         max_memory_bytes: int | None = None,
+        early_reclaim: bool = True,
     ) -> None:
         policy = resolve_policy(
             preset,
@@ -207,6 +213,8 @@ class Worker:
             raise ConfigError(f"grace_secs must be from 0 to 86400, not {grace_secs!r}")
         if type(health_public) is not bool:  # a string such as "false" must not expose the endpoint
             raise ConfigError(f"health_public must be True or False, not {health_public!r}")
+        if type(early_reclaim) is not bool:
+            raise ConfigError(f"early_reclaim must be True or False, not {early_reclaim!r}")
         if health_public and health is None:
             raise ConfigError("--health-public (health_public=True) requires an address; pass --health HOST:PORT too")
         self._memory = (
@@ -283,6 +291,10 @@ class Worker:
             worker_id=self.worker_id,
             on_capacity=lambda: self._poller.on_capacity(),
         )
+        self._cancellations = CancellationWatcher(queue, self._slots, self._executor.interrupt)
+        recovery = LeaseRecovery(queue, scope, tasks) if reaper and policy.recovers_leases else None
+        self._reclaimer = Reclaimer(queue, reaper, recovery.note_reclaimed if recovery else None)
+        self._early_reclaim = early_reclaim
         self._poller: Poller = Poller(
             queue,
             self._keeper,
@@ -293,11 +305,12 @@ class Worker:
             scope=scope,
             worker_id=self.worker_id,
             lease_ttl_secs=lambda: policy.lease_ttl_secs(lease_ttl_secs, queue.config),
-            recovery=LeaseRecovery(queue, scope, tasks) if reaper and policy.recovers_leases else None,
+            recovery=recovery,
             prefetch=self._prefetch,
             reaps=self._reaper,
             start=self._executor.start,
             release=self._executor.requeue,
+            on_leased=self._reclaimer.note_leased,
             on_error=self._set_store_error,
             deadline=self._deadline,
         )
@@ -349,7 +362,10 @@ class Worker:
                 self.queue.start_reaper()
             self.queue._before_close.add(self._on_queue_closing)
             _started_workers.add(self)
-            for component in (self._writer, self._monitor, self._poller, self._announcer):
+            if self._early_reclaim:
+                self._open_lock_file()
+            essential = self._writer, self._monitor, self._poller
+            for component in (*essential, self._announcer, self._cancellations, self._reclaimer):
                 component.start()
             if self._health is not None:
                 self._health.start()
@@ -358,6 +374,13 @@ class Worker:
         kinds = [*self.counters.kinds]
         more = f" and {len(kinds) - _LOGGED_KINDS} more" if len(kinds) > _LOGGED_KINDS else ""
         log.info("worker %s works on %s%s", self.worker_id, ", ".join(kinds[:_LOGGED_KINDS]), more)
+
+    def _open_lock_file(self) -> None:
+        self._reclaimer.open(self.worker_id, self._monitor.jobs)
+        if (lock_file := self._reclaimer.lock_file) is not None:
+            self._executor.share_lock(lock_file)
+            if self._link is not None:
+                self._link.report_lock_file(str(lock_file.path))
 
     def _require_new(self) -> None:
         if self._is_started or self._is_stopped:
@@ -393,7 +416,7 @@ class Worker:
             is_first, self._is_stopped = not self._is_stopped, True
         if not self._is_started:
             if is_first:
-                self._close_components()
+                self._close_components(has_leases=False)
             return True
         if not is_first:
             self._has_stopped.wait()
@@ -454,7 +477,7 @@ class Worker:
             self._writer.stop(deadline)
             self._failures.flush(is_final=True)
             all_written = all_submitted and not self._writer.is_alive and self.counters.total("unwritten") == 0
-            self._close_components()
+            self._close_components(has_leases=not all_written)
         released += sum(len(holder.jobs) for holder in unfinished)
         if all_written:
             log.info("worker %s stopped; released %d jobs", self.worker_id, released)
@@ -498,12 +521,14 @@ class Worker:
         for job in self._limited.jobs.copy():
             self._limited.give_up(job)
 
-    def _close_components(self) -> None:
+    def _close_components(self, *, has_leases: bool) -> None:
+        self._cancellations.stop()
         self._announcer.stop()  # first, so that closing the resources cannot use up its time
         self._keeper._close_within(self._deadline.remaining_secs())
         try:
             self._executor.stop(self._deadline.remaining_secs())
         finally:
+            self._reclaimer.stop(self._deadline, has_leases=has_leases)
             self._announcer.join(self._deadline)
             if self._health is not None:
                 self._health.stop()

@@ -296,10 +296,10 @@ class EventLoop(LoopThread, Generic[T, R]):
         else:
             loop.call_soon_threadsafe(self._spawn, loop, items)
 
-    def cancel(self, item: T) -> None:
+    def cancel(self, item: T, reports_hang: bool = True) -> None:
         """Cancel the handler of an item, unless it has finished or was not submitted."""
         if self._loop is not None:
-            self._loop.call_soon_threadsafe(self._cancel, item)
+            self._loop.call_soon_threadsafe(self._cancel, item, reports_hang)
 
     def stack(self, item: T) -> list[FrameSummary]:
         """Return where the handler of an item is, without waiting for the loop."""
@@ -347,9 +347,9 @@ class EventLoop(LoopThread, Generic[T, R]):
         has_result = not task.cancelled() and task.exception() is None
         self._on_done(item, task.result() if has_result else None)
 
-    def _cancel(self, item: T) -> None:
+    def _cancel(self, item: T, reports_hang: bool) -> None:
         task = self._tasks.get(item)
-        if task is not None and task.cancel():
+        if task is not None and task.cancel() and reports_hang:
             timer = task.get_loop().call_later(CANCEL_TIMEOUT_SECS, self._check_hung, item, task)
             task.add_done_callback(lambda _: timer.cancel())  # frees the item
 

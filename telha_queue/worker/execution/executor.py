@@ -35,6 +35,7 @@ from telha_queue.worker.hooks import Hooks
 from telha_queue.worker.leasing.cooldowns import Cooldowns
 from telha_queue.worker.leasing.lease_monitor import LeaseMonitor
 from telha_queue.worker.leasing.limited_outcomes import LimitedOutcomes
+from telha_queue.worker.leasing.lock_file import LockFile
 from telha_queue.worker.leasing.outcome_writer import OutcomeWriter
 from telha_queue.worker.monitoring.telemetry import is_observed
 from telha_queue.worker.periodic import PeriodicScheduler
@@ -211,6 +212,19 @@ class Executor:
             holder.has_outcome = True
             self._stop_handler(holder)
 
+    def interrupt(self, holder: RunningJob) -> bool:
+        """Cancel the coroutine or kill the process of cancelled jobs. Returns False if they have neither, or not yet.
+
+        The outcome is left to the handler, so the slot stays occupied until it has really ended.
+        """
+        if holder.has_outcome or holder.is_finishing:  # a second cancellation would cut its clean-up short
+            return True
+        return self._stop_handler(holder, may_abandon=False)
+
+    def share_lock(self, lock_file: LockFile) -> None:
+        """Make the task processes hold the worker's lock too."""
+        self._processes.lock_file = lock_file
+
     def task_pids(self) -> list[int]:
         """Return the process IDs of the children that run process tasks."""
         return self._processes.pids
@@ -230,11 +244,11 @@ class Executor:
         finally:
             self._loop.stop()
 
-    def _stop_handler(self, job: RunningJob) -> bool:
-        """Cancel the coroutine or kill the process of a job that has an outcome. Returns False if it has neither."""
+    def _stop_handler(self, job: RunningJob, *, may_abandon: bool = True) -> bool:
+        """Cancel the coroutine or kill the process of a job. Returns False if it has neither."""
         if job.task.limits.is_async:
             self.has_cancelled = True
-            self._loop.cancel(job)  # if it is not submitted yet, `_call_async` will skip the handler
+            self._loop.cancel(job, may_abandon)  # if it is not submitted yet, `_call_async` will skip the handler
         elif job.kill_process is not None:
             job.kill_process()
         else:
@@ -270,7 +284,7 @@ class Executor:
             return self._processes.run(holder, self._on_handler_start, contexts)
 
     async def _call_async(self, holder: RunningJob) -> list[Outcome] | None:
-        if holder.has_outcome:  # it timed out or was released while the loop was blocked
+        if holder.has_outcome or holder.is_interrupted:  # the job has ended while the loop was blocked
             return None
         if holder.task not in self._plain_tasks:
             self._on_handler_start(holder)

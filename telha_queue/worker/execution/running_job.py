@@ -6,11 +6,14 @@ import logging
 import threading
 import time
 from collections.abc import Sequence
+from contextlib import suppress
 from typing import Self
 
+from telha_queue._internal._facade import token
 from telha_queue._internal._worker import RunningJobBase
-from telha_queue.errors import JobError, LeaseConflict
-from telha_queue.job import JobRecord
+from telha_queue.engines.lease_status import status_of
+from telha_queue.errors import JobError, LeaseConflict, UnsupportedByEngine
+from telha_queue.job import JobRecord, LeaseStatus
 from telha_queue.keeper import Held
 from telha_queue.queue import Queue
 from telha_queue.worker.execution.outcome import Outcome
@@ -51,15 +54,23 @@ class RunningJob(RunningJobBase, Job):
         """True until the job is started or has an outcome."""
         return not (self.started_ns or self.has_outcome)
 
+    def end_lease(self, status: LeaseStatus) -> None:
+        """Notify the handler that its lease has ended."""
+        if status in ("cancelled", "missing"):  # a running job must be cancelled before it can be purged
+            self.is_cancelled = True
+        self.lost.set("cancelled" if status == "cancelled" else "lost")
+
     def _mark_lost(self) -> None:
-        """Notify the handler of a lost lease. Reads the job to distinguish "cancelled" from "lost"."""
-        try:
-            stored = self.queue.get(self.record.scope, self.record.job_id)
-        except JobError:
-            is_cancelled = False
-        else:
-            is_cancelled = stored.dead_reason == "cancelled" and stored.lease_generation == self.record.lease_generation
-        self.lost.set("cancelled" if is_cancelled else "lost")
+        """Notify the handler of a lost lease, after reading why it ended."""
+        if self.lost:
+            return
+        status: LeaseStatus = "lost"
+        with suppress(JobError):
+            try:
+                [status] = self.queue.check_leases([self.record])
+            except UnsupportedByEngine:  # an older server or owner
+                status = status_of(token(self.record), self.queue.get(self.record.scope, self.record.job_id))
+        self.end_lease(status)
 
     def _report_progress(self, update: tuple[float, str | None] | None) -> None:
         self.held.progress()

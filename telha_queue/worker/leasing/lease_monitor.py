@@ -46,6 +46,11 @@ class LeaseMonitor:
         with self._lock:
             self._jobs.update(zip(holds, jobs, strict=True))
 
+    def jobs(self) -> list[RunningJob]:
+        """Return the jobs whose leases are being renewed."""
+        with self._lock:
+            return [*self._jobs.values()]
+
     def set_timeouts(self, job: RunningJob, timeout_secs: float | None, progress_secs: float | None) -> None:
         """Replace the job's unbounded lease renewal with one whose timeouts count from now."""
         limit_secs = UNBOUNDED_SECS if timeout_secs is None else timeout_secs

@@ -57,6 +57,12 @@ class LeaseRecovery:
         """Shorten a wait so that it ends when the first known lease can be reclaimed."""
         return min(wait_secs, max(self._first_expiry_us - self._queue.now_us(), _MIN_INTERVAL_US) / 1_000_000)
 
+    def note_reclaimed(self, job: JobRecord) -> None:
+        """Cancel the backoff of a job that this worker has reclaimed before its deadline. Thread-safe."""
+        if job.kind in self._kinds and self._scope in (None, job.scope):
+            with suppress(PermissionDenied):
+                self._cancel_backoff(job, self._queue.now_us())
+
     def _check(self) -> None:
         leased = page = self._list(JobState.LEASED)
         while len(page) == MAX_LIST:

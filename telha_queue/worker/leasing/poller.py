@@ -82,6 +82,7 @@ class Poller:
         reaps: bool,
         start: Callable[[Sequence[RunningJob]], None],
         release: Callable[[RunningJob], None],
+        on_leased: Callable[[Sequence[RunningJob]], None],
         on_error: Callable[[StorageError | None], None],
         deadline: StopDeadline,
     ) -> None:
@@ -109,6 +110,7 @@ class Poller:
         """The shares whose last lease got all the jobs that it asked for. Only these are refilled."""
         has_batches = any(task.limits.batch is not None for task in tasks.values())
         self._batches = BatchCollector(slots, self._lease, start, release) if has_batches else None
+        self._on_leased = on_leased
         self._on_error = on_error
         self._stopping = threading.Event()
         self._is_abandoned = False
@@ -455,5 +457,6 @@ class Poller:
         holds = self._keeper.hold(records, timeout_secs=UNBOUNDED_SECS)
         jobs = RunningJob.of_leases(self._queue, records, holds, self._tasks, share, self._queue.now_us())
         self._monitor.register(holds, jobs)
+        self._on_leased(jobs)
         self._slots.count_leases(jobs)
         return jobs

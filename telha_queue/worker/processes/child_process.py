@@ -212,8 +212,10 @@ class _Channel:
                 job.lost.set(body.decode())
 
 
-def serve(connection: Connection, dumps: Connection, settings: ChildSettings, logs: LogSetup) -> None:
-    """Run jobs until the pipe closes or the worker sends CLOSE."""
+def serve(
+    connection: Connection, dumps: Connection, settings: ChildSettings, logs: LogSetup, lock: object = None
+) -> None:
+    """Run jobs until the pipe closes or the worker sends CLOSE. `lock` is from `LockFile.share`."""
     _install_signal_handlers()
     serve_stacks(dumps)
     try:

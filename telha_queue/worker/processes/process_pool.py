@@ -36,6 +36,7 @@ from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.execution.stacks import process_stack
 from telha_queue.worker.hooks import CLOSE_TIMEOUT_SECS, NO_HOOKS, Hooks
 from telha_queue.worker.job import Lost
+from telha_queue.worker.leasing.lock_file import LockFile
 from telha_queue.worker.logs import current_job
 from telha_queue.worker.monitoring.telemetry import is_observed
 from telha_queue.worker.output_writer import OutputWriter
@@ -75,6 +76,7 @@ class ProcessPool:
         timed_kinds = frozenset(task.kind for task in tasks if task.limits.timeout_secs or task.limits.progress_secs)
         self._settings = ChildSettings(task_paths, timed_kinds, rules, hooks)
         self._lock = threading.Lock()
+        self.lock_file: LockFile | None = None
         self._idle: list[_Child] = []
         self._all: set[_Child] = set()
         self._is_stopped = False
@@ -172,7 +174,7 @@ class ProcessPool:
                     return child
                 self._all.discard(child)
                 child.close()
-            child = _Child(self._settings, self._on_context)
+            child = _Child(self._settings, self._on_context, self.lock_file)
             self._all.add(child)
             return child
 
@@ -214,7 +216,9 @@ class _Child:
     Owned by the thread that acquired it from the pool. Other threads may only call `kill` and `stack`.
     """
 
-    def __init__(self, settings: ChildSettings, on_context: Callable[[RunningJob, bytes], None]) -> None:
+    def __init__(
+        self, settings: ChildSettings, on_context: Callable[[RunningJob, bytes], None], lock_file: LockFile | None
+    ) -> None:
         self._on_context = on_context
         reserve_standard_descriptors()
         context = multiprocessing.get_context("spawn")
@@ -222,7 +226,7 @@ class _Child:
         self._dumps, dump_end = context.Pipe(duplex=IS_WINDOWS)
         self._process = context.Process(
             target=serve,
-            args=(child_end, dump_end, settings, LogSetup.capture()),
+            args=(child_end, dump_end, settings, LogSetup.capture(), lock_file and lock_file.share()),
             daemon=False,  # daemonic processes cannot have children
             name="telha-task",
         )

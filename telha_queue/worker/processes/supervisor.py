@@ -22,6 +22,7 @@ from typing import Any
 from telha_queue._internal.platform import IS_LINUX
 from telha_queue._internal.process import describe_exit
 from telha_queue.errors import ConfigError
+from telha_queue.worker.leasing.lock_file import record_cause
 from telha_queue.worker.logs import PROCESS_VARIABLE
 from telha_queue.worker.monitoring.group_status import GroupStatus
 from telha_queue.worker.monitoring.health import HealthServer
@@ -62,6 +63,7 @@ class _Child:
     is_recycled: bool = False
     has_leased: bool = False
     """Known only if it is recycled."""
+    lock_file: str | None = None
     resources: ExitStack = field(default_factory=ExitStack)
 
 
@@ -179,6 +181,8 @@ class Supervisor:
     def _on_message(self, child: _Child, message: dict[str, Any]) -> None:
         if "status" in message:
             self._status.update(child.number, child.process.pid, message["status"])
+        elif "lock_file" in message:
+            child.lock_file = message["lock_file"]
         elif "rejected" in message:
             self._fail(EXIT_REJECTED)
         elif "recycled" in message:
@@ -213,6 +217,8 @@ class Supervisor:
         self._children.remove(child)
         self._status.retire(child.number)
         code = child.process.returncode
+        if child.lock_file is not None:
+            record_cause(child.lock_file, describe_exit(code))
         event = f"process {child.number} (pid {child.process.pid}) ended with {describe_exit(code)}"
         if self._status.is_stopping:
             if code and child.started_at is not None and not child.is_recycled and not self._failure_code:

@@ -3,6 +3,7 @@
 The worker sends lines of JSON, each an object with one key:
 
     loaded     the worker is built, has opened its resources and waits for one byte, START or START_REPORTING
+    lock_file  the path of its lock file, in which the supervisor records how the process ended
     status     its `Worker.status`, periodically after START_REPORTING
     rejected   the server does not let it lease, which a restart would not fix
     recycled   it has exceeded its memory limit and finished its jobs; the value is how many it has leased in all
@@ -80,6 +81,9 @@ class SupervisorLink:
             thread.start()
             self._reporter = thread, finished
         return bool(reply)
+
+    def report_lock_file(self, path: str) -> None:
+        self._send(lock_file=path)
 
     def close(self, *, is_rejected: bool, deadline: StopDeadline, recycled_after_jobs: int | None = None) -> None:
         """Send the final counters and disconnect."""
