@@ -462,7 +462,7 @@ def task(
     output: the type of the values that the handler passes to `job.emit`, such as `str`.
     on_cancel: "notify" sets `job.lost` within a second of a cancellation. "interrupt" also cancels a coroutine, once,
         or kills a task process; a thread only gets `job.lost`. A batch is interrupted when all its unfinished jobs are
-        cancelled. The slot stays occupied until the handler has ended.
+        cancelled. The slot stays occupied until the handler and its `asyncio.to_thread` calls have ended.
 
     See `App.task` for the rules of batches, `WorkflowOptions` for timeouts and codecs, and `TaskOptions` for processes.
 

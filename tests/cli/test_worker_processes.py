@@ -234,3 +234,11 @@ def test_application_may_share_the_queue_on_import(telha_process, shared_path, m
     assert group.process.wait(60) == 0
     with Queue.open(shared_path) as queue:
         assert [job.state for job in queue.list(kinds="hold")] == [JobState.COMPLETED] * 2
+
+
+def test_trail_of_a_killed_process_names_the_signal(queue, start):
+    patient = "from telha_queue.worker.leasing import reclaimer\nreclaimer._CAUSE_WAIT_SECS = 1"
+    Path("app.py").write_text(MODULE + patient)
+    job = queue.enqueue(ACME, "hold", max_attempts=1)
+    os.kill(start("app").pids("held by")[0], signal.SIGKILL)
+    assert any("SIGKILL" in (event.detail or "") for event in queue.wait(ACME, job.job_id, 60).events)

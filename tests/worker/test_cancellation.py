@@ -61,7 +61,7 @@ def test_result_before_next_heartbeat_counts_as_cancelled(queue, start_worker, w
     assert worker.status()["kinds"]["x"]["cancelled"] == 1
 
 
-def test_cancelled_then_retried_job_counts_as_lost(queue, clock, start_worker, wait_until):
+def test_cancelled_then_retried_job_counts_as_cancelled(queue, clock, start_worker, wait_until):
     started, observations = threading.Event(), []
 
     @task("x")
@@ -79,9 +79,9 @@ def test_cancelled_then_retried_job_counts_as_lost(queue, clock, start_worker, w
     queue.retry(ACME, job.job_id)
     wait_until(lambda: queue.get(ACME, job.job_id).state is JobState.COMPLETED)
     clock.advance(secs=20)
-    wait_until(lambda: worker.counters.total("lost") == 1)
-    assert observations == ["lost"]
-    assert (worker.counters.total("completed"), worker.counters.total("cancelled")) == (1, 0)
+    wait_until(lambda: worker.counters.total("cancelled") == 1)
+    assert observations == ["cancelled"]
+    assert (worker.counters.total("completed"), worker.counters.total("lost")) == (1, 0)
 
 
 def test_inline_handler_gets_lease_conflict_after_cancel(queue):

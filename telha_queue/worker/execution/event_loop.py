@@ -13,7 +13,7 @@ from collections.abc import Callable, Coroutine, Iterator, Sequence
 from concurrent import futures
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import AbstractAsyncContextManager, contextmanager, suppress
-from contextvars import Context, copy_context
+from contextvars import Context, ContextVar, copy_context
 from functools import partial
 from traceback import FrameSummary
 from typing import Any, Generic, TypeVar, cast
@@ -33,6 +33,32 @@ R = TypeVar("R")
 CANCEL_TIMEOUT_SECS = 5.0
 """A handler that is still running this long after cancellation is considered hung."""
 
+_adopt_call: ContextVar[Callable[[Future[Any]], bool] | None] = ContextVar("telha_adopt_call", default=None)
+"""Receives a call that is cancelled while it runs, and returns whether the handler's task will wait for it."""
+
+
+async def outlast_threads(handler: Coroutine[Any, Any, T], should_wait: Callable[[], bool]) -> T:
+    """Await a handler and then, while `should_wait`, its cancelled `asyncio.to_thread` calls that are still running."""
+    calls: list[Future[Any]] = []
+
+    def adopt(call: Future[Any]) -> bool:
+        if is_adopted := is_running and should_wait():
+            calls.append(call)
+        return is_adopted
+
+    is_running = True
+    _adopt_call.set(adopt)
+    try:
+        result = await handler
+        while calls and should_wait():
+            await asyncio.gather(asyncio.wrap_future(calls[0]), return_exceptions=True)
+            del calls[0]
+        return result
+    finally:
+        is_running = False
+        for call in calls:
+            call.cancel()  # abandons it
+
 
 class LoopExecutor(ThreadPoolExecutor):  # asyncio accepts no other base class
     """The loop's default executor, which serves `asyncio.to_thread` and DNS lookups. Thread-safe.
@@ -49,7 +75,7 @@ class LoopExecutor(ThreadPoolExecutor):  # asyncio accepts no other base class
         self._cancelled_at: dict[Future[Any], float] = {}
 
     def submit(self, fn: Callable[..., T], /, *args: Any, **kwargs: Any) -> Future[T]:
-        call = _Call(partial(fn, *args, **kwargs), self._abandon)
+        call = _Call(partial(fn, *args, **kwargs), partial(self._abandon, _adopt_call.get()))
         self._pool.submit(call)
         return call
 
@@ -62,7 +88,9 @@ class LoopExecutor(ThreadPoolExecutor):  # asyncio accepts no other base class
         cutoff = time.monotonic() - after_secs
         return sum(cancelled_at <= cutoff for cancelled_at in self._cancelled_at.copy().values())
 
-    def _abandon(self, call: _Call) -> None:
+    def _abandon(self, adopt: Callable[[Future[Any]], bool] | None, call: _Call) -> None:
+        if call in self._cancelled_at or (adopt is not None and adopt(call)):
+            return
         self._cancelled_at[call] = time.monotonic()
         call.add_done_callback(lambda done: self._cancelled_at.pop(done, None))
         if self._pool.may_abandon():

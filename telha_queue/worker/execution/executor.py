@@ -12,11 +12,12 @@ import secrets
 import threading
 from collections.abc import Callable, Sequence
 from contextlib import ExitStack, suppress
+from functools import partial
 
 from telha_queue.queue import Queue
 from telha_queue.worker.execution.backoff import with_backoff
 from telha_queue.worker.execution.batch_collector import RunningBatch
-from telha_queue.worker.execution.event_loop import EventLoop
+from telha_queue.worker.execution.event_loop import EventLoop, outlast_threads
 from telha_queue.worker.execution.invoker import Invoker, job_context, log_ignored_error
 from telha_queue.worker.execution.outcome import (
     CANCELLED,
@@ -212,14 +213,14 @@ class Executor:
             holder.has_outcome = True
             self._stop_handler(holder)
 
-    def interrupt(self, holder: RunningJob) -> bool:
-        """Cancel the coroutine or kill the process of cancelled jobs. Returns False if they have neither, or not yet.
+    def interrupt(self, holder: RunningJob) -> None:
+        """Cancel the coroutine or kill the process of cancelled jobs. One that has yet to start never will.
 
         The outcome is left to the handler, so the slot stays occupied until it has really ended.
         """
-        if holder.has_outcome or holder.is_finishing:  # a second cancellation would cut its clean-up short
-            return True
-        return self._stop_handler(holder, may_abandon=False)
+        holder.is_interrupted = True
+        if not (holder.has_outcome or holder.is_finishing):  # a second cancellation would cut its clean-up short
+            self._stop_handler(holder, may_abandon=False)
 
     def share_lock(self, lock_file: LockFile) -> None:
         """Make the task processes hold the worker's lock too."""
@@ -288,6 +289,9 @@ class Executor:
             return None
         if holder.task not in self._plain_tasks:
             self._on_handler_start(holder)
+            if holder.task.limits.on_cancel == "interrupt":
+                handler = self._invoker.call_async(holder.task, holder.jobs)
+                return await outlast_threads(handler, partial(_is_only_interrupted, holder))
         return await self._invoker.call_async(holder.task, holder.jobs)
 
     def _on_handler_start(self, holder: RunningJob) -> None:
@@ -447,7 +451,12 @@ def _is_plain(task: AnyTask) -> bool:
     """Whether a job without headers, which cannot be a periodic tick, can go straight to the `Invoker`."""
     limits = task.limits
     settings = (limits.timeout_secs, limits.progress_secs, limits.default_max_attempts, limits.batch)
-    return not limits.is_process and all(setting is None for setting in settings)
+    return not limits.is_process and limits.on_cancel == "notify" and all(setting is None for setting in settings)
+
+
+def _is_only_interrupted(holder: RunningJob) -> bool:
+    """Unlike a timeout or shutdown, an interruption abandons no thread."""
+    return holder.is_interrupted and not holder.has_outcome
 
 
 def _startup_secs(job: RunningJob) -> float:

@@ -66,8 +66,8 @@ def run_due(
     """Run all due jobs of `tasks`, including jobs that the handlers enqueue, until none is left.
 
     Returns the resulting records in execution order. Also schedules the next tick of each periodic task. Task timeouts
-    are not enforced. If `lost_at` is "leased", "handled" or "settled", raises WorkerLost at that point once
-    `lost_after` jobs have run.
+    and `on_cancel` are not enforced. If `lost_at` is "leased", "handled" or "settled", raises WorkerLost at that point
+    once `lost_after` jobs have run.
 
     The other arguments are those of `Worker`. Resources and the event loop stay open until the call ends. A batch takes
     the jobs that are due, without waiting for more.

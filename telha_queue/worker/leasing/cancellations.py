@@ -20,12 +20,9 @@ _UNSUPPORTED_RETRY_SECS = 60.0
 
 
 class CancellationWatcher:
-    """A thread that checks the leases of all running jobs in one read.
+    """A thread that checks the leases of all running jobs in one read. `interrupt` stops a holder's handler."""
 
-    `interrupt` stops a holder's handler, and returns False if that must be tried again.
-    """
-
-    def __init__(self, queue: Queue, slots: Slots, interrupt: Callable[[RunningJob], bool]) -> None:
+    def __init__(self, queue: Queue, slots: Slots, interrupt: Callable[[RunningJob], None]) -> None:
         self._queue = queue
         self._slots = slots
         self._interrupt = interrupt
@@ -55,7 +52,7 @@ class CancellationWatcher:
             if holder.task.limits.on_cancel == "interrupt" and not holder.is_interrupted:
                 unfinished = _unfinished(holder)
                 if unfinished and all(job.is_cancelled for job in unfinished):
-                    holder.is_interrupted = self._interrupt(holder)
+                    self._interrupt(holder)
 
     def _read(self, jobs: Sequence[RunningJob]) -> None:
         now = time.monotonic()
@@ -72,7 +69,9 @@ class CancellationWatcher:
 
 
 def _needs_check(job: RunningJob) -> bool:
-    return bool(job.started_ns) and not job.lost and job.running_secs() >= MIN_RUN_SECS
+    # A lease also counts as "lost" if the reason could not be read, which must not prevent the interruption.
+    is_known = job.is_cancelled if job.task.limits.on_cancel == "interrupt" else job.lost
+    return bool(job.started_ns) and not is_known and job.running_secs() >= MIN_RUN_SECS
 
 
 def _unfinished(holder: RunningJob) -> list[RunningJob]:

@@ -67,11 +67,16 @@ class LockDirectory(NamedTuple):
     @classmethod
     def open(cls, queue: Queue) -> LockDirectory | None:
         """Create the directory if needed. Returns None on Windows and for a queue in memory. Raises OSError."""
+        if sys.platform == "win32":
+            return None
         parent, address = directory_of(queue), ""
         if has_address(queue._engine):
             parent, address = _machine_directory(), queue._engine.client_identity
-        if parent is None or sys.platform == "win32":
+        elif parent is None:
             return None
+        elif os.stat(parent).st_uid not in (0, os.geteuid()):
+            # The queue's owner could not copy or delete our directory, but could replace it with a link.
+            parent, address = _machine_directory(), os.path.realpath(parent)
         path = Path(parent, f"telha-workers-{os.geteuid()}").absolute()
         path.mkdir(0o700, exist_ok=True)
         status = path.lstat()
@@ -209,6 +214,7 @@ def read_dead_worker(file: BinaryIO) -> DeadWorker | None:
         return None
     cause, worker = (text.rstrip(b"\0").decode(errors="replace") for text in (cause, worker))
     leases = dict.fromkeys(_LEASE.iter_unpack(entries[: len(entries) - len(entries) % _LEASE.size]))
+    leases.pop(_LEASE.unpack(bytes(_LEASE.size)), None)  # a short write on a full disk leaves a hole
     return DeadWorker(worker, cause, [LeaseToken(scope, job, worker, generation) for scope, job, generation in leases])
 
 

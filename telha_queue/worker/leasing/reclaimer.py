@@ -10,7 +10,7 @@ from contextlib import suppress
 from typing import cast
 
 from telha_queue.config import MAX_CHECKED_LEASES
-from telha_queue.errors import JobError, JobNotFound, LeaseConflict, UnsupportedByEngine
+from telha_queue.errors import JobError, JobNotFound, LeaseConflict, PermissionDenied, UnsupportedByEngine
 from telha_queue.job import JobRecord, Lease
 from telha_queue.queue import Queue
 from telha_queue.worker.execution.running_job import RunningJob
@@ -88,7 +88,8 @@ class Reclaimer:
                 self._stopping.wait(_CAUSE_WAIT_SECS)
             with suppress(JobError):  # the file remains for the next pass, and the poller reports outages
                 if (worker := read_dead_worker(file)) is not None:
-                    with suppress(UnsupportedByEngine):  # an older server or owner waits for the deadlines
+                    # With an older server or owner, or a damaged file, the leases wait for their deadlines.
+                    with suppress(UnsupportedByEngine, PermissionDenied, ValueError):
                         self._reclaim(worker)
                 os.unlink(file.name)
 

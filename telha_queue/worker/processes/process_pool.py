@@ -120,7 +120,7 @@ class ProcessPool:
             except Exception as error:  # noqa: BLE001  # the child may have sent malformed data
                 fallback = child.failure_outcome(error)
             self._release(child)
-            if child.has_started or holder.has_outcome:
+            if child.has_started or holder.has_outcome or holder.is_interrupted:
                 break
         return [outcomes.get(job, fallback) for job in holder.jobs]
 
@@ -274,7 +274,7 @@ class _Child:
             self._job = holder
         holder.kill_process = lambda: self._stop(holder)
         try:
-            if not holder.has_outcome:  # a timeout or shutdown may have decided the outcome before `stop` was set
+            if not (holder.has_outcome or holder.is_interrupted):  # either may have come before `kill_process` was set
                 self._receive(self._send(bodies, contexts), outcomes, partial(on_start, holder))
         finally:
             with self._lock:

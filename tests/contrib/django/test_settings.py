@@ -180,6 +180,15 @@ def test_command_runs_the_selected_tasks_and_exits(backend):
     assert statuses_after("--batch", "--wait-for-limits") == ["SUCCESSFUL"]
 
 
+def test_command_can_turn_off_early_reclaiming(backend, monkeypatch):
+    opened = []
+    monkeypatch.setattr("telha_queue.worker.leasing.lock_file.LockDirectory.open", opened.append)
+    call_command("telha_worker", "--batch", "--no-early-reclaim", stdout=StringIO())
+    assert not opened
+    call_command("telha_worker", "--batch", stdout=StringIO())
+    assert opened
+
+
 @pytest.mark.parametrize(("engine", "errors"), [("sqlite3", ["telha_queue.E003"]), ("postgresql", [])])
 def test_database_must_be_postgresql(configure, monkeypatch, engine, errors):
     database = connections.settings["default"] | {"ENGINE": f"django.db.backends.{engine}"}

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from argparse import ArgumentParser
+from argparse import ArgumentParser, BooleanOptionalAction
 from contextlib import ExitStack
 from typing import Any
 
@@ -15,7 +15,15 @@ from telha_queue.contrib.django.backend import TelhaBackend
 from telha_queue.contrib.django.framework import task_backends
 from telha_queue.errors import JobError
 
-_WORKER_SETTINGS = ("concurrency", "grace_secs", "lease_ttl_secs", "health", "health_public", "worker_id")
+_WORKER_SETTINGS = (
+    "concurrency",
+    "grace_secs",
+    "lease_ttl_secs",
+    "health",
+    "health_public",
+    "worker_id",
+    "early_reclaim",
+)
 
 
 class Command(BaseCommand):
@@ -38,7 +46,8 @@ class Command(BaseCommand):
         add("--worker-id", metavar="ID", help="The name in results and listings. Must be unique. Default: generated.")
         add("--concurrency", type=int, metavar="N", help="Maximum number of running tasks. Default: 16.")
         add("--grace-secs", type=float, metavar="SECS", help="Time for tasks to finish after SIGTERM. Default: 30.")
-        add("--lease-ttl-secs", type=float, metavar="SECS", help="How long tasks stay leased if the worker is killed.")
+        add("--lease-ttl-secs", type=float, metavar="SECS", help="How long tasks stay leased if the machine is lost.")
+        add("--early-reclaim", action=BooleanOptionalAction, help="Reclaim dead workers' tasks at once. Default: yes.")
         add("--health", metavar="ADDRESS", help="Serve health and status at a loopback HOST:PORT or unix:PATH.")
         add("--health-public", action="store_true", help="Allow any host in --health; serve only probes and metrics.")
         add("--max-memory", metavar="SIZE", help="Finish the tasks and exit with 10 above this much memory, e.g. 2GiB.")
