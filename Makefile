@@ -169,6 +169,12 @@ bench-output: rocksdb build ## Benchmark live output on both engines (1 minute):
 	@$(SYSTEM) bundled postgresql
 	@$(PY) -m bench.output $(ARGS)
 
+.PHONY: bench-reaction
+bench-reaction: export TELHA_ROCKSDB = bundled
+bench-reaction: rocksdb build ## Time crash recovery and cancellation (90 seconds): make bench-reaction [ARGS=--quick]
+	@$(SYSTEM) bundled postgresql
+	@$(PY) -m bench.reaction $(ARGS)
+
 .PHONY: bench-postgres
 bench-postgres: build .venv/.peers ## Benchmark the PostgreSQL engine (3 minutes): make bench-postgres [ARGS=--quick]
 	@$(SYSTEM) $(TELHA_ROCKSDB) postgresql
@@ -208,7 +214,7 @@ bench-dashboard: rocksdb build ## Benchmark the dashboard with a million jobs (6
 bytecode: .venv/.made
 	@$(PY) -m compileall -q telha_queue bench
 
-bench bench-peers bench-tasks bench-batching bench-workflows bench-output bench-postgres bench-web bench-celery bench-limits bench-dashboard: bytecode
+bench bench-peers bench-tasks bench-batching bench-workflows bench-output bench-reaction bench-postgres bench-web bench-celery bench-limits bench-dashboard: bytecode
 
 # Benchmarks link the bundled RocksDB.
 .PHONY: bench bench-check bench-options bench-pytest

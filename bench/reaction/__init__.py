@@ -1,0 +1,1 @@
+"""How soon workers react to a crash and to a cancellation."""

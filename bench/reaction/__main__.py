@@ -1,0 +1,110 @@
+"""Time the reactions to a killed worker and a cancellation. A full run writes bench/results/reaction.json and .md."""
+
+from __future__ import annotations
+
+import argparse
+import json
+import os
+import random
+import signal
+import socket
+import time
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, closing, contextmanager
+from statistics import median
+from typing import Any
+
+from bench import report
+from bench.conditions import describe_run
+from bench.load import Options, parse_with_folder, pause
+from bench.peers.protocol import expect
+from bench.peers.server import stop_on_sigterm
+from bench.programs import Programs
+from bench.reaction.application import Waiter
+from bench.workflows.stores import DIRECTORY, POSTGRES, empty_store
+from telha_queue import Queue, __version__
+from telha_queue.server import Server, ServerSettings
+
+PAGE = report.PAGE.with_name("reaction.md")
+RESULTS = PAGE.with_suffix(".json")
+SERVER = "server"
+ENGINES = (DIRECTORY, SERVER, POSTGRES)
+LABELS = {"rerun_secs": "a killed worker's job runs again", "cancel_secs": "a cancellation reaches the handler"}
+LIMIT_SECS = 60
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(prog="python -m bench.reaction", description=__doc__)
+    parser.add_argument("--quick", action="store_true", help="run one round; do not update the docs")
+    arguments = parse_with_folder(parser, "directory for the queues")
+    options = Options(arguments.quick, arguments.folder.resolve())
+    stop_on_sigterm()
+    with ExitStack() as stack, ThreadPoolExecutor() as pool:  # the rounds mostly sleep, so the engines run together
+        waiters = {engine: stack.enter_context(deployed(engine, options)) for engine in ENGINES}
+        runs = {engine: pool.submit(measure, waiter, options.size(5, 1)) for engine, waiter in waiters.items()}
+        rounds = {engine: run.result() for engine, run in runs.items()}
+    results = {"run": describe_run(f"telha-queue {__version__}"), "rounds": rounds}
+    print(render(results))
+    if not arguments.quick:
+        RESULTS.write_text(json.dumps(results, indent=1) + "\n")
+        report.replace_section(PAGE, render(results))
+
+
+@contextmanager
+def deployed(engine: str, options: Options) -> Iterator[Waiter]:
+    """Yield the application on a new queue, with two supervised worker processes."""
+    with empty_store(DIRECTORY if engine == SERVER else engine, options) as store, ExitStack() as stack:
+        location = store.location
+        if engine == SERVER:
+            queue = stack.enter_context(Queue.open(location))
+            location = stack.enter_context(Server(queue, location, ServerSettings(http=None))).listeners[0].address
+        waiter = Waiter(location)
+        programs = Programs(store.directory, Waiter.__module__, queue=str(location))
+        with closing(waiter.app), programs.running("telha_queue.cli worker --processes=2 {app}:app"):
+            yield waiter
+
+
+def measure(waiter: Waiter, rounds: int) -> list[dict[str, float]]:
+    """In each round, kill the process that runs a job, and cancel the job's second attempt."""
+    results = []
+    with socket.socket(type=socket.SOCK_DGRAM) as reports:
+        reports.bind(("127.0.0.1", 0))
+        reports.settimeout(LIMIT_SECS)
+        for _ in range(rounds):
+            handle = waiter.task.enqueue(reports.getsockname()[1])
+            pid, _ = _receive(reports, "started")
+            killed_at = _random_moment()
+            os.kill(pid, signal.SIGKILL)
+            _, rerun_at = _receive(reports, "started")
+            cancelled_at = _random_moment()
+            handle.cancel()
+            _, notified_at = _receive(reports, "cancelled")
+            results.append({"rerun_secs": rerun_at - killed_at, "cancel_secs": notified_at - cancelled_at})
+    return results
+
+
+def render(results: dict[str, Any]) -> str:
+    """Return the generated section of the page."""
+    lines = [f"| seconds until | {' | '.join(ENGINES)} |", "|---" * (len(ENGINES) + 1) + "|"]
+    for key, label in LABELS.items():
+        samples = ([each[key] for each in results["rounds"][engine]] for engine in ENGINES)
+        cells = (f"{median(secs):.2f} ({min(secs):.2f} to {max(secs):.2f})" for secs in samples)
+        lines.append(f"| {label} | {' | '.join(cells)} |")
+    return "\n".join([*lines, "", f"Median and range; {results['run']}.", ""])
+
+
+def _receive(reports: socket.socket, expected: str) -> tuple[int, float]:
+    event, pid, at = json.loads(reports.recv(1024))
+    expect(event == expected, f"the handler reported {event!r}, not {expected!r}")
+    return pid, at
+
+
+def _random_moment() -> float:
+    """Wait for a random phase of the workers' periodic checks, and return the time."""
+    pause(random.uniform(1, 2))
+    return time.monotonic()
+
+
+if __name__ == "__main__":
+    main()
