@@ -3,14 +3,15 @@
 Run both commands. JOBS may name another directory, a server's address or a PostgreSQL URL.
 
     uvicorn fastapi_app:app
-    telha worker fastapi_app:jobs --lease-ttl-secs 5
+    telha worker fastapi_app:jobs
 """
 
+import asyncio
 import json
 import os
-import time
 from collections import Counter
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncIterator
+from contextlib import suppress
 from typing import Annotated
 from uuid import UUID
 
@@ -90,18 +91,18 @@ async def get_count(job_id: UUID, request: Request) -> Status:
     return await status_of(await count_words.handle_async(job_id), request)
 
 
-def mock_model(question: str, attempt: int) -> Iterator[str]:
+async def mock_model(question: str, attempt: int) -> AsyncIterator[str]:
     """Yield an answer word by word. As with a real model, each attempt's text differs."""
     for word in f"Answer {attempt} to {question} {'It depends on whom you ask. ' * 8}".split():
-        time.sleep(0.1)  # noqa: TID251 - in place of the model's work
+        await asyncio.sleep(0.1)  # in place of the model's work
         yield f"{word} "
 
 
-@jobs.task("answer", output=str)
-def answer(question: str) -> None:
+@jobs.task("answer", output=str, on_cancel="interrupt")
+async def answer(question: str) -> None:
     """Emit the model's answer as it arrives."""
     job = current_job()
-    for token in mock_model(question, job.attempt):
+    async for token in mock_model(question, job.attempt):
         job.emit(token)
 
 
@@ -122,10 +123,19 @@ async def stream_answer(job_id: UUID, last_event_id: Annotated[int, Header(ge=0,
             name, data = ("item", event.value) if isinstance(event, Item) else ("reset", {"to": event.to})
             yield f"id: {event.position}\nevent: {name}\ndata: {json.dumps(data)}\n\n"
         job = await handle.record_async()
-        yield f"event: end\ndata: {json.dumps({'state': str(job.state)})}\n\n"
+        state = "stopped" if job.dead_reason == "cancelled" else str(job.state)
+        yield f"event: end\ndata: {json.dumps({'state': state})}\n\n"
 
     unbuffered = {"Cache-Control": "no-store, no-transform", "X-Accel-Buffering": "no"}
     return StreamingResponse(events(), headers=unbuffered, media_type="text/event-stream")
+
+
+@app.delete("/answers/{job_id}", status_code=204)
+async def stop_answer(job_id: UUID) -> None:
+    """Cancel an answer, which interrupts the model and ends the stream."""
+    handle = await answer.handle_async(job_id)
+    with suppress(errors.InvalidTransition):  # it has already finished
+        await handle.cancel_async("stopped by the user")
 
 
 @app.get("/", response_class=HTMLResponse)
@@ -134,7 +144,10 @@ async def page() -> str:
     return """<!doctype html>
 <html lang="en">
 <title>Ask</title>
-<form><label>Question <input name="question" required></label> <button>Ask</button></form>
+<form>
+  <label>Question <input name="question" required></label>
+  <button>Ask</button> <button name="stop" type="button" disabled>Stop</button>
+</form>
 <p id="answer"></p>
 <p id="state" role="status"></p>
 <script type="module">
@@ -149,12 +162,18 @@ form.onsubmit = async (event) => {
   else state.textContent = `error ${response.status}`;
 };
 
+form.stop.onclick = async () => {
+  const response = await fetch(source.url, { method: "DELETE" });
+  if (!response.ok) state.textContent = `error ${response.status}`;
+};
+
 function follow(url) {
   let items = [];
   const show = () => (answer.textContent = items.map((item) => item.text).join(""));
   show();
   source?.close();
   source = new EventSource(url);
+  form.stop.disabled = false;
   source.onopen = () => (state.textContent = "answering");
   source.onerror = () => (state.textContent = "disconnected");
   source.addEventListener("item", ({ lastEventId, data }) => {
@@ -167,6 +186,7 @@ function follow(url) {
   });
   source.addEventListener("end", ({ data }) => {
     source.close(); // or the browser would reconnect
+    form.stop.disabled = true;
     state.textContent = JSON.parse(data).state;
   });
 }

@@ -1,5 +1,6 @@
 """docs/examples/fastapi_app.py."""
 
+import asyncio
 import runpy
 import socket
 import subprocess
@@ -127,7 +128,7 @@ def processes(location):
         yield (
             "http://{}:{}".format(*listener.getsockname()),
             lambda: start(f"uvicorn --fd={listener.fileno()} fastapi_app:app"),
-            lambda: start("telha_queue.cli worker fastapi_app:jobs --lease-ttl-secs 5"),
+            lambda: start("telha_queue.cli worker fastapi_app:jobs"),
         )
 
 
@@ -143,14 +144,13 @@ def test_with_uvicorn_and_worker(example, processes):
 
 @pytest.mark.matrix
 def test_answer_is_exact_after_killing_the_worker_and_the_web_server(processes, browser, monkeypatch):
-    monkeypatch.setenv("TELHA_JOBS_REAPER_INTERVAL_SECS", "1")
     monkeypatch.setenv("TELHA_JOBS_BACKOFF_BASE_SECS", "1")
     base_url, start_web, start_worker = processes
     web, worker = start_web(), start_worker()
     with browser.new_page() as page:
         page.goto(base_url)
         page.get_by_label("Question").fill("<b>Why?</b>")
-        page.get_by_role("button").click()
+        page.get_by_role("button", name="Ask").click()
         page.wait_for_function("answer.textContent.includes('Answer 1 to')")
         worker.kill()
         start_worker()
@@ -160,3 +160,38 @@ def test_answer_is_exact_after_killing_the_worker_and_the_web_server(processes, 
         start_web()
         expect(page.get_by_role("status")).to_have_text("completed")
         assert page.text_content("#answer") == "Answer 2 to <b>Why?</b> " + "It depends on whom you ask. " * 8
+
+
+@pytest.mark.matrix
+def test_stop_button_interrupts_the_model(example, processes, browser, monkeypatch):
+    interrupted = threading.Event()
+
+    async def stalled_model(question, attempt):
+        yield "Well,"
+        try:
+            await asyncio.Event().wait()
+        finally:
+            interrupted.set()
+
+    monkeypatch.setitem(example["mock_model"].__globals__, "mock_model", stalled_model)
+    base_url, start_web, _ = processes
+    start_web()
+    with example["jobs"].worker(), browser.new_page() as page:
+        page.goto(base_url)
+        stop = page.get_by_role("button", name="Stop")
+        expect(stop).to_be_disabled()
+        page.get_by_label("Question").fill("Why?")
+        page.get_by_role("button", name="Ask").click()
+        expect(page.locator("#answer")).to_have_text("Well,")
+        stop.click()
+        expect(page.get_by_role("status")).to_have_text("stopped")
+        expect(stop).to_be_disabled()
+        assert interrupted.wait(TIMEOUT_SECS)
+        assert page.text_content("#answer") == "Well,"
+
+
+def test_stop_is_idempotent(client):
+    url = client.post("/answers", json={"question": "Why?"}).json()["events_url"]
+    assert [client.delete(url).status_code for _ in range(2)] == [204, 204]
+    assert '"stopped"' in client.get(url).text
+    assert client.delete(f"/answers/{uuid4()}").status_code == 404
