@@ -1,5 +1,8 @@
 # An image with telha-queue, the bundled RocksDB and your application. From the top of the clone:
 #   docker build -f deploy/docker/Dockerfile --build-context app=/path/to/your/app -t shop:1 .
+# Run a worker with a volume for its lock files, so that the next container reclaims its jobs after a crash:
+#   docker run --stop-timeout 60 -v telha:/var/lib/telha -e TELHA_WORKER_LOCK_DIR=/var/lib/telha \
+#       shop:1 worker --lease-ttl-secs 60 tasks
 ARG BASE=python:3.13-slim-bookworm
 
 # Replaced by --build-context. Without it, the image has only the `telha` command.

@@ -26,6 +26,7 @@ spec:
             - --processes=2
             - --concurrency=16
             - --grace-secs=30
+            - --lease-ttl-secs=60 # for a lost pod or node; keep it well above the time of a database failover
             - --max-memory=512MiB # for each process; recycling starts well before the container's limit
             - --health=0.0.0.0:9400
             - --health-public
@@ -58,4 +59,4 @@ spec:
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
       volumes:
-        - {name: tmp, emptyDir: {}}
+        - {name: tmp, emptyDir: {}} # keeps the workers' lock files when the container restarts
