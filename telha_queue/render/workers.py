@@ -117,7 +117,7 @@ def unserved_kinds(queue: Source, scope: Scope | None = None) -> list[UnservedKi
     pending jobs instead for a limited kind with no worker and no ready job, and for all but the largest 10 to 200
     kinds with no worker. Raises UnsupportedByEngine if the server or the queue's owner is an older release.
 
-    Only the latest 200 completions are read, and a killed worker's kind is reported only once its leases expire. False
+    Only the latest 200 completions are read, and a killed worker's kind is reported only once its leases end. False
     alarms occur while an unlisted worker is busy with other kinds or held back by a limit, and after a directory's
     owner restarts, because it keeps the list of workers in memory.
     """

@@ -16,7 +16,7 @@ way. Therefore:
 - Snapshots, `telha copy`, and export and import include schedules.
 - Each schedule counts as a pending job, also under a `waiting` limit. A tick needs room for two jobs, and is tried
   again every five seconds while the backlog is full or storage fails. Pausing and removing need no room.
-- If a worker dies during a tick, another repeats it after the lease has expired. Attempt and crash limits do not apply.
+- If a worker dies during a tick, another repeats it after the lease has ended. Attempt and crash limits do not apply.
 - A bulk cancel that matches the job stops the schedule, and warns of that. A stopped schedule is no longer listed once
   its job is archived or purged. Pausing the scope delays its ticks.
 - Replaced jobs are purged, except that of the latest tick. If the worker's token lacks `read:work_item` or

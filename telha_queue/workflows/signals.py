@@ -50,7 +50,7 @@ def send_signal(
     The job may be purged ten minutes after it completes. A repeated send then returns a new job that delivers nothing.
     The key applies until the workflow is purged or `idempotency_secs` have passed.
 
-    If a worker dies while it delivers a signal, the later ones wait until its lease expires. A dead workflow keeps its
+    If a worker dies while it delivers a signal, the later ones wait until its lease ends. A dead workflow keeps its
     signals for a retry. Unlike getting a handle, this call needs only the permission `enqueue`.
     """
     check.uuid_bytes(job_id)

@@ -104,4 +104,5 @@ def test_walkthrough_commands_match_output(shell: Shell, tmp_path: Path) -> None
         shell.run(on_free_ports, expected)
     shell.run("telha jobs list --state leased", "lease ends in")
     listing = subprocess.check_output(["telha", "jobs", "list", "--path", tmp_path / "jobs"], text=True)
-    assert f"-{shell.substitutions['4711']}-" not in listing  # the surviving worker holds the lease
+    [holder_pid] = VARIABLE_PATTERNS[-1].findall(listing)
+    assert holder_pid != shell.substitutions["4711"]  # the surviving worker holds the lease
