@@ -2,7 +2,7 @@
 
 Each durability mode gets a third of the jobs. No call may raise, every job must be stored and completed exactly once,
 and the stored event trails must match the acknowledged calls one for one. All that concurrent readers were told must
-still be true.
+still be true. The criteria of live_leases.py apply too.
 """
 
 from __future__ import annotations
@@ -23,6 +23,7 @@ from tests.torture import children
 from tests.torture.crash.failover_client import entry
 from tests.torture.crash.observer import retractions
 from tests.torture.harness import Harness, Request, Result, total
+from tests.torture.live_leases import QUEUE_NAME, RECLAIMS, check_live_leases
 
 MODES = ("sync", "group", "os")
 CLIENTS = 8
@@ -41,13 +42,14 @@ def _run_mode(request: Request, mode: str) -> Result:
     jobs = math.ceil(request.cycles / len(MODES) / CLIENTS)
     with ExitStack() as stack:
         stack.callback(end_owners, folder)
+        leases = stack.enter_context(check_live_leases(folder / "queue", folder, request.rng(mode, "leases")))
         clients = []
         for n in range(CLIENTS):
             args = [folder / "queue", mode, f"{request.seed}.{n}", jobs, folder / f"{n}.ledger"]
             clients.append(stack.enter_context(children.start("crash.failover_client", args, folder / f"{n}.errors")))
         kills = _kill_owners(folder, clients, KILL_INTERVAL_SECS[request.scale], request.rng(mode))
         codes = [client.poll() for client in clients]
-    result = _verify(folder, jobs * CLIENTS)
+    result = leases.added_to(_verify(folder, jobs * CLIENTS))
     failures = [
         f"client {n} hung or failed ({code}): {(folder / f'{n}.errors').read_text()[-500:]}"
         for n, code in enumerate(codes)
@@ -56,7 +58,7 @@ def _run_mode(request: Request, mode: str) -> Result:
     children.remove(folder)
     return result._replace(
         hangs=codes.count(None),
-        counters={"kills": kills},
+        counters={"kills": kills, **result.counters},
         failures=tuple(f"{mode}: {text}" for text in (*failures, *result.failures)),
     )
 
@@ -74,9 +76,11 @@ def _kill_owners(folder: Path, clients: list[subprocess.Popen[str]], interval_se
                 progress_time = time.monotonic()
             elif rng.random() > SHARE_DURING_RECOVERY * interval_secs:
                 continue
-            for pid in owner_pids(folder):
+            for pid in owner_pids(folder / "queue"):
                 wait_exit(pid, signal.SIGKILL)
                 kills += 1
+            if rng.random() < interval_secs:  # at most about once a second, because each restart slows the clients
+                end_owners(folder / QUEUE_NAME)
             ledger_bytes = _ledger_bytes(folder)
     return kills
 
@@ -109,5 +113,5 @@ HARNESS = Harness(
     ci=6000,
     nightly=300_000,
     run=run,
-    metrics=("kills",),
+    metrics=("kills", RECLAIMS),
 )

@@ -3,6 +3,7 @@
 The workers are threads of one process for an embedded queue, and processes otherwise. On RocksDB they also step the
 clock forwards, so that it is behind after each restart. After each kill they resume and then pause for an audit: no
 committed change may have exceeded a limit, and no eligible job may be refused. Finally, blocked workers must wake.
+The criteria of live_leases.py apply too.
 """
 
 from __future__ import annotations
@@ -20,6 +21,7 @@ from pathlib import Path
 from tests.torture import children
 from tests.torture.harness import Harness, Request, Result, total
 from tests.torture.limits.client import WORKERS
+from tests.torture.live_leases import RECLAIMS, check_live_leases
 from tests.torture.storage import start_storage
 
 KILLS_PER_QUEUE = 4
@@ -76,6 +78,7 @@ def _run_queue(mode: str, request: Request, number: int) -> Result:
     with ExitStack() as stack:
         stack.callback(children.remove, folder)
         location, kill_server = start_storage(mode, folder, stack)
+        leases = stack.enter_context(check_live_leases(location, folder, request.rng(number, "leases")))
         count = 1 if mode == "embedded" else WORKERS
         clients = _Clients(stack, folder, [mode, location, *settings], f"{request.seed}.{number}", count)
         failures, counters = [], {}
@@ -99,10 +102,10 @@ def _run_queue(mode: str, request: Request, number: int) -> Result:
         except ChildProcessError as error:
             failures.append(str(error))
     messages = tuple(f"queue {number} {settings}: {failure}" for failure in dict.fromkeys(failures))
-    return Result(KILLS_PER_QUEUE, counters=counters, failures=messages)
+    return leases.added_to(Result(KILLS_PER_QUEUE, counters=counters, failures=messages))
 
 
-METRICS = ("leases", "leases that reached a limit", "leases that reached a budget")
+METRICS = ("leases", "leases that reached a limit", "leases that reached a budget", RECLAIMS)
 EMBEDDED = Harness(
     name="limit-kills",
     description="Kills a process whose eight threads compete under limits",

@@ -2,7 +2,7 @@
 
 Before two kills in three, replication is interrupted, so that the primary holds commits that the standby never gets.
 In half of those, the waiting sessions are also terminated: their commits become visible, and a client that resends its
-call must not take that for success. The pass criteria are those of workload.py.
+call must not take that for success. The pass criteria are those of workload.py and live_leases.py.
 """
 
 from __future__ import annotations
@@ -12,6 +12,7 @@ import signal
 
 from tests.postgres.servers import FAST_SETTINGS, Server, url_of
 from tests.torture.harness import Harness, Request, Result
+from tests.torture.live_leases import RECLAIMS, check_live_leases
 from tests.torture.postgres.workload import Workload
 
 SETTINGS = FAST_SETTINGS | {
@@ -27,7 +28,7 @@ def run(request: Request, create_workload: type = Workload) -> Result:
         url = url_of(primary.directory, standby.directory, target_session_attrs="read-write")
         workload = create_workload(url, request)
         failovers = unreplicated = 0
-        with workload.running():
+        with check_live_leases(url, request.folder, request.rng("leases")) as leases, workload.running():
             while workload.advance(request.rng(failovers).randint(4, 16)) and failovers < request.cycles:
                 if failovers % 3 == 2:
                     primary.kill()
@@ -42,7 +43,7 @@ def run(request: Request, create_workload: type = Workload) -> Result:
                 standby.standby_of = primary
                 standby.start()
                 failovers += 1
-        return workload.verify(failovers, {"unreplicated commits": unreplicated})
+        return leases.added_to(workload.verify(failovers, {"unreplicated commits": unreplicated}))
 
 
 def _strand_commits(primary: Server, *, reveal: bool) -> int:
@@ -68,5 +69,5 @@ HARNESS = Harness(
     ci=3,
     nightly=20,
     run=run,
-    metrics=("unreplicated commits",),
+    metrics=("unreplicated commits", RECLAIMS),
 )

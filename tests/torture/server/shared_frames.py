@@ -56,6 +56,8 @@ def valid_arguments(method: str, lease: JobRecord, now_us: int) -> tuple[Any, ..
     if method == "renew":  # two leases in the format of ext/keeper/packed_renewals.hpp, with and without a scope
         packed = struct.pack("=32s16sQI", SCOPE.key, job_id, lease.lease_generation, len(b"worker")) + b"worker"
         return (b"\1" + packed + b"\0" + packed,)
+    if method == "check_leases":
+        return ([token(lease)],)
     plain = NewJob("kind", b"payload", 7, None, None, None)
     full = NewJob("kind", b"", 7, now_us, job_id.hex(), 3, ("a", "b"), now_us + 10**9, (job_id.hex(), 2, 3), job_id, 1)
     costly = NewJob("kind", b"payload", 7, None, None, None, cost=9)
@@ -133,6 +135,7 @@ def mutate_bytes(body: bytes, rng: random.Random) -> bytes:
 
 def fuzz(directory: Path, frames: int, rng: random.Random) -> Result:
     methods = [name for name in METHODS if name not in ("snapshot", "reopen")]
+    methods.append("check_leases")
     methods += ["enqueue", "enqueue_many", "transact", "renew"] * 8
     counters: Counter[str] = Counter()
     failures = []

@@ -10,6 +10,7 @@ Each started job must exist once, and a deferred one must run only after its wor
 completed unless its plan lets it die, fsck must find nothing, and a purge must leave no row.
 
 The output harnesses run the same workflows with emits, beside tasks that emit. `readers.py` has their pass criteria.
+Those of `live_leases.py` apply to all.
 """
 
 from __future__ import annotations
@@ -32,6 +33,7 @@ from telha_queue.job import shown_error
 from tests.polling import wait_until
 from tests.torture import children
 from tests.torture.harness import Harness, Request, Result
+from tests.torture.live_leases import RECLAIMS, check_live_leases
 from tests.torture.storage import start_storage
 from tests.torture.workflows.driver import Driver
 from tests.torture.workflows.ledger import Ledger, Oracle
@@ -77,6 +79,7 @@ class _Workers:
 def run(mode: str, driver_class: type[Driver], request: Request) -> Result:
     with ExitStack() as stack:
         location, kill_storage = start_storage(mode, request.folder, stack)
+        leases = stack.enter_context(check_live_leases(location, request.folder, request.rng("leases")))
         workload, ledger = driver_class.WORKLOAD(str(location), request.folder), Ledger(request.folder / "ledger")
         stack.callback(workload.app.close)
         driver, workers = (
@@ -98,7 +101,8 @@ def run(mode: str, driver_class: type[Driver], request: Request) -> Result:
         failures += [*oracle.check_ledger(), *driver.check_results(oracle)]
         failures = failures or _check_purge(workload.app.queue)
     counters = {**kills, **oracle.counters(), **driver.counters}
-    return Result(len(driver.results), aborts=len(exits), hangs=len(stuck), counters=counters, failures=(*failures,))
+    result = Result(len(driver.results), aborts=len(exits), hangs=len(stuck), counters=counters, failures=(*failures,))
+    return leases.added_to(result)
 
 
 def _drive(driver: Driver, stopping: Event) -> None:
@@ -156,7 +160,7 @@ def _check_purge(queue: Queue) -> list[str]:
     return [f"a purge left the row {key!r}" for key, _ in queue.data(STEPS_FAMILY).scan(b"")]
 
 
-METRICS = ("worker kills", "storage kills", "signals", "steps and tasks", "repeated before being stored")
+METRICS = ("worker kills", "storage kills", "signals", "steps and tasks", "repeated before being stored", RECLAIMS)
 SHARED = Harness(
     name="workflow-kills",
     description="Kills the owner and the workers of a shared queue that runs workflows",
@@ -175,7 +179,7 @@ POSTGRES = Harness(
     run=partial(run, "postgres", Driver),
     metrics=METRICS,
 )
-OUTPUT_METRICS = ("worker kills", "storage kills", "items", "resets")
+OUTPUT_METRICS = ("worker kills", "storage kills", "items", "resets", RECLAIMS)
 SHARED_OUTPUT = Harness(
     name="output-kills",
     description="Kills the owner and the workers of a shared queue while readers follow live output",
