@@ -63,7 +63,7 @@ from telha_queue.limits import MAX_COST, MAX_LIMIT_JOBS
 from telha_queue.model.record import PROGRESS_SCALE
 from telha_queue.model.transitions import MAX_GENERATION
 from telha_queue.reports import MAX_ACTOR_BYTES, MAX_SCHEDULE_BYTES, MAX_SCHEDULE_TICKS, WorkerInfo, WorkerSchedule
-from telha_queue.scope import Scope, exact_text, uuid_as_bytes
+from telha_queue.scope import SCOPE_BYTES, Scope, exact_text, uuid_as_bytes
 
 _SPEC_FIELDS = len(field_names(JobSpec))
 _UNIQUE_FIELDS = len(field_names(Unique))
@@ -669,7 +669,8 @@ def token(lease: JobRecord | Lease | LeaseToken) -> LeaseToken:
                 f"this record of job {lease.job_id} is {lease.state.name.lower()} and holds no lease; "
                 "pass the record returned when the job was leased"
             )
-        return LeaseToken(lease.scope.key, lease.job_id.bytes, worker_id, lease.lease_generation)
+        # `lease.scope` would look up the name, which can take a call to the server.
+        return LeaseToken(lease.key[:SCOPE_BYTES], lease.job_id.bytes, worker_id, lease.lease_generation)
     if not isinstance(lease, Lease):
         raise InvalidType(f"a lease must be a JobRecord or a Lease, not {type(lease).__name__}")
     if len(lease) != len(Lease._fields):

@@ -8,6 +8,7 @@ from contextlib import ExitStack, closing, contextmanager, suppress
 import pytest
 
 from telha_queue import JobSpec, JobState, Unique, connect_async
+from telha_queue.config import MAX_CHECKED_LEASES
 from telha_queue.errors import StorageError, UnsupportedByEngine
 from telha_queue.limits import Limit, LimitUsage, WaitReason
 from telha_queue.search import JobFilter
@@ -109,6 +110,25 @@ def test_released_server_refuses_only_metering(tmpfs_path, new_client):
         assert queue.why_waiting(second)[0] == WaitReason("pause")
         queue.complete(lease, then=[JobSpec("next", unique=Unique("key", on_conflict="coalesce"))])
         assert queue.counts(ACME)[JobState.PENDING] == 2
+
+
+@pytest.mark.parametrize("commit", ["99142fb", "fd8212e4"])
+def test_released_server_refuses_to_reclaim_and_check_leases(tmpfs_path, new_client, commit):
+    with released_server(tmpfs_path, commit=commit) as address, closing(new_client(address)) as queue:
+        queue.enqueue(ACME, "x")
+        lease = queue.lease_next(ACME, worker_id="w")
+        for call in (lambda: queue.reclaim(lease), lambda: queue.check_leases([lease])):
+            with pytest.raises(UnsupportedByEngine, match=r"upgrade it|restart it"):
+                call()
+        assert queue.complete(lease).attempts == 0
+
+
+def test_current_server_reclaims_and_checks_the_most_leases(tmpfs_path, new_client):
+    with serving(tmpfs_path) as (_, address), closing(new_client(address)) as queue:
+        queue.enqueue_many(ACME, [JobSpec("x")] * 2)
+        leases, repeats = queue.lease_many(ACME, 2, worker_id="w" * 128), MAX_CHECKED_LEASES // 2
+        assert queue.reclaim(leases[0]).crashes == 1
+        assert queue.check_leases(leases * repeats) == ["lost", "held"] * repeats
 
 
 def test_text_filter_applies_with_a_released_server(tmpfs_path, new_client):

@@ -27,6 +27,7 @@ FENCED_OPERATIONS = {
     "fail": lambda queue, lease: queue.fail(lease, "stale"),
     "fail permanently": lambda queue, lease: queue.fail(lease, "stale", retryable=False),
     "release": lambda queue, lease: queue.release(lease),
+    "reclaim": lambda queue, lease: queue.reclaim(lease),
 }
 
 

@@ -24,6 +24,7 @@ FREE_SLOT = {
     "fail": lambda queue, lease: queue.fail(lease, "boom"),
     "die": lambda queue, lease: queue.fail(lease, "boom", retryable=False),
     "release": lambda queue, lease: queue.release(lease, delay_secs=500),
+    "reclaim": lambda queue, lease: queue.reclaim(lease),
     "reap": lambda queue, _: queue.reap_expired(),
     "raise": lambda queue, _: queue.set_limit("crm", running=2),
     "remove": lambda queue, _: queue.remove_limit("crm"),

@@ -317,6 +317,16 @@ def release(machine, draw):
     machine.call("release", draw.lease(), delay_secs=draw.choice((0, 0, 3)))
 
 
+@rule(3)
+def reclaim(machine, draw):
+    machine.call("reclaim", draw.lease())
+
+
+@rule(2, max_transitions=0)
+def check_leases(machine, draw):
+    machine.call("check_leases", [draw.lease() for _ in range(3)])
+
+
 # Operators
 
 
@@ -633,7 +643,7 @@ RULES["fill_slots"] = RULES["lease_many"]._replace(weight=24, group="limits")
 @rule(20, "limits", max_transitions=None)
 def free_slot(machine, draw):
     job = draw.existing([job for job in machine.jobs.values() if job.state == JobState.LEASED])
-    method, *args = draw.choice((["complete"], ["complete_and_lease"], ["release"], ["fail", "boom"]))
+    method, *args = draw.choice((["complete"], ["complete_and_lease"], ["release"], ["reclaim"], ["fail", "boom"]))
     machine.call(method, job, *args)
 
 

@@ -94,3 +94,12 @@ def test_close_does_not_wait_for_a_cancelled_lease_that_is_blocked(postgres, pos
             await asyncio.wait_for(queue.close(), TIMEOUT_SECS)
 
     asyncio.run(main())
+
+
+def test_check_leases_looks_up_no_scope_name(run, monkeypatch):
+    @run
+    async def _(queue):
+        await queue.enqueue(SCOPE, "k")
+        lease = await queue.lease_next_any(worker_id="w")
+        monkeypatch.setattr(async_engine.AsyncEngine, "scope_of", None)  # each call would wait for a thread
+        assert await queue.check_leases([lease]) == ["held"]

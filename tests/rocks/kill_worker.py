@@ -33,6 +33,7 @@ OPERATIONS: dict[str, dict[str, int]] = {
     "finish_many": {"completed": 4, "failed": 1, "dead": 1, "leased": 4},
     "fail": {"failed": 1, "dead": 1},
     "release": {"released": 1, "dead": 1},
+    "reclaim": {"reaped": 1, "dead": 1},
     "retry": {"retried": 1},
     "transaction": {"completed": 1, "enqueued": 1},
     "unique": {"enqueued": 1, "coalesced": 1},
@@ -182,7 +183,7 @@ class Caller:
             kwargs = {"durable": True} if operation == "durable" else {}
             self.call("checkpoint" if operation == "durable" else operation, lease, *args.get(operation, ()), **kwargs)
         outcome = self.random.choice(
-            ("complete", "complete", "transaction", "fail", "fail permanently", "release", "abandon")
+            ("complete", "complete", "transaction", "fail", "fail permanently", "release", "reclaim", "abandon")
         )
         if outcome == "fail permanently":
             self.call("fail", lease, "permanent error", retryable=False)

@@ -46,6 +46,8 @@ def operations(queue: Queue, lease: JobRecord) -> dict[str, Callable[[], object]
         "finish_many": lambda: queue.finish_many([lease], [b"r"], n=1, worker_id="w"),
         "fail": lambda: queue.fail(lease, "error"),
         "release": lambda: queue.release(lease),
+        "reclaim": lambda: queue.reclaim(lease),
+        "check_leases": lambda: queue.check_leases([lease]),
         "retry": lambda: queue.retry(ACME, lease.job_id),
         "complete then": lambda: queue.complete(lease, then=[JobSpec("x")]),
         "enqueue_chained": lambda: queue.enqueue_chained(lease, [JobSpec("x")]),

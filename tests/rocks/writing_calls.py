@@ -72,6 +72,7 @@ WRITES: dict[str, Callable[[Queue, Jobs], object]] = {
     "complete": lambda q, j: q.complete(j.parent, result=b"r" * 5000),
     "fail": lambda q, j: q.fail(j.held, "error"),
     "release": lambda q, j: q.release(j.held),
+    "reclaim": lambda q, j: q.reclaim(j.held),
     "extend_many": lambda q, j: q.extend_many(j.leases),
     "complete_many": lambda q, j: q.complete_many(j.leases),
     "fail_many": lambda q, j: q.fail_many([(lease, "error") for lease in j.leases]),

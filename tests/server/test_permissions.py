@@ -119,6 +119,7 @@ LEASE_CALLS: dict[str, Callable[[Session, Any], Any]] = {
     "finish_many": lambda s, lease: s.finish_many([lease], [b"r"])[0],
     "finish_many:failure": lambda s, lease: s.finish_many([], None, [Failure(lease, "x")])[0],
     "release": lambda s, lease: s.release(lease),
+    "reclaim": lambda s, lease: s.reclaim(lease),
     "extend": lambda s, lease: s.extend(lease),
     "extend_many": lambda s, lease: s.extend_many([lease]),
     "extend_any": lambda s, lease: s.extend_any(lease.job_id, "w", lease.lease_generation),
@@ -199,6 +200,7 @@ ROWS: dict[str, Row] = {
     "throttle:named, lost": Row(
         LEASE, lambda s, j: s.throttle(j.lost, 5, limit="per-kind"), True, raises=LeaseConflict
     ),
+    "check_leases": Row(LEASE, lambda s, j: s.check_leases([j.mine, j.lost, j.leased])),
     "lease_next": Row(LEASE, lambda s, j: s.lease_next(ACME, worker_id="w")),
     "lease_many": Row(LEASE, lambda s, j: s.lease_many(ACME, 2, worker_id="w")),
     "finish_many:lease": Row(LEASE, lambda s, j: s.finish_many([], scope=ACME, n=2, worker_id="w")),
@@ -351,6 +353,18 @@ def test_scan_of_steps_stays_in_its_scope(queue: Queue) -> None:
         assert steps.scan(own.key, after=after) == [(own.key + b"step", b"")]
     for after in (own.key + b"step", high.key):
         assert steps.scan(own.key, after=after) == []
+
+
+def test_token_reclaims_and_checks_only_its_own_leases() -> None:
+    with new_queue() as queue:
+        jobs, session = Jobs(queue), session_of(queue, None, LEASE)
+        with pytest.raises(LeaseConflict):
+            session.reclaim(jobs.leased)
+        assert session.check_leases([jobs.mine, jobs.leased]) == ["held", "lost"]
+        assert queue.check_leases([jobs.leased]) == ["held"]
+        for job in (jobs.mine, jobs.leased):
+            queue.cancel(ACME, job.job_id)
+        assert session.check_leases([jobs.mine, jobs.leased]) == ["cancelled", "lost"]
 
 
 def test_finish_many_prefixes_the_worker_id() -> None:

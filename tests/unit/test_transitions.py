@@ -33,8 +33,9 @@ DELAYS_AND_CAUSES = {
     Operation.FAIL: list(product(DELAYS, Cause)),
 }
 """Listed only for the operations that use a delay or a cause."""
-CHECKS_EXPIRY = {Operation.LEASE, Operation.RELEASE, Operation.REAP, Operation.RETRY, Operation.EXPIRE}
-CRASH_LIMITS = dict.fromkeys(Operation, (0,)) | {Operation.FAIL: (0, 2), Operation.REAP: (0, 1, 2)}
+REAPING = (Operation.REAP, Operation.RECLAIM)
+CHECKS_EXPIRY = {Operation.LEASE, Operation.RELEASE, *REAPING, Operation.RETRY, Operation.EXPIRE}
+CRASH_LIMITS = dict.fromkeys(Operation, (0,)) | {Operation.FAIL: (0, 2)} | dict.fromkeys(REAPING, (0, 1, 2))
 ATTEMPTS_AND_CRASHES = [(0, 0), (3, 3), (4, 1), (MAX_ATTEMPTS, MAX_ATTEMPTS)]
 
 
