@@ -234,7 +234,11 @@ class Handle(Generic[R_co]):
         return await self._source.in_thread(self.record)
 
     def cancel(self, reason: str = "") -> JobRecord:
-        """Make the job dead, as `Queue.cancel` does. Raises InvalidTransition if it has finished."""
+        """Make the job dead, as `Queue.cancel` does. Raises InvalidTransition if it has finished.
+
+        A running handler gets `job.lost` within a second. If the task has `on_cancel="interrupt"`, its coroutine is
+        also cancelled or its task process killed. This call does not wait for the handler to end.
+        """
         return self._source.queue().cancel(self.scope, self.job_id, reason)
 
     async def cancel_async(self, reason: str = "") -> JobRecord:

@@ -325,7 +325,10 @@ class EventLoop(LoopThread, Generic[T, R]):
             loop.call_soon_threadsafe(self._spawn, loop, items)
 
     def cancel(self, item: T, reports_hang: bool = True) -> None:
-        """Cancel the handler of an item, unless it has finished or was not submitted."""
+        """Cancel the handler of an item, unless it has finished or was not submitted.
+
+        With `reports_hang`, a handler that outlasts CANCEL_TIMEOUT_SECS is reported as hung.
+        """
         if self._loop is not None:
             self._loop.call_soon_threadsafe(self._cancel, item, reports_hang)
 

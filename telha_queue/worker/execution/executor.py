@@ -249,7 +249,7 @@ class Executor:
         """Cancel the coroutine or kill the process of a job. Returns False if it has neither."""
         if job.task.limits.is_async:
             self.has_cancelled = True
-            self._loop.cancel(job, may_abandon)  # if it is not submitted yet, `_call_async` will skip the handler
+            self._loop.cancel(job, reports_hang=may_abandon)  # `_call_async` skips a job that is not submitted yet
         elif job.kill_process is not None:
             job.kill_process()
         else:

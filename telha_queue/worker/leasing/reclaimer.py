@@ -52,7 +52,7 @@ class Reclaimer:
         except OSError as error:
             log.warning(
                 "worker %s has no lock file, so after a crash its jobs wait for their leases to expire: %s; "
-                "unless the queue is a directory, %s chooses the location",
+                "outside the queue directory, %s chooses the location",
                 worker_id, error, DIRECTORY_VARIABLE,
             )  # fmt: skip
 
