@@ -9,7 +9,7 @@ from typing import Protocol
 
 from telha_queue._internal.locks import Condition
 from telha_queue.errors import StoreClosed
-from telha_queue.job import ReapReport
+from telha_queue.job import DeadJob, ReapReport
 
 log = logging.getLogger("telha_queue.reaper")
 BUSY_JOBS = 1_000
@@ -157,10 +157,7 @@ class Reaper:
                 log.exception("reaper pass failed; the next one is in %s s", self._interval_secs)
             return error
         for job in report.dead_jobs:
-            log.warning(
-                "job %s (%s) in scope %s is dead after %d attempts: %s; last held by %s",
-                job.job_id, job.kind, job.scope, job.attempts, job.dead_reason, job.worker_id,
-            )  # fmt: skip
+            log_dead(job)
         if report.expired:
             log.info("%d jobs have expired", report.expired)
         if report.archived or report.purged:
@@ -173,3 +170,11 @@ class Reaper:
         with self._condition:
             self._stopping = True
             self._condition.notify_all()
+
+
+def log_dead(job: DeadJob) -> None:
+    """Report a job that was marked dead when its lease was reclaimed."""
+    log.warning(
+        "job %s (%s) in scope %s is dead after %d attempts: %s; last held by %s",
+        job.job_id, job.kind, job.scope, job.attempts, job.dead_reason, job.worker_id,
+    )  # fmt: skip

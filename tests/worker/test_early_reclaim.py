@@ -249,6 +249,13 @@ def test_early_reclaim_can_be_turned_off(queue, busy_worker, start_worker):
         start_worker(quick, early_reclaim="false")
 
 
+def test_job_that_dies_is_logged_as_by_the_reaper(queue, busy_worker, caplog):
+    queue.configure(max_attempts=1)
+    unlock(busy_worker(concurrency=1))
+    search(queue)
+    assert "is dead after 1 attempts: poison; last held by" in caplog.text
+
+
 def test_fail_fast_skips_the_backoff(queue, busy_worker, start_worker):
     dead, ran = busy_worker(concurrency=1), threading.Event()
     start_worker(task("hold")(lambda job: ran.set()), preset="fail-fast")

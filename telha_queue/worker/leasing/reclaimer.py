@@ -11,8 +11,9 @@ from typing import cast
 
 from telha_queue.config import MAX_CHECKED_LEASES
 from telha_queue.errors import JobError, JobNotFound, LeaseConflict, PermissionDenied, UnsupportedByEngine
-from telha_queue.job import JobRecord, Lease
+from telha_queue.job import DeadJob, JobRecord, Lease
 from telha_queue.queue import Queue
+from telha_queue.reaper import log_dead
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.execution.stop_deadline import StopDeadline
 from telha_queue.worker.leasing.lock_file import (
@@ -103,10 +104,15 @@ class Reclaimer:
                     if status == "cancelled":
                         self._queue.release(lease)  # rejected, but it frees the job's slot under a limit
                     elif status == "held":
-                        self._queue.stats(lease, f"the worker {death}")
-                        job = self._queue.reclaim(lease)
+                        self._end_lease(lease, f"the worker {death}")
                         count += 1
-                        if self._on_reclaimed is not None:
-                            self._on_reclaimed(job)
         if count:
             log.warning("worker %s %s; reclaimed %d of its jobs", worker.worker_id, death, count)
+
+    def _end_lease(self, lease: Lease, note: str) -> None:
+        self._queue.stats(lease, note)
+        job = self._queue.reclaim(lease)
+        if job.dead_reason is not None:
+            log_dead(DeadJob(job.scope, job.job_id, job.kind, job.attempts, lease.worker_id, job.dead_reason))
+        elif self._on_reclaimed is not None:
+            self._on_reclaimed(job)
