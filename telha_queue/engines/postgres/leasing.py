@@ -18,7 +18,7 @@ from telha_queue.config import MAX_INLINE_BYTES, MIN_PREFETCH_ATTEMPTS
 from telha_queue.engines.interface import JobRecords, Kinds, Prefetch
 from telha_queue.engines.postgres.base import placeholders
 from telha_queue.engines.postgres.database import CLOSE_STEP_SECS, Database, statement
-from telha_queue.engines.postgres.failures import is_transient
+from telha_queue.engines.postgres.failures import is_transient, sqlstate
 from telha_queue.engines.postgres.operations import Operations
 from telha_queue.engines.postgres.parameters import bytea_array, kind_bounds
 from telha_queue.engines.postgres.rows import ROW_COLUMNS, Row, read_row
@@ -57,6 +57,9 @@ RETURNING (
 A claim that finds no job stores no receipt, so a delayed copy of its request could otherwise lease a later job. The row
 locks keep reapers away from the claim's jobs while the commit waits for a standby.
 """
+_BOUND_ARGUMENT = 11
+_UNDEFINED = ("42883", "42704")
+"""The SQLSTATEs of a missing function and a missing type."""
 _RETRY_SECS = 0.25
 _POLL_SECS = 0.01
 
@@ -103,14 +106,20 @@ class Leasing(Operations):
 
     def _send(self, sent: list[ClaimId], claim: Claim, write: Sequence[Any] = (), continues: bool = False) -> Rows:
         """Run a claim, and add it to `sent`. `write` holds the arguments of a write that must succeed first."""
-        prefetch = self._prefetch_arguments(claim)
-        sql = _claim_statement(self._has_claim_v2, len(write), bool(prefetch))
-        arguments = [*self._claim_arguments(claim, continues), *write, *prefetch]
+        has_claim_v2 = self._has_claim_v2
+        prefetch = self._prefetch_arguments(claim) if has_claim_v2 else []
+        sql = _claim_statement(has_claim_v2, len(write), bool(prefetch))
+        arguments = [*self._claim_arguments(claim, continues, has_claim_v2), *write, *prefetch]
         claim_id = ClaimId(*arguments[1:3])
         if self.database.in_transaction:
-            return self.database.write(sql, arguments, prepare=True)
+            try:
+                return self.database.write(sql, arguments, prepare=True)
+            except JobError as error:
+                if sqlstate(error) in _UNDEFINED:  # this transaction has failed, but the next one can succeed
+                    self._has_claim_v2 = False
+                raise
         most_jobs = claim.n + (prefetch[0] if prefetch else 0)
-        execute = statement(sql, arguments, prepare=True, is_large=most_jobs > _MAX_SMALL_JOBS)
+        build = partial(statement, prepare=True, is_large=most_jobs > _MAX_SMALL_JOBS)
         is_sealed = False
 
         def attempt(session: OwnedSession) -> Rows:
@@ -118,7 +127,16 @@ class Leasing(Operations):
             if self.database.is_in_doubt and not is_sealed:
                 session.execute(SEAL, claim_id)
                 is_sealed = True
-            return execute(session)
+            try:
+                return build(sql, arguments)(session)
+            except JobError as error:
+                if not has_claim_v2 or sqlstate(error) not in _UNDEFINED:
+                    raise
+            # A failover or a restore has brought back schema 3. The claim keeps its id, as it may have been resent.
+            self._has_claim_v2 = False
+            older = arguments[: len(arguments) - len(prefetch)]
+            older[_BOUND_ARGUMENT] = b""
+            return build(_claim_statement(False, len(write), False), older)(session)
 
         try:
             sent.append(claim_id)
@@ -182,7 +200,7 @@ class Leasing(Operations):
     def _is_fair(self, claim: Claim) -> bool:
         return claim.scope is None and self._config.fairness == "fair"
 
-    def _claim_arguments(self, claim: Claim, continues: bool = False) -> list[Any]:
+    def _claim_arguments(self, claim: Claim, continues: bool = False, has_claim_v2: bool = True) -> list[Any]:
         scope, n, max_bytes, kinds, worker_id, ttl_us, now_us, _ = claim
         return [
             n,
@@ -195,16 +213,16 @@ class Leasing(Operations):
             min(max_bytes, _MAX_BIGINT),
             worker_id.encode(),
             ttl_us,
-            self._claim_bounds.for_claim((scope, kinds), now_us),
+            self._claim_bounds.for_claim((scope, kinds), now_us, has_claim_v2),
             0,  # p_due_after, which the scan bound has replaced
             _filter_id(kinds) if self._is_fair(claim) else None,
             continues,
         ]
 
     def _prefetch_arguments(self, claim: Claim) -> list[Any]:
-        """Return the fields of `prefetch_v1`, or none if the settings or the schema allow no prefetching."""
+        """Return the fields of `prefetch_v1`, or none if the settings allow no prefetching."""
         config = self._config
-        if claim.prefetch is None or not self._has_claim_v2 or config.fairness == "fair" or config.max_crashes:
+        if claim.prefetch is None or config.fairness == "fair" or config.max_crashes:
             return []
         count, max_bytes, kinds = claim.prefetch
         return [count, max_bytes, kind_bounds(kinds), 1 if config.max_attempts >= MIN_PREFETCH_ATTEMPTS else 2]

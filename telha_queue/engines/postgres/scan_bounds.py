@@ -24,7 +24,9 @@ MIN_BUFFERS = 64
 """Using a bound costs about as much as reading this many buffers, so a cheaper head gets none."""
 MAX_FILTERS = 4096
 _UNDEFINED_FUNCTION = "42883"
-_ADVANCE = "SELECT {schema}.advance_bound_v1($1, $2, $3, $4)"
+_ADVANCE_V1 = "SELECT {schema}.advance_bound_v1($1, $2, $3, $4)"
+_ADVANCE_V2 = "SELECT {schema}.advance_bound_v2($1, $2, $3, $4)"
+_V2_PREFIX = b"2"
 
 Selection = tuple[bytes | None, Kinds]
 """The scope and kind filter of a lease."""
@@ -47,7 +49,7 @@ class ClaimBounds:
         self._scans: dict[Selection, _Scan] = {}
         self._long_filters: set[LongFilter] = set()
 
-    def for_claim(self, selection: Selection, now_us: int) -> bytes:
+    def for_claim(self, selection: Selection, now_us: int, has_claim_v2: bool) -> bytes:
         """Return the bound for a claim, or an empty one. May query the database."""
         if (scan := self._scans.get(selection)) is None:
             if type(selection[1]) is LongFilter:
@@ -55,22 +57,27 @@ class ClaimBounds:
             if len(self._scans) >= MAX_FILTERS or len(self._long_filters) > MAX_CACHED_FILTERS:
                 self._scans, self._long_filters = {}, set()
             scan = self._scans[selection] = _Scan()
-        is_old = scan.bound is not None and abs(now_us - scan.advanced_us) >= ADVANCE_US
+        bound = scan.bound
+        if bound and not has_claim_v2 and bound.startswith(_V2_PREFIX):  # schema 3 cannot parse it
+            bound = None
+        is_old = bound is not None and abs(now_us - scan.advanced_us) >= ADVANCE_US
         if (is_old or scan.claims >= ADVANCE_CLAIMS or scan.jobs >= ADVANCE_JOBS) and not self._database.in_transaction:
             scan.claims, scan.jobs, scan.advanced_us = 0, 0, now_us
-            if scan.bound is None or abs(now_us - scan.found_us) >= LIFETIME_US:
-                scan.bound, scan.found_us = None, now_us
+            if bound is None or abs(now_us - scan.found_us) >= LIFETIME_US:
+                bound = scan.bound = None
+                scan.found_us = now_us
             bounds = kind_bounds(selection[1])
             if type(selection[1]) is LongFilter:  # every claim parses the bound, so it gets one enclosing range
                 bounds = bounds[0], bounds[-1]
-            parameters = selection[0], bounds, scan.bound, MIN_BUFFERS
+            parameters = selection[0], bounds, bound, MIN_BUFFERS
             try:
-                [(scan.bound,)] = self._database.read(_ADVANCE, parameters, prepare=True)
+                [(bound,)] = self._database.read(_ADVANCE_V2 if has_claim_v2 else _ADVANCE_V1, parameters, prepare=True)
             except JobError as error:
-                if sqlstate(error) != _UNDEFINED_FUNCTION:  # on schema 2, until its owner migrates it
+                if sqlstate(error) != _UNDEFINED_FUNCTION:  # on schema 2, or after a return to schema 3
                     raise
+            scan.bound = bound
         scan.claims += 1
-        return scan.bound or b""
+        return bound or b""
 
     def count_leased(self, selection: Selection, jobs: int) -> None:
         """Record that a claim has left this many dead entries after the bound."""

@@ -32,7 +32,9 @@ WITH new AS (
     FROM new
 ), arrived AS (
     INSERT INTO {schema}.arrival (scope, kind, place, not_before)
-    SELECT $7, $14, CASE WHEN $9 THEN $8 END, CASE WHEN NOT $9 THEN $12 END FROM new
+    SELECT $7, $14, CASE WHEN $9 THEN $8 || substr($8, 1, 1) || decode('ff', 'hex') END,
+        CASE WHEN NOT $9 THEN $12 END
+    FROM new
 ), counted AS (
     INSERT INTO {schema}.count_delta SELECT $7, $14, 0, 1, $3 FROM new
 )"""

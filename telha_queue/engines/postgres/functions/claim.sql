@@ -2,177 +2,6 @@
 -- Claims start at a scan bound, and record the arrival of the jobs that they find due. Under limits or fairness,
 -- scheduler.sql chooses the jobs.
 
--- Returns the kinds of ready jobs that start with a prefix, with one index probe per kind.
-CREATE OR REPLACE FUNCTION {schema}.ready_kinds_v1(p_scope bytea, p_prefix bytea)
-RETURNS bytea[] LANGUAGE plpgsql STABLE AS $$
-DECLARE
-    v_kinds bytea[] := '{}';
-    v_kind bytea := p_prefix || E'\\xff'::bytea;  -- never occurs in UTF-8
-BEGIN
-    -- In descending order, because dead index entries collect at the start of each kind.
-    LOOP
-        IF p_scope IS NULL THEN
-            SELECT kind INTO v_kind FROM {schema}.job
-            WHERE ready AND state = 0 AND kind >= p_prefix AND kind < v_kind ORDER BY kind DESC LIMIT 1;
-        ELSE
-            SELECT kind INTO v_kind FROM {schema}.job
-            WHERE ready AND scope = p_scope AND kind >= p_prefix AND kind < v_kind ORDER BY kind DESC LIMIT 1;
-        END IF;
-        EXIT WHEN NOT FOUND;
-        v_kinds := v_kinds || v_kind;
-    END LOOP;
-    RETURN v_kinds;
-END $$;
-
--- Returns the first places after p_after of ready, unexpired jobs, merging the kinds. Takes no locks.
-CREATE OR REPLACE FUNCTION {schema}.candidates_v1(
-    p_scope bytea, p_kinds bytea[], p_after bytea, p_n bigint, p_now bigint
-) RETURNS bytea[] LANGUAGE plpgsql STABLE AS $$
-BEGIN
-    IF p_scope IS NULL THEN
-        RETURN ARRAY(
-            SELECT head.place FROM unnest(p_kinds) k (kind), LATERAL (
-                SELECT j.place FROM {schema}.job j
-                WHERE j.ready AND j.state = 0 AND j.kind = k.kind AND j.place > p_after
-                    AND coalesce(j.expires_at > p_now, true)
-                ORDER BY j.place LIMIT p_n
-            ) head
-            ORDER BY head.place LIMIT p_n
-        );
-    END IF;
-    RETURN ARRAY(
-        SELECT head.place FROM unnest(p_kinds) k (kind), (VALUES (false), (true)) g (grouped), LATERAL (
-            SELECT j.place FROM {schema}.job j
-            WHERE j.ready AND j.scope = p_scope AND j.kind = k.kind AND j.grouped = g.grouped AND j.place > p_after
-                AND coalesce(j.expires_at > p_now, true)
-            ORDER BY j.place LIMIT p_n
-        ) head
-        ORDER BY head.place LIMIT p_n
-    );
-END $$;
-
--- Like candidates_v1 for all scopes, but without the paused ones. It filters the head of each kind. If paused jobs fill
--- that head, it merges the other scopes instead, at a cost that depends on their number and not on the paused backlog.
-CREATE OR REPLACE FUNCTION {schema}.unpaused_candidates_v1(p_kinds bytea[], p_after bytea, p_n bigint, p_now bigint)
-RETURNS bytea[] LANGUAGE plpgsql STABLE AS $$
-DECLARE
-    v_head_size bigint := 2 * p_n + 256;
-    v_places bytea[] := '{}';
-    v_found bytea[];
-    v_paused bytea[];
-    v_kind bytea;
-    v_scope bytea;
-    v_seen bigint;
-    v_blocked_kinds bytea[] := '{}';
-BEGIN
-    FOREACH v_kind IN ARRAY p_kinds LOOP
-        v_paused := ARRAY(SELECT scope FROM {schema}.pause WHERE kind IN ('', v_kind));
-        SELECT count(*), coalesce(array_agg(place) FILTER (WHERE scope <> ALL (v_paused)), '{}') INTO v_seen, v_found
-        FROM (
-            SELECT scope, place FROM {schema}.job
-            WHERE ready AND state = 0 AND kind = v_kind AND place > p_after AND coalesce(expires_at > p_now, true)
-            ORDER BY place LIMIT v_head_size
-        ) head;
-        IF v_seen = v_head_size AND cardinality(v_found) < p_n THEN
-            v_blocked_kinds := v_blocked_kinds || v_kind;
-        ELSE
-            v_places := v_places || v_found;
-        END IF;
-    END LOOP;
-    v_scope := decode(repeat('ff', 33), 'hex');
-    WHILE cardinality(v_blocked_kinds) > 0 LOOP
-        SELECT scope INTO v_scope FROM {schema}.job WHERE ready AND scope < v_scope ORDER BY scope DESC LIMIT 1;
-        EXIT WHEN NOT FOUND;
-        v_places := v_places
-            || {schema}.candidates_v1(v_scope, {schema}.unpaused_v1(v_scope, v_blocked_kinds), p_after, p_n, p_now);
-    END LOOP;
-    RETURN ARRAY(SELECT unnest(v_places) ORDER BY 1 LIMIT p_n);
-END $$;
-
--- Locks up to p_n jobs in lease order and returns their locations. Skips jobs that are already locked.
-CREATE OR REPLACE FUNCTION {schema}.lock_ready_v1(
-    p_scope bytea, p_kinds bytea[], p_after bytea, p_n bigint, p_max_bytes bigint, p_now bigint, p_skips_scopes boolean
-) RETURNS tid[] LANGUAGE plpgsql AS $$
-DECLARE
-    v_rows tid[] := '{}';
-    v_wanted bigint := p_n + 2;
-    v_start CONSTANT bytea := p_after;
-    v_places bytea[];
-    v_seen bytea[] := '{}';
-    v_seen_before bytea[] := '{}';
-    v_job record;
-BEGIN
-    LOOP
-        IF p_skips_scopes THEN
-            v_places := {schema}.unpaused_candidates_v1(p_kinds, p_after, v_wanted, p_now);
-        ELSE
-            v_places := {schema}.candidates_v1(p_scope, p_kinds, p_after, v_wanted, p_now);
-        END IF;
-        FOR v_job IN
-            SELECT locked.* FROM unnest(v_places) c (place), LATERAL (
-                SELECT j.ctid, j.payload_bytes FROM {schema}.job j
-                -- CASE hides the conditions from the planner, which leaves it only the primary key.
-                WHERE j.id = substr(c.place, 10) AND CASE WHEN j.ready AND j.place = c.place THEN
-                    coalesce(j.not_before <= p_now, true) AND coalesce(j.expires_at > greatest(p_now, j.moved_at), true)
-                END
-                FOR NO KEY UPDATE SKIP LOCKED
-            ) locked
-            LIMIT p_n - cardinality(v_rows)
-        LOOP
-            p_max_bytes := p_max_bytes - v_job.payload_bytes;
-            IF p_max_bytes < 0 AND cardinality(v_rows) > 0 THEN
-                RETURN v_rows;
-            END IF;
-            v_rows := v_rows || v_job.ctid;
-        END LOOP;
-        EXIT WHEN cardinality(v_rows) = p_n;
-        v_seen := v_seen || v_places;
-        IF cardinality(v_places) = v_wanted THEN
-            p_after := v_places[v_wanted];
-            v_wanted := least(v_wanted * 2, p_n + 256);
-        ELSE
-            -- If others took every candidate, newer jobs may have arrived meanwhile. Look again until none has.
-            EXIT WHEN cardinality(v_rows) > 0 OR v_seen <@ v_seen_before;
-            v_seen_before := v_seen;
-            v_seen := '{}';
-            p_after := v_start;
-        END IF;
-    END LOOP;
-    RETURN v_rows;
-END $$;
-
--- Whether a kind is among the sorted kinds or starts with one of the sorted, disjoint prefixes.
-CREATE OR REPLACE FUNCTION {schema}.is_listed_v1(p_kind bytea, p_kinds bytea[], p_prefixes bytea[]) RETURNS boolean
-LANGUAGE sql IMMUTABLE
-RETURN (
-    p_kinds[width_bucket(p_kind, p_kinds)] = p_kind
-    OR position(p_prefixes[width_bucket(p_kind, p_prefixes)] IN p_kind) = 1
-) IS TRUE;
-
--- Locks p_n jobs of a long filter near the head of a scope, which is cheaper than merging many kinds. Returns NULL if
--- it finds fewer, or if one exceeds its share of p_max_bytes. Ignores pauses.
-CREATE OR REPLACE FUNCTION {schema}.lock_head_v1(
-    p_scope bytea, p_kinds bytea[], p_prefixes bytea[], p_after bytea, p_n bigint, p_max_bytes bigint, p_now bigint
-) RETURNS tid[] LANGUAGE plpgsql AS $$
-DECLARE
-    v_rows tid[] := ARRAY(
-        SELECT CASE WHEN p_n = 1 OR locked.payload_bytes <= p_max_bytes / p_n THEN locked.ctid END FROM (
-            SELECT id, kind, place, ready FROM {schema}.job
-            WHERE NOT archived AND scope = p_scope AND state = 0 AND place > p_after
-            ORDER BY place LIMIT 2 * p_n + 256
-        ) head, LATERAL (
-            SELECT j.ctid, j.payload_bytes FROM {schema}.job j
-            WHERE j.id = head.id AND CASE WHEN j.ready AND j.place = head.place THEN
-                (j.not_before > p_now OR j.expires_at <= greatest(p_now, j.moved_at)) IS NOT TRUE
-            END
-            FOR NO KEY UPDATE SKIP LOCKED
-        ) locked
-        WHERE head.ready AND {schema}.is_listed_v1(head.kind, p_kinds, p_prefixes) LIMIT p_n
-    );
-BEGIN
-    RETURN CASE WHEN cardinality(array_remove(v_rows, NULL)) = p_n THEN v_rows END;
-END $$;
-
 -- A last row with an empty id asks the client to call again. This bounds how long a call holds the scheduler lock, and
 -- commits its work on the lanes, which a timeout would undo.
 CREATE OR REPLACE FUNCTION {schema}.unfinished_claim_v1() RETURNS {schema}.claimed_v1 LANGUAGE sql STABLE
@@ -209,9 +38,10 @@ DECLARE
     -- A long filter is sorted. It is applied to the kinds that have ready jobs, and its bound may include other kinds.
     v_is_long boolean := cardinality(p_kinds) + cardinality(p_prefixes) > 64;
     v_ready_kinds bytea[];
-    v_stored {schema}.scan_bound_v1;
-    v_bound {schema}.scan_bound_v1;  -- v_stored, lowered by later arrivals
+    v_stored {schema}.scan_bound_v2;
+    v_bound {schema}.scan_bound_v2;  -- v_stored, lowered by later arrivals
     v_after bytea := p_after;
+    v_last bytea;
     v_has_news boolean;
     v_prefix bytea;
     v_rows tid[];
@@ -234,8 +64,8 @@ BEGIN
     -- Enabling the feed and raising the floor lock `job` to wait for running writes, so lock it before reading them.
     LOCK TABLE {schema}.job IN ROW EXCLUSIVE MODE;
     IF length(p_after) > 25 THEN
-        v_stored := convert_from(p_after, 'UTF8')::{schema}.scan_bound_v1;
-        v_bound := {schema}.lower_bound_v1(v_stored);
+        v_stored := {schema}.parse_bound_v1(p_after);
+        v_bound := {schema}.lower_bound_v2(v_stored);
         v_after := '';
         p_due_after := CASE WHEN v_bound.kinds IS NULL THEN 0 ELSE v_bound.not_before END;
     END IF;
@@ -295,7 +125,8 @@ BEGIN
             INSERT INTO {schema}.lane_update SELECT * FROM due WHERE width_bucket(kind, v_limited_kinds) % 2 = 1
         ), arrived AS (
             INSERT INTO {schema}.arrival (scope, kind, place)
-            SELECT scope, kind, (min(ARRAY[place]))[1] FROM due GROUP BY scope, kind
+            SELECT scope, kind, (min(ARRAY[place]))[1] || (max(ARRAY[place]))[1] FROM due
+            GROUP BY scope, kind, {schema}.arrival_key_v1(place, (SELECT count(*) FROM due))
         )
         SELECT least(v_after, substr((min(ARRAY[place]))[1], 1, 9)), count(*) INTO v_after, v_count FROM due;
     END IF;
@@ -306,7 +137,7 @@ BEGIN
     END IF;
 
     IF v_bound.kinds IS NOT NULL AND (v_has_due OR v_is_scheduled) THEN
-        v_bound := {schema}.lower_bound_v1(v_stored);
+        v_bound := {schema}.lower_bound_v2(v_stored);
     END IF;
     IF v_bound.kinds IS NOT NULL THEN
         p_kinds := v_bound.kinds;
@@ -322,6 +153,7 @@ BEGIN
         v_ready_kinds := p_kinds;
         IF cardinality(p_kinds) > 8 AND p_scope IS NOT NULL
             AND NOT (v_is_scheduled OR v_has_pauses OR v_prefetches)
+            AND v_bound.spans[1].high = ALL (SELECT high FROM unnest(v_bound.spans))  -- it cannot skip gaps
         THEN
             v_rows := {schema}.lock_head_v1(p_scope, v_exact_kinds, p_prefixes, v_after, p_n, p_max_bytes, p_now);
         END IF;
@@ -348,31 +180,34 @@ BEGIN
         RETURN;
     END IF;
 
-    -- One kind needs no merge. A job that exceeds its share of p_max_bytes yields NULL, for lock_ready_v1 to decide.
+    v_last := coalesce(v_bound.spans[1].high, decode('ffff', 'hex'));
+    -- One span needs no merge. A job that exceeds its share of p_max_bytes yields NULL, for lock_ready_v2 to decide.
     IF p_n = 0 THEN
         v_rows := '{}';
-    ELSIF cardinality(p_kinds) = 1 AND p_scope IS NOT NULL THEN
+    ELSIF cardinality(p_kinds) = 1 AND v_bound.spans[2] IS NULL AND p_scope IS NOT NULL THEN
         v_rows := ARRAY(
             SELECT CASE WHEN p_n = 1 OR payload_bytes <= p_max_bytes / p_n THEN ctid END FROM {schema}.job
-            WHERE ready AND scope = p_scope AND kind = p_kinds[1] AND NOT grouped AND place > v_after
+            WHERE ready AND scope = p_scope AND kind = p_kinds[1] AND NOT grouped AND place > v_after AND place <= v_last
                 AND NOT EXISTS (  -- jobs with groups must be merged in
                     SELECT FROM {schema}.job
-                    WHERE ready AND scope = p_scope AND kind = p_kinds[1] AND grouped AND place > v_after
+                    WHERE ready AND scope = p_scope AND kind = p_kinds[1] AND grouped AND place > v_after AND place <= v_last
                     ORDER BY place DESC OFFSET 0
                 )
                 AND (not_before > p_now OR expires_at <= greatest(p_now, moved_at)) IS NOT TRUE
             ORDER BY place LIMIT p_n FOR NO KEY UPDATE SKIP LOCKED
         );
-    ELSIF cardinality(p_kinds) = 1 AND NOT v_skips_scopes THEN
+    ELSIF cardinality(p_kinds) = 1 AND v_bound.spans[2] IS NULL AND NOT v_skips_scopes THEN
         v_rows := ARRAY(
             SELECT CASE WHEN p_n = 1 OR payload_bytes <= p_max_bytes / p_n THEN ctid END FROM {schema}.job
-            WHERE ready AND state = 0 AND kind = p_kinds[1] AND place > v_after
+            WHERE ready AND state = 0 AND kind = p_kinds[1] AND place > v_after AND place <= v_last
                 AND (not_before > p_now OR expires_at <= greatest(p_now, moved_at)) IS NOT TRUE
             ORDER BY place LIMIT p_n FOR NO KEY UPDATE SKIP LOCKED
         );
     END IF;
     IF p_n > 0 AND (v_rows[1] IS NULL OR array_position(v_rows, NULL) > 0) THEN
-        v_rows := {schema}.lock_ready_v1(p_scope, p_kinds, v_after, p_n, p_max_bytes, p_now, v_skips_scopes);
+        v_rows := {schema}.lock_ready_v2(
+            p_scope, p_kinds, v_after, p_n, p_max_bytes, p_now, v_skips_scopes, v_bound.spans
+        );
         IF cardinality(v_rows) = 0 AND v_after <> '' AND v_bound.kinds IS NULL THEN
             v_rows := {schema}.lock_ready_v1(p_scope, p_kinds, '', p_n, p_max_bytes, p_now, v_skips_scopes);
         END IF;
@@ -380,15 +215,15 @@ BEGIN
     IF v_prefetches AND cardinality(v_rows) = p_n THEN
         v_rows := v_rows || {schema}.lock_plain_v1(
             p_scope, p_kinds, coalesce((SELECT place FROM {schema}.job WHERE ctid = v_rows[p_n]), v_after), p_now,
-            v_skips_scopes, p_prefetch
+            v_skips_scopes, p_prefetch, v_bound.spans
         );
     END IF;
     v_count := cardinality(v_rows);
     IF v_count = 0 THEN
         -- While others took these jobs, one may have arrived that is of another kind or ahead of the bound.
         IF v_bound.kinds IS NOT NULL THEN
-            v_stored := {schema}.lower_bound_v1(v_stored);
-            v_has_news := (v_stored.kinds <@ v_bound.kinds AND v_stored.after >= v_after) IS NOT TRUE;
+            v_stored := {schema}.lower_bound_v2(v_stored);
+            v_has_news := v_stored.spans IS DISTINCT FROM v_bound.spans;
         ELSIF v_is_long THEN
             v_has_news := EXISTS (
                 SELECT FROM unnest({schema}.ready_kinds_v1(p_scope, '')) kind

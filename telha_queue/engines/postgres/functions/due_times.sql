@@ -8,20 +8,39 @@ BEGIN
         AND NOT EXISTS (SELECT FROM {schema}.pause WHERE scope = '' AND kind = p_kind);
 END $$;
 
--- The wanted kinds that have jobs with a due time, at one index probe per kind.
-CREATE OR REPLACE FUNCTION {schema}.scheduled_kinds_v1(p_kinds bytea[]) RETURNS SETOF bytea
+-- The wanted kinds that may have jobs with a due time after p_after. A search for kinds passes the dead entries of
+-- `job_due`, so exact kinds are returned without one. In a search, p_after saves reading the rows of those entries.
+CREATE OR REPLACE FUNCTION {schema}.scheduled_kinds_v2(p_kinds bytea[], p_after bigint) RETURNS SETOF bytea
 LANGUAGE plpgsql STABLE AS $$
 DECLARE
-    v_kind bytea := '';
+    v_ranges bytea[] := p_kinds;
+    v_found bytea[] := '{}';
+    v_kind bytea;
 BEGIN
-    LOOP
-        SELECT kind INTO v_kind FROM {schema}.job WHERE not_before IS NOT NULL AND kind > v_kind ORDER BY kind LIMIT 1;
-        EXIT WHEN NOT FOUND;
-        IF {schema}.is_wanted_v1(v_kind, p_kinds) THEN
-            RETURN NEXT v_kind;
+    IF cardinality(p_kinds) > 512 THEN  -- one search is cheaper than this many probes
+        v_ranges := ARRAY[p_kinds[1], p_kinds[cardinality(p_kinds)]];
+    END IF;
+    FOR i IN 1 .. cardinality(v_ranges) BY 2 LOOP
+        v_kind := v_ranges[i + 1];
+        IF v_kind = v_ranges[i] || decode('00', 'hex') THEN
+            v_found := array_append(v_found, v_ranges[i]);
+            CONTINUE;
         END IF;
+        LOOP
+            SELECT kind INTO v_kind FROM {schema}.job
+            WHERE not_before > p_after AND kind >= v_ranges[i] AND kind < v_kind ORDER BY kind DESC LIMIT 1;
+            EXIT WHEN NOT FOUND;
+            v_found := array_append(v_found, v_kind);
+        END LOOP;
     END LOOP;
+    RETURN QUERY SELECT k FROM unnest(v_found) k
+    WHERE width_bucket(k, p_kinds) % 2 = 1 AND k NOT IN (SELECT kind FROM {schema}.pause WHERE scope = '');
 END $$;
+
+-- The same for any due time.
+CREATE OR REPLACE FUNCTION {schema}.scheduled_kinds_v1(p_kinds bytea[]) RETURNS SETOF bytea LANGUAGE sql STABLE AS $$
+    SELECT * FROM {schema}.scheduled_kinds_v2(p_kinds, -1)
+$$;
 
 -- The jobs of one kind that can be leased from their due time. The planner inlines this function.
 CREATE OR REPLACE FUNCTION {schema}.scheduled_jobs_v1(p_scope bytea, p_kind bytea, p_now bigint)
@@ -40,7 +59,7 @@ BEGIN
             SELECT not_before FROM {schema}.scheduled_jobs_v1(p_scope, wanted, p_now)
             WHERE not_before > p_now ORDER BY not_before LIMIT 1
         ))
-        FROM {schema}.scheduled_kinds_v1(p_kinds) wanted
+        FROM {schema}.scheduled_kinds_v2(p_kinds, p_now) wanted
     );
 END $$;
 

@@ -6,7 +6,8 @@
 
 -- Locks the plain jobs that follow p_after, up to the first other job. Requires the settings of claim_v2.
 CREATE OR REPLACE FUNCTION {schema}.lock_plain_v1(
-    p_scope bytea, p_kinds bytea[], p_after bytea, p_now bigint, p_skips_scopes boolean, p_room {schema}.prefetch_v1
+    p_scope bytea, p_kinds bytea[], p_after bytea, p_now bigint, p_skips_scopes boolean, p_room {schema}.prefetch_v1,
+    p_spans {schema}.span_v1[]
 ) RETURNS tid[] LANGUAGE plpgsql AS $$
 DECLARE
     v_rows tid[] := '{}';
@@ -17,11 +18,7 @@ DECLARE
     v_job record;
 BEGIN
     LOOP
-        IF p_skips_scopes THEN
-            v_places := {schema}.unpaused_candidates_v1(p_kinds, p_after, p_room.jobs, p_now);
-        ELSE
-            v_places := {schema}.candidates_v1(p_scope, p_kinds, p_after, p_room.jobs, p_now);
-        END IF;
+        v_places := {schema}.candidates_v2(p_scope, p_kinds, p_after, p_room.jobs, p_now, p_skips_scopes, p_spans);
         -- Reads before it locks, because a lock on a job that it leaves would hide that job from other claims.
         v_plain := '{}';
         v_bytes := 0;

@@ -1,6 +1,21 @@
--- Scan bounds let a lease skip the dead entries that collect at the head of the ready and delayed indexes, until a
--- vacuum removes them or for as long as an old snapshot needs them. A bound says where the first jobs were in one
--- snapshot. A lease lowers it by the arrivals that this snapshot did not see, so it passes over no job.
+-- Scan bounds let a lease skip the dead entries that collect in the ready and delayed indexes, until a vacuum removes
+-- them or for as long as an old snapshot needs them. A bound lists the spans of places that had ready jobs in one
+-- snapshot. A lease adds the arrivals that this snapshot did not see, so it passes over no job.
+--
+-- `arrival.place` holds the first place of a span, followed by its end. The span of new jobs ends with their priority,
+-- so that it absorbs later ones. Older jobs that become ready, such as retries, lie among dead entries and get narrow
+-- spans. A span without an end, as in schema 3, covers all later places.
+
+CREATE OR REPLACE FUNCTION {schema}.priority_end_v1(p_place bytea) RETURNS bytea LANGUAGE sql IMMUTABLE
+RETURN substr(p_place, 1, 1) || decode('ff', 'hex');
+
+-- Each span costs a lease one index probe. Beyond this many, neighbors are merged.
+CREATE OR REPLACE FUNCTION {schema}.max_spans_v1() RETURNS integer LANGUAGE sql IMMUTABLE RETURN 256;
+
+-- Of p_jobs older jobs that become ready together, those with the same key share an arrival: those that were created
+-- in the same 256 microseconds or, in a large batch, all of a priority.
+CREATE OR REPLACE FUNCTION {schema}.arrival_key_v1(p_place bytea, p_jobs bigint) RETURNS bytea LANGUAGE sql IMMUTABLE
+RETURN substr(p_place, 1, CASE WHEN p_jobs <= {schema}.max_spans_v1() THEN 8 ELSE 1 END);
 
 -- Arrivals are deleted once the newest is this many transactions ahead of them.
 CREATE OR REPLACE FUNCTION {schema}.kept_arrivals_v1() RETURNS bigint LANGUAGE sql IMMUTABLE RETURN 50000;
@@ -43,13 +58,93 @@ CREATE OR REPLACE FUNCTION {schema}.pauses_digest_v1() RETURNS bytea LANGUAGE sq
     SELECT sha256(string_agg(sha256(scope) || sha256(kind), '' ORDER BY scope, kind)) FROM {schema}.pause
 $$;
 
+-- Sorts spans and merges those that overlap. While too many remain, it compares ever shorter prefixes of their places.
+CREATE OR REPLACE FUNCTION {schema}.merge_spans_v1(p_spans {schema}.span_v1[]) RETURNS {schema}.span_v1[]
+LANGUAGE plpgsql IMMUTABLE AS $$
+DECLARE
+    s {schema}.span_v1;
+    v_last {schema}.span_v1;
+    v_merged {schema}.span_v1[];
+    v_bytes integer;
+    v_gaps integer;
+BEGIN
+    FOREACH v_bytes IN ARRAY '{25,8,7,6,1}'::integer[] LOOP
+        v_merged := '{}';
+        v_last := NULL;
+        v_gaps := 0;
+        FOR s IN SELECT kind, (min(ARRAY[low]))[1], high FROM unnest(p_spans) GROUP BY kind, high ORDER BY 1, 2 LOOP
+            IF s.kind = v_last.kind AND substr(s.low, 1, v_bytes) <= v_last.high THEN
+                v_last.high := greatest(v_last.high, s.high);
+                v_merged[cardinality(v_merged)] := v_last;
+            ELSE
+                v_gaps := v_gaps + (s.kind IS NOT DISTINCT FROM v_last.kind)::integer;
+                v_last := s;
+                v_merged := array_append(v_merged, s);
+            END IF;
+        END LOOP;
+        EXIT WHEN v_gaps < {schema}.max_spans_v1();
+        p_spans := v_merged;
+    END LOOP;
+    RETURN v_merged;
+END $$;
+
+CREATE OR REPLACE FUNCTION {schema}.open_spans_v1(p_kinds bytea[], p_low bytea) RETURNS {schema}.span_v1[]
+LANGUAGE plpgsql IMMUTABLE AS $$
+BEGIN
+    RETURN ARRAY(SELECT (kind, p_low, decode('ffff', 'hex'))::{schema}.span_v1 FROM unnest(p_kinds) kind ORDER BY kind);
+END $$;
+
+-- Narrows spans to start at a ready job and to stay within one priority, and drops the empty ones.
+CREATE OR REPLACE FUNCTION {schema}.narrow_spans_v1(p_scope bytea, p_spans {schema}.span_v1[])
+RETURNS {schema}.span_v1[] LANGUAGE plpgsql STABLE AS $$
+DECLARE
+    s {schema}.span_v1;
+    v_spans {schema}.span_v1[] := '{}';
+    v_job record;
+    v_end bytea;
+    v_splits_left integer := 32;
+BEGIN
+    FOREACH s IN ARRAY p_spans LOOP
+        v_end := '';
+        WHILE v_end < s.high LOOP
+            SELECT * INTO v_job FROM {schema}.span_jobs_v1(p_scope, s.kind, s.low, s.high, v_end, 1, 0);
+            EXIT WHEN NOT FOUND;
+            IF v_job.requeued AND v_splits_left > 0 THEN  -- dead entries usually follow it
+                v_splits_left := v_splits_left - 1;
+                v_end := v_job.place;
+            ELSE
+                v_end := least(s.high, {schema}.priority_end_v1(v_job.place));
+            END IF;
+            v_spans := array_append(v_spans, (s.kind, v_job.place, v_end)::{schema}.span_v1);
+            EXIT WHEN v_end < v_job.place;  -- a corrupt place
+        END LOOP;
+    END LOOP;
+    RETURN v_spans;
+END $$;
+
+-- Parses the result of advance_bound_v2, which starts with "2", or that of advance_bound_v1.
+CREATE OR REPLACE FUNCTION {schema}.parse_bound_v1(p_bound bytea) RETURNS {schema}.scan_bound_v2
+LANGUAGE plpgsql STABLE STRICT AS $$
+DECLARE
+    v_text CONSTANT text := convert_from(p_bound, 'UTF8');
+    b {schema}.scan_bound_v2;
+BEGIN
+    IF starts_with(v_text, '2') THEN
+        RETURN substr(v_text, 2)::{schema}.scan_bound_v2;
+    END IF;
+    b := (left(v_text, -1) || ',)')::{schema}.scan_bound_v2;
+    b.spans := {schema}.open_spans_v1(b.kinds, b.after);
+    RETURN b;
+END $$;
+
 -- Returns the bound lowered by later arrivals, or NULL if it can no longer be used. Requires the settings of claim_v2.
-CREATE OR REPLACE FUNCTION {schema}.lower_bound_v1(b {schema}.scan_bound_v1) RETURNS {schema}.scan_bound_v1
+CREATE OR REPLACE FUNCTION {schema}.lower_bound_v2(b {schema}.scan_bound_v2) RETURNS {schema}.scan_bound_v2
 LANGUAGE plpgsql STABLE SET stats_fetch_consistency = none AS $$
 DECLARE
     v_kept_from bigint;
     v_kinds bytea[];
     v_first bytea[];
+    v_spans {schema}.span_v1[];
     v_not_before bigint;
 BEGIN
     IF b.server_start IS DISTINCT FROM date_part('epoch', pg_postmaster_start_time())
@@ -63,8 +158,11 @@ BEGIN
         END IF;
     END IF;
     SELECT greatest(max(xid), b.next_xid - 1) - {schema}.kept_arrivals_v1(), min(not_before),
-        min(ARRAY[place]) FILTER (WHERE is_wanted), array_agg(kind) FILTER (WHERE is_wanted AND kind <> ALL (b.kinds))
-    INTO v_kept_from, v_not_before, v_first, v_kinds
+        min(ARRAY[place]) FILTER (WHERE is_wanted), array_agg(kind) FILTER (WHERE is_wanted AND kind <> ALL (b.kinds)),
+        array_agg((
+            kind, substr(place, 1, 25), coalesce(nullif(substr(place, 26), ''), decode('ffff', 'hex'))
+        )::{schema}.span_v1) FILTER (WHERE is_wanted)
+    INTO v_kept_from, v_not_before, v_first, v_kinds, v_spans
     FROM (
         SELECT * FROM {schema}.arrival WHERE xid >= b.next_xid
         UNION ALL SELECT * FROM {schema}.arrival WHERE xid = ANY (b.running_xids)
@@ -82,6 +180,9 @@ BEGIN
     IF cardinality(v_kinds) > 1 THEN
         v_kinds := ARRAY(SELECT DISTINCT unnest(v_kinds));
     END IF;
+    IF v_spans IS NOT NULL THEN
+        b.spans := {schema}.merge_spans_v1(b.spans || v_spans);
+    END IF;
     b.kinds := b.kinds || v_kinds;
     b.after := least(b.after, substr(v_first[1], 1, 24));  -- a prefix sorts before the place
     b.not_before := least(b.not_before, v_not_before);
@@ -98,13 +199,13 @@ $$;
 -- Returns the bound of a lease filter. The search starts at the previous bound, if there is one. Otherwise it starts at
 -- the head, and returns NULL if that reads fewer than p_min_buffers.
 -- The caller's transaction must not have written, because a rollback would put jobs back ahead of the bound.
-CREATE OR REPLACE FUNCTION {schema}.advance_bound_v1(
+CREATE OR REPLACE FUNCTION {schema}.advance_bound_v2(
     p_scope bytea, p_kind_bounds bytea[], p_previous bytea, p_min_buffers integer
 ) RETURNS bytea LANGUAGE plpgsql STABLE
 SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_bitmapscan = off SET enable_sort = off
 SET jit = off SET extra_float_digits = 1 SET stats_fetch_consistency = none AS $$
 DECLARE
-    b {schema}.scan_bound_v1 := {schema}.lower_bound_v1(convert_from(p_previous, 'UTF8')::{schema}.scan_bound_v1);
+    b {schema}.scan_bound_v2 := {schema}.lower_bound_v2({schema}.parse_bound_v1(p_previous));
     v_buffers bigint := {schema}.buffers_read_v1();
     v_snapshot pg_snapshot := pg_current_snapshot();
     v_skips_scopes boolean := p_scope IS NULL AND EXISTS (SELECT FROM {schema}.pause WHERE scope <> '');
@@ -116,6 +217,7 @@ BEGIN
         END IF;
         b.kinds := {schema}.ready_kinds_v1(p_scope, '');
         b.after := '';
+        b.spans := {schema}.open_spans_v1(b.kinds, '');
         b.not_before := 0;
     END IF;
     b.scope := p_scope;
@@ -132,14 +234,39 @@ BEGIN
     b.not_before := (
         SELECT not_before FROM {schema}.job WHERE NOT ready AND not_before >= b.not_before ORDER BY not_before LIMIT 1
     );
-    SELECT coalesce(array_agg(kind), '{}'), substr((min(head))[1], 1, 24) INTO b.kinds, b.after FROM (
-        SELECT kind, CASE WHEN v_skips_scopes THEN {schema}.unpaused_candidates_v1(ARRAY[kind], b.after, 1, 0)
-            ELSE {schema}.candidates_v1(p_scope, ARRAY[kind], b.after, 1, 0) END
-        FROM unnest({schema}.unpaused_v1(p_scope, b.kinds)) kind WHERE width_bucket(kind, p_kind_bounds) % 2 = 1
-        OFFSET 0
-    ) heads (kind, head) WHERE cardinality(head) > 0;
+    b.kinds := ARRAY(
+        SELECT kind FROM unnest({schema}.unpaused_v1(p_scope, b.kinds)) kind
+        WHERE width_bucket(kind, p_kind_bounds) % 2 = 1
+    );
+    IF v_skips_scopes THEN
+        b.spans := ARRAY(
+            SELECT (kind, head, decode('ffff', 'hex'))::{schema}.span_v1
+            FROM unnest(b.kinds) kind, unnest({schema}.unpaused_candidates_v1(ARRAY[kind], b.after, 1, 0)) head
+            ORDER BY kind
+        );
+    ELSE
+        b.spans := {schema}.narrow_spans_v1(p_scope, ARRAY(
+            SELECT s FROM unnest(b.spans) s WHERE (kind IN (SELECT unnest(b.kinds))) IS TRUE  -- hashed, not joined
+        ));
+    END IF;
+    SELECT coalesce(array_agg(DISTINCT kind), '{}'), substr((min(ARRAY[low]))[1], 1, 24) INTO b.kinds, b.after
+    FROM unnest(b.spans);
     IF p_previous IS NULL AND {schema}.buffers_read_v1() - v_buffers < p_min_buffers THEN
         RETURN NULL;
     END IF;
-    RETURN convert_to(b::text, 'UTF8');
+    RETURN convert_to('2' || b::text, 'UTF8');
 END $$;
+
+-- For the releases before schema 4. Their bounds have no spans, so that a standby at schema 3 can still parse them.
+CREATE OR REPLACE FUNCTION {schema}.advance_bound_v1(
+    p_scope bytea, p_kind_bounds bytea[], p_previous bytea, p_min_buffers integer
+) RETURNS bytea LANGUAGE sql STABLE SET extra_float_digits = 1 AS $$
+    SELECT convert_to(
+        (scope, kind_bounds, server_start, stats_reset, pauses, next_xid, running_xids, kinds, after, not_before)::text,
+        'UTF8'
+    ) FROM {schema}.parse_bound_v1({schema}.advance_bound_v2($1, $2, $3, $4)) WHERE kinds IS NOT NULL
+$$;
+
+-- For the calls that are running during the upgrade to schema 4, which then start at the head.
+CREATE OR REPLACE FUNCTION {schema}.lower_bound_v1(b {schema}.scan_bound_v1) RETURNS {schema}.scan_bound_v1
+LANGUAGE sql STABLE RETURN NULL::{schema}.scan_bound_v1;

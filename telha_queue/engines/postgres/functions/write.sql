@@ -221,11 +221,20 @@ BEGIN
     END IF;
     IF cardinality(v_jobs) > 1 THEN
         INSERT INTO {schema}.arrival (scope, kind, place, not_before)
-        SELECT scope, kind, (min(ARRAY[place]) FILTER (WHERE ready))[1], min(not_before) FILTER (WHERE NOT ready)
-        FROM unnest(v_jobs) WHERE ready OR not_before IS NOT NULL GROUP BY scope, kind;
-    ELSIF w.ready OR w.not_before IS NOT NULL THEN
-        INSERT INTO {schema}.arrival (scope, kind, place, not_before)
-        VALUES (w.scope, w.kind, CASE WHEN w.ready THEN w.place END, CASE WHEN NOT w.ready THEN w.not_before END);
+        SELECT scope, kind, CASE WHEN ready THEN (min(ARRAY[place]))[1] || (max(ARRAY[high]))[1] END,
+            min(not_before) FILTER (WHERE NOT ready)
+        FROM unnest(v_jobs) WITH ORDINALITY, LATERAL (
+            SELECT CASE WHEN ordinality <= cardinality(p_updated) THEN place ELSE {schema}.priority_end_v1(place) END
+        ) span (high)
+        WHERE ready OR not_before IS NOT NULL
+        GROUP BY scope, kind, ready, CASE WHEN ready THEN {schema}.arrival_key_v1(high, cardinality(p_updated)) END;
+    ELSIF w.ready THEN
+        INSERT INTO {schema}.arrival (scope, kind, place) VALUES (
+            w.scope, w.kind,
+            w.place || CASE WHEN p_updated IS NULL THEN {schema}.priority_end_v1(w.place) ELSE w.place END
+        );
+    ELSIF w.not_before IS NOT NULL THEN
+        INSERT INTO {schema}.arrival (scope, kind, not_before) VALUES (w.scope, w.kind, w.not_before);
     END IF;
     IF p_deleted IS NOT NULL THEN
         PERFORM {schema}.purge_v1(ARRAY(SELECT d.id FROM unnest(p_deleted) d));
