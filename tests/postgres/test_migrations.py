@@ -50,8 +50,9 @@ def run_job(url):
         return queue.complete(queue.lease_next(SCOPE, worker_id="w", wait_secs=20)).job_id
 
 
-def wait_for_lock_request(server, mode):
-    server.wait_until(lambda: server.execute("SELECT 1 FROM pg_locks WHERE NOT granted AND mode = %s", [mode]))
+def wait_for_blocked_step(server):
+    waiting = "SELECT 1 FROM pg_stat_activity WHERE wait_event_type = 'Lock' OR wait_event = 'PgSleep'"
+    server.wait_until(lambda: server.execute(waiting))
 
 
 @pytest.mark.matrix(keep=["postgres-1"])
@@ -78,24 +79,21 @@ def test_connect_works_behind_a_long_transaction(postgres, postgres_url, postgre
     with postgres.connect(autocommit=False) as application:
         application.execute(f"LOCK {postgres_schema}.job, {postgres_schema}.count_delta IN ROW EXCLUSIVE MODE")
         run_job(postgres_url)
-        wait_until_blocked(postgres)
+        wait_for_blocked_step(postgres)
         run_job(postgres_url)
     wait_for_background_upgrade()
     assert_fully_upgraded(postgres, postgres_schema)
 
 
 @pytest.mark.matrix
-@pytest.mark.parametrize(
-    ("version", "table", "mode"),
-    [(1, "job", "ShareLock"), (2, "change", "AccessExclusiveLock"), (3, "blob", "AccessExclusiveLock")],
-)
-def test_upgrade_yields_to_a_reader_that_then_writes(postgres, postgres_url, postgres_schema, version, table, mode):
+@pytest.mark.parametrize(("version", "table"), [(1, "job"), (2, "change"), (3, "blob")])
+def test_upgrade_yields_to_a_reader_that_then_writes(postgres, postgres_url, postgres_schema, version, table):
     create_schema(postgres, postgres_schema, version)
     log_bytes = postgres.log.stat().st_size
     with ThreadPoolExecutor() as threads, postgres.connect(autocommit=False) as application:
         application.execute(f"SELECT FROM {postgres_schema}.{table}")
         upgrade = threads.submit(migrate, postgres_url)
-        wait_for_lock_request(postgres, mode)
+        wait_for_blocked_step(postgres)
         application.execute(f"LOCK {postgres_schema}.job, {postgres_schema}.count_delta IN ROW EXCLUSIVE MODE")
     assert upgrade.result()
     assert b"deadlock" not in postgres.log.read_bytes()[log_bytes:]
@@ -105,11 +103,13 @@ def test_upgrade_yields_to_a_reader_that_then_writes(postgres, postgres_url, pos
 def test_long_reader_only_postpones_compression(postgres, postgres_url, postgres_schema, monkeypatch, caplog):
     monkeypatch.setattr(migration_steps, "CONNECT_WAIT_SECS", 3600)
     create_schema(postgres, postgres_schema, 3)
+    log_bytes = postgres.log.stat().st_size
     with ThreadPoolExecutor() as threads, postgres.connect(autocommit=False) as reader:
         reader.execute(f"SELECT FROM {postgres_schema}.job")
         assert migrate(postgres_url, patience_secs=0)
         assert "lz4 is not enabled yet" in caplog.text
         threads.submit(run_job, postgres_url).result(60)
+        assert b"lock timeout" not in postgres.log.read_bytes()[log_bytes:], "writers waited behind a lock request"
     wait_for_background_upgrade()
     assert_fully_upgraded(postgres, postgres_schema)
 

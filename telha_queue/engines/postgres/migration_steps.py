@@ -42,6 +42,27 @@ SELECT pg_try_advisory_xact_lock(hashtextextended('telha steps {{schema}}', 0)) 
     SELECT FROM pg_stat_progress_create_index JOIN pg_class ON oid = relid
     WHERE datname = current_database() AND relnamespace = {NAMESPACE}
 )"""
+# Writers queue up behind a request for an exclusive lock, so none is made while a long transaction would block it.
+# Other roles' start times are hidden, so this watches whether the present holders end. Autovacuum yields when asked.
+_AWAIT_HOLDERS = """
+DO $$
+DECLARE
+    v_holders text[];
+BEGIN
+    FOR attempt IN 1 .. 10 LOOP
+        v_holders := ARRAY(
+            SELECT virtualtransaction FROM pg_locks
+            WHERE database = (SELECT oid FROM pg_database WHERE datname = current_database())
+                AND relation = '{table}'::regclass AND mode <> 'ShareUpdateExclusiveLock'
+                AND (v_holders IS NULL OR virtualtransaction = ANY (v_holders))
+        );
+        IF v_holders = '{}' THEN
+            RETURN;
+        END IF;
+        PERFORM pg_sleep(0.025);
+    END LOOP;
+    RAISE lock_not_available USING MESSAGE = 'a long transaction is using {table}';
+END $$"""
 
 _sessions: set[OwnedSession] = set()
 
@@ -123,7 +144,7 @@ def _try_to_finish(address: Address) -> bool:
             with _session(address) as session:
                 if session.is_direct:
                     session.script(NO_TIME_LIMITS.replace("true", "false") + "; SET lock_timeout = 0")
-                for step in pending(session):
+                for step in sorted(pending(session), key=lambda step: step.is_optional):  # those may wait for hours
                     _run(session, step)
         guard.script("COMMIT")
     return bool(has_turn)
@@ -131,8 +152,10 @@ def _try_to_finish(address: Address) -> bool:
 
 def _run(session: Session, step: Step) -> None:
     if step.action == "ALTER":
+        table = "{schema}." + step.name.partition(".")[0]
+        session.script(_AWAIT_HOLDERS.replace("{table}", table))
         # The first lock blocks no writer, so it can wait until autovacuum yields.
-        lock = f"LOCK TABLE {{schema}}.{step.name.partition('.')[0]} IN SHARE UPDATE EXCLUSIVE MODE;"
+        lock = f"LOCK TABLE {table} IN SHARE UPDATE EXCLUSIVE MODE;"
         session.script(f"BEGIN; SET LOCAL lock_timeout = '3s'; {lock} {LOCK_TIMEOUT} {step.sql} COMMIT")
         return
     session.script(f"DROP INDEX CONCURRENTLY IF EXISTS {{schema}}.{step.name}")  # a failed build leaves an invalid one
