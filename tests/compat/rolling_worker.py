@@ -9,7 +9,7 @@ import sys
 from itertools import count
 
 import telha_queue
-from telha_queue import QueueConfig, Scope, connect
+from telha_queue import JobSpec, QueueConfig, Scope, connect
 
 SCOPE = Scope.named("shop")
 CONFIG = QueueConfig(max_attempts=1000, backoff_base_secs=1, backoff_cap_secs=1)
@@ -35,12 +35,20 @@ def run(queue, name):
             queue.reap_expired()
             queue.counts()
             queue.changes(0, limit=1)
-        for job in queue.lease_many(SCOPE, 3, kinds=["first", "second"], worker_id=name):
+        # These have no limit. They arrive on both sides of the other processes' scan bounds.
+        free = [JobSpec("free", priority=number % 5), JobSpec("free", delay_secs=0.001)]
+        report("enqueued", *(str(job.job_id) for job in queue.enqueue_many(SCOPE, free, atomic=True)))
+        for job in queue.lease_many(None, 1, kinds="free", worker_id=name):
+            queue.release(job)
+        leased = queue.lease_many(SCOPE, 3, kinds="free", worker_id=name)
+        for job in leased + queue.lease_many(SCOPE, 3, kinds=["first", "second"], worker_id=name):
             report("ran", str(job.job_id))
             queue.complete(job)
 
 
 if __name__ == "__main__":
     with connect(sys.argv[1], config=CONFIG) as connected:
+        if scan_bounds := sys.modules.get("telha_queue.engines.postgres.scan_bounds"):  # 0.1.0 has none
+            scan_bounds.MIN_BUFFERS, scan_bounds.ADVANCE_CLAIMS = 0, 3
         report("started", telha_queue.__file__)
         run(connected, sys.argv[2])

@@ -56,7 +56,7 @@ class Process:
         return [value for event, *values in events if event == name for value in values]
 
     def wait_for_progress(self):
-        goal = len(self.events("enqueued")) + 30
+        goal = len(self.events("enqueued")) + 60
         wait_until(lambda: self.child.poll() is not None or len(self.events("enqueued")) >= goal, poll_secs=0.05)
         assert self.child.poll() is None
 

@@ -189,3 +189,12 @@ def test_upgraded_schema_equals_new_schema(upgraded_url, postgres, postgres_sche
         "a recorded migration was edited; add a new one or, if it is unreleased, run "
         "python -m tests.compat.stored_postgres"
     )
+
+
+@pytest.mark.parametrize("recording", SCHEMAS[:-1], indirect=True)
+def test_upgrade_rewrites_no_job(recording, postgres, postgres_schema, postgres_url):
+    load(postgres, postgres_schema, (recording / "queue.sql").read_text())
+    versions = f"SELECT pg_relation_filenode(tableoid), ctid, xmin FROM {postgres_schema}.job ORDER BY id"
+    before = postgres.execute(versions)
+    assert migrate(postgres_url)
+    assert postgres.execute(versions) == before != []

@@ -1,11 +1,18 @@
 """Leases skip the dead entries at the head of the indexes, and still find every job in order."""
 
+from functools import partial
+from itertools import product
+from random import Random
+
 import pytest
 
+from telha_queue.engines.interface import NewJob
 from telha_queue.engines.postgres import scan_bounds
+from telha_queue.engines.postgres.leasing import Claim
 from telha_queue.engines.postgres.scan_bounds import ADVANCE_CLAIMS, ADVANCE_US, LIFETIME_US
+from telha_queue.engines.rules.updates import fenced_many
 from telha_queue.model.transitions import Command, Operation
-from tests.postgres.engines import NOW, OTHER_SCOPE, SCOPE, enqueue, ids_of, lease, open_engine, token_of
+from tests.postgres.engines import NOW, OTHER_SCOPE, SCOPE, TTL, enqueue, ids_of, lease, open_engine, token_of
 
 MAIL = (("mail", True),)
 LATER = NOW + ADVANCE_US
@@ -171,3 +178,60 @@ def test_jobs_without_an_arrival_are_found(engine, other, cause):
         [(started,)] = engine.database.read("SELECT date_part('epoch', pg_postmaster_start_time())::text")
         scan.bound = scan.bound.replace(started.encode(), b"1")
     assert ids_of(lease(engine, now=NOW + LIFETIME_US * (cause == "expiry"))) == ids_of(restored)
+
+
+@pytest.mark.matrix(keep=["None"])
+@pytest.mark.parametrize("scope", [SCOPE, None])
+def test_jobs_among_dead_entries_are_leased_without_reading_those(postgres, engine, other, scope):
+    def require_cheap(jobs):
+        for advances in False, True:
+            expected, leased = jobs() + enqueue(other), []
+            if advances:
+                find_bound(engine, MAIL, scope)
+            claim = Claim(scope, 9, 2**30, MAIL, "worker", TTL, NOW + 9)
+            if not any(job.lease_generation for job in expected):
+                claim = claim._replace(n=1, prefetch=(9, 2**30, None))
+            assert buffers_read(engine, lambda: leased.extend(engine._lease(claim))) < 160  # noqa: B023
+            assert ids_of(leased) == ids_of(expected)
+
+    def release(count, delay_us):
+        jobs = [running.pop(0), running.pop()][:count]
+        commands = [Command(Operation.RELEASE, delay_us=delay_us)] * count
+        other.update_with_rules(fenced_many(list(map(token_of, jobs)), commands, None), False, NOW + 1)
+        return jobs
+
+    with postgres.connect() as reader:
+        reader.execute("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1")
+        enqueue(other, 6000, not_before=NOW + 1)
+        running = lease(other, 6000, now=NOW + 1)
+        assert buffers_read(engine, lambda: lease(engine, 1, MAIL, scope=scope, now=NOW + 1)) > 320
+        find_bound(engine, MAIL, scope)
+        require_cheap(lambda: enqueue(other, priority=1))
+        for count, delay_us in product((1, 2), (0, 1)):
+            require_cheap(partial(release, count, delay_us))
+        for kinds in MAIL, None:
+            assert buffers_read(engine, partial(engine.next_due_us, scope, kinds, LATER)) < 30
+
+
+@pytest.mark.parametrize("max_spans", [256, 2])
+@pytest.mark.parametrize("scope", [SCOPE, None])
+def test_random_arrivals_are_leased_in_order(engine, other, monkeypatch, scope, max_spans):
+    monkeypatch.setattr(scan_bounds, "ADVANCE_CLAIMS", 4)
+    engine.database.write(f"CREATE OR REPLACE FUNCTION {{schema}}.max_spans_v1() RETURNS integer RETURN {max_spans}")
+    first = "SELECT id FROM {schema}.job WHERE state = 0 AND coalesce(not_before, 0) <= $1 ORDER BY place LIMIT $2"
+    random, running = Random(max_spans), []
+    for now in range(NOW, NOW + 150_000, 1000):
+        new = [
+            NewJob(random.choice("aab"), b"", random.choice((0, 9, 9, 255)), due, None, None)
+            for due in random.choices((None, None, now + 3000), k=random.randint(1, 3))
+        ]
+        other.enqueue_many(SCOPE, new, True, now)
+        random.shuffle(running)
+        if tokens := [token_of(running.pop()) for _ in running[: random.randrange(4)]]:
+            commands = [Command(Operation.RELEASE, delay_us=random.choice((0, 2000))) for _ in tokens]
+            other.update_with_rules(fenced_many(tokens, commands, None), False, now)
+        n = random.randint(1, 6)
+        expected = [job_id for (job_id,) in other.database.read(first, [now, n])]
+        running += (leased := lease(engine, n, scope=scope, now=now))
+        assert ids_of(leased) == expected
+    assert engine._claim_bounds._scans[scope, None].bound
