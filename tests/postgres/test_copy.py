@@ -163,6 +163,7 @@ def test_every_table_is_copied_or_deliberately_left_out(postgres, postgres_url, 
         "count_delta",
         "lane",
         "lane_update",
+        "lease_list",
         "scope_head",
         "turn",
     }

@@ -188,6 +188,7 @@ def test_fsck_restores_a_lost_lane(queue, table):
     add(queue, "ab")
     assert not queue.fsck().found
     lease(queue, 1)
+    queue._engine.database.write("SELECT {schema}.update_lanes_v1(0)")
     queue._engine.database.write(f"DELETE FROM {{schema}}.{table}")
     assert queue.fsck(repair=True).repaired == {"limit_wrong": 1}
     assert not queue.fsck().found

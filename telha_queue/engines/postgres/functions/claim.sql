@@ -1,6 +1,6 @@
 -- Leases jobs by stamping their rows. Of the LEASE transition, SQL repeats only eligibility and the deadline.
--- Claims start at a scan bound, and record the arrival of the jobs that they find due. Under limits or fairness,
--- scheduler.sql chooses the jobs.
+-- Claims start at a scan bound, and record the arrival of the jobs that they find due. Under fairness, or if the
+-- claim would reach a job that a limit covers and may admit, scheduler.sql chooses the jobs.
 
 -- A last row with an empty id asks the client to call again. This bounds how long a call holds the scheduler lock, and
 -- commits its work on the lanes, which a timeout would undo.
@@ -25,7 +25,8 @@ CREATE OR REPLACE FUNCTION {schema}.claim_v2(
     p_due_after bigint,  -- ignored with a scan bound
     p_filter bytea,  -- identifies the kind filter if scopes take turns, and is NULL otherwise
     p_continues boolean,  -- the batch already has jobs, so even the first one must fit in p_max_bytes
-    p_prefetch {schema}.prefetch_v1 = NULL
+    p_prefetch {schema}.prefetch_v1 = NULL,
+    p_is_limited boolean = false  -- set when it calls itself, having found that it would reach a limited job
 ) RETURNS SETOF {schema}.claimed_v1 LANGUAGE plpgsql
 SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_bitmapscan = off SET enable_sort = off
 SET jit = off AS $$
@@ -49,7 +50,11 @@ DECLARE
     v_floor bigint;
     v_changes_kept bigint;
     v_limited_kinds bytea[];
-    v_is_scheduled boolean := p_filter IS NOT NULL OR p_continues;
+    v_is_scheduled boolean := p_filter IS NOT NULL OR p_continues OR p_is_limited;
+    v_may_be_limited boolean := false;  -- the filter matches a limited kind, but the scheduler may not be needed
+    v_limited bytea[];  -- those kinds, once they have left p_kinds
+    v_limited_from bytea;
+    v_has_lanes boolean;
     v_prefetches boolean := p_prefetch.jobs IS NOT NULL AND NOT v_is_scheduled;
 BEGIN
     IF p_n = 0 AND NOT v_prefetches THEN
@@ -65,8 +70,12 @@ BEGIN
     LOCK TABLE {schema}.job IN ROW EXCLUSIVE MODE;
     IF length(p_after) > 25 THEN
         v_stored := {schema}.parse_bound_v1(p_after);
-        v_bound := {schema}.lower_bound_v2(v_stored);
         v_after := '';
+    END IF;
+    IF v_is_scheduled THEN
+        p_due_after := NULL;  -- due jobs are sought under the lock
+    ELSIF v_stored.kinds IS NOT NULL THEN
+        v_bound := {schema}.lower_bound_v2(v_stored);
         p_due_after := CASE WHEN v_bound.kinds IS NULL THEN 0 ELSE v_bound.not_before END;
     END IF;
     SELECT generation_floor, changes_kept, limited_kinds, EXISTS (SELECT FROM {schema}.receipt WHERE call = p_call),
@@ -95,7 +104,7 @@ BEGIN
         END IF;
     END IF;
     IF v_limited_kinds IS NOT NULL AND NOT v_is_scheduled THEN
-        v_is_scheduled := EXISTS (
+        v_may_be_limited := EXISTS (
             SELECT FROM unnest(p_kinds || p_prefixes) kind WHERE width_bucket(kind, v_limited_kinds) % 2 = 1
             UNION ALL
             SELECT FROM unnest(p_prefixes) prefix, unnest(v_limited_kinds) bound
@@ -108,10 +117,12 @@ BEGIN
         IF p_checks_clock THEN  -- the wait must not count as part of a rate window
             p_now := greatest(p_now, {schema}.clock_v1());
         END IF;
+        v_bound := {schema}.lower_bound_v2(v_stored);
+        p_due_after := CASE WHEN v_bound.kinds IS NULL THEN 0 ELSE v_bound.not_before END;
         v_has_due := (
-            SELECT true FROM {schema}.job WHERE NOT ready AND not_before <= p_now ORDER BY not_before LIMIT 1
+            SELECT true FROM {schema}.job WHERE NOT ready AND not_before BETWEEN p_due_after AND p_now
+            ORDER BY not_before LIMIT 1
         );
-        p_due_after := 0;
     END IF;
     IF v_has_due THEN
         -- The record does not change, so neither does the version.
@@ -131,12 +142,16 @@ BEGIN
         SELECT least(v_after, substr((min(ARRAY[place]))[1], 1, 9)), count(*) INTO v_after, v_count FROM due;
     END IF;
     -- The lanes are updated before the kinds are listed, so that the list includes the kinds of all lanes.
-    IF v_is_scheduled AND v_limited_kinds IS NOT NULL AND (NOT {schema}.update_lanes_v1(p_now) OR v_count = 10000) THEN
+    v_has_lanes := v_is_scheduled AND v_limited_kinds IS NOT NULL
+        AND (p_filter IS NOT NULL OR {schema}.needs_lanes_v1());
+    IF (v_has_lanes AND NOT {schema}.update_lanes_v1(p_now))
+        OR (v_count = 10000 AND v_limited_kinds IS NOT NULL AND (v_is_scheduled OR v_may_be_limited))
+    THEN
         RETURN NEXT {schema}.unfinished_claim_v1();
         RETURN;
     END IF;
 
-    IF v_bound.kinds IS NOT NULL AND (v_has_due OR v_is_scheduled) THEN
+    IF v_bound.kinds IS NOT NULL AND (v_has_due OR v_has_lanes) THEN
         v_bound := {schema}.lower_bound_v2(v_stored);
     END IF;
     IF v_bound.kinds IS NOT NULL THEN
@@ -152,7 +167,7 @@ BEGIN
     IF v_is_long THEN
         v_ready_kinds := p_kinds;
         IF cardinality(p_kinds) > 8 AND p_scope IS NOT NULL
-            AND NOT (v_is_scheduled OR v_has_pauses OR v_prefetches)
+            AND NOT (v_is_scheduled OR v_may_be_limited OR v_has_pauses OR v_prefetches)
             AND v_bound.spans[1].high = ALL (SELECT high FROM unnest(v_bound.spans))  -- it cannot skip gaps
         THEN
             v_rows := {schema}.lock_head_v1(p_scope, v_exact_kinds, p_prefixes, v_after, p_n, p_max_bytes, p_now);
@@ -169,20 +184,27 @@ BEGIN
     END IF;
 
     IF v_is_scheduled THEN
-        RETURN QUERY SELECT * FROM {schema}.schedule_v1(
+        RETURN QUERY SELECT * FROM {schema}.schedule_v2(
             p_n, p_call, p_version, p_now, p_scope, p_kinds, p_max_bytes, p_worker, p_ttl, p_filter, p_continues,
-            v_has_pauses
+            v_has_pauses, v_bound, v_has_lanes OR v_limited_kinds IS NULL
         );
         RETURN;
     END IF;
 
-    IF cardinality(p_kinds) = 0 THEN
+    IF v_may_be_limited THEN
+        SELECT coalesce(array_agg(kind) FILTER (WHERE width_bucket(kind, v_limited_kinds) % 2 = 1), '{}'),
+            coalesce(array_agg(kind) FILTER (WHERE width_bucket(kind, v_limited_kinds) % 2 = 0), '{}')
+        INTO v_limited, p_kinds FROM unnest(p_kinds) kind;
+        v_limited_from := {schema}.limited_from_v1(p_scope, v_limited, p_kinds, v_bound, p_n, p_now, v_has_pauses);
+        p_is_limited := (v_limited_from = '') IS TRUE;
+    END IF;
+    IF cardinality(p_kinds) = 0 AND NOT p_is_limited THEN
         RETURN;
     END IF;
 
     v_last := coalesce(v_bound.spans[1].high, decode('ffff', 'hex'));
     -- One span needs no merge. A job that exceeds its share of p_max_bytes yields NULL, for lock_ready_v2 to decide.
-    IF p_n = 0 THEN
+    IF p_n = 0 OR p_is_limited THEN
         v_rows := '{}';
     ELSIF cardinality(p_kinds) = 1 AND v_bound.spans[2] IS NULL AND p_scope IS NOT NULL THEN
         v_rows := ARRAY(
@@ -204,7 +226,7 @@ BEGIN
             ORDER BY place LIMIT p_n FOR NO KEY UPDATE SKIP LOCKED
         );
     END IF;
-    IF p_n > 0 AND (v_rows[1] IS NULL OR array_position(v_rows, NULL) > 0) THEN
+    IF p_n > 0 AND NOT p_is_limited AND (v_rows[1] IS NULL OR array_position(v_rows, NULL) > 0) THEN
         v_rows := {schema}.lock_ready_v2(
             p_scope, p_kinds, v_after, p_n, p_max_bytes, p_now, v_skips_scopes, v_bound.spans
         );
@@ -219,9 +241,16 @@ BEGIN
         );
     END IF;
     v_count := cardinality(v_rows);
-    IF v_count = 0 THEN
+    IF v_limited_from > '' THEN  -- others may have taken the jobs that preceded it
+        p_is_limited := p_n > (
+            SELECT count(*) FILTER (WHERE place < v_limited_from) FROM {schema}.job WHERE ctid = ANY (v_rows)
+        );
+    END IF;
+    IF v_count = 0 OR p_is_limited THEN
         -- While others took these jobs, one may have arrived that is of another kind or ahead of the bound.
-        IF v_bound.kinds IS NOT NULL THEN
+        IF p_is_limited THEN
+            v_has_news := true;
+        ELSIF v_bound.kinds IS NOT NULL THEN
             v_stored := {schema}.lower_bound_v2(v_stored);
             v_has_news := v_stored.spans IS DISTINCT FROM v_bound.spans;
         ELSIF v_is_long THEN
@@ -232,13 +261,13 @@ BEGIN
         ELSE
             v_has_news := EXISTS (
                 SELECT FROM unnest(p_prefixes) prefix
-                WHERE NOT {schema}.unpaused_v1(p_scope, {schema}.ready_kinds_v1(p_scope, prefix)) <@ p_kinds
+                WHERE NOT {schema}.unpaused_v1(p_scope, {schema}.ready_kinds_v1(p_scope, prefix)) <@ (p_kinds || v_limited)
             );
         END IF;
         IF v_has_news THEN
             RETURN QUERY SELECT * FROM {schema}.claim_v2(
                 p_n, p_call, p_version, p_now, p_checks_clock, p_scope, v_exact_kinds, p_prefixes, p_max_bytes,
-                p_worker, p_ttl, p_after, coalesce(p_due_after, 0), p_filter, p_continues, p_prefetch
+                p_worker, p_ttl, p_after, coalesce(p_due_after, 0), p_filter, p_continues, p_prefetch, p_is_limited
             );
         END IF;
         RETURN;

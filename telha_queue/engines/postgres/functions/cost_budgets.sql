@@ -141,12 +141,12 @@ BEGIN
     IF NOT FOUND OR v_head.is_kept THEN
         RETURN v_head.place;
     END IF;
-    p_scope := {schema}.next_ready_scope_v1('', NULL, ARRAY[p_kind]);  -- as in unpaused_candidates_v1
+    p_scope := {schema}.next_ready_scope_v2('', NULL, ARRAY[p_kind], '');  -- as in unpaused_candidates_v1
     WHILE p_scope IS NOT NULL LOOP
         v_first := least(v_first, {schema}.first_waiting_v1(
             p_scope, p_kind, NULL, p_excluded, coalesce(v_first, p_before), p_now, p_oversized
         ));
-        p_scope := {schema}.next_ready_scope_v1(p_scope || decode('00', 'hex'), NULL, ARRAY[p_kind]);
+        p_scope := {schema}.next_ready_scope_v2(p_scope || decode('00', 'hex'), NULL, ARRAY[p_kind], '');
     END LOOP;
     RETURN v_first;
 END $$;

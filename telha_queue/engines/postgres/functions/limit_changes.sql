@@ -121,6 +121,7 @@ BEGIN
         GROUP BY scope, kind, job_group;
     END IF;
     PERFORM {schema}.reconsider_v1(NULL, NULL, NULL, true);
+    DELETE FROM {schema}.lease_list;
     v_name := '';
     LOOP
         SELECT name INTO v_name FROM {schema}.limit_total WHERE name > v_name ORDER BY name LIMIT 1;
@@ -152,12 +153,13 @@ BEGIN
     SELECT name, key, at, row_number() OVER (PARTITION BY name, key ORDER BY at) FROM starts;
 END $$;
 
--- Applies lane updates. Deletes old starts, costs, cooldowns and pauses, and turns that have been unused for a week.
+-- Applies lane updates. Deletes old starts, costs, cooldowns, pauses and lease lists, and turns unused for a week.
 CREATE OR REPLACE FUNCTION {schema}.tidy_scheduler_v1(p_now bigint) RETURNS void LANGUAGE plpgsql
 SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_bitmapscan = off SET enable_sort = off
 SET enable_incremental_sort = off SET jit = off AS $$
 DECLARE
     v_unused_before bigint := p_now - 604800000000;
+    v_listed_before bigint := {schema}.clock_v1() - 60000000;
     v_past bigint := greatest(p_now - 10000000, 0);  -- the 10 seconds are for callers whose time is behind this one's
     v_rows tid[];
     v_keys {schema}.limit_total[];
@@ -172,7 +174,7 @@ BEGIN
     WHERE ctid = ANY (v_rows) AND num_nonnulls(running, rate_count, cost_count, waiting) = 0;
     UPDATE {schema}.key_setting SET cooldown_until = NULL WHERE ctid = ANY (v_rows);
     IF NOT EXISTS (SELECT FROM {schema}.lane_update) AND NOT EXISTS (SELECT FROM {schema}.limit_start)
-        AND NOT EXISTS (SELECT FROM {schema}.limit_total)
+        AND NOT EXISTS (SELECT FROM {schema}.limit_total) AND NOT EXISTS (SELECT FROM {schema}.lease_list)
         AND NOT EXISTS (SELECT FROM {schema}.turn WHERE at < v_unused_before)
     THEN
         RETURN;
@@ -196,6 +198,7 @@ BEGIN
     );
     PERFORM {schema}.lock_scheduler_v1();
     DELETE FROM {schema}.turn WHERE at < v_unused_before;
+    DELETE FROM {schema}.lease_list WHERE started_at < v_listed_before;
     DELETE FROM {schema}.lane_update
     WHERE coalesce(width_bucket(kind, (SELECT limited_kinds FROM {schema}.meta)), 0) % 2 = 0;
     PERFORM {schema}.update_lanes_v1(0);

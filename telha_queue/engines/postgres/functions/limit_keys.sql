@@ -24,6 +24,22 @@ CREATE OR REPLACE FUNCTION {schema}.limit_key_v1(p_per text, p_scope bytea, p_ki
 RETURNS bytea LANGUAGE sql IMMUTABLE
 RETURN CASE p_per WHEN 'group' THEN p_scope || p_group WHEN 'scope' THEN p_scope WHEN 'kind' THEN p_kind ELSE '' END;
 
+-- A key's jobs have `scope || job_group` between the first two values, and a kind within the bounds of the third.
+CREATE OR REPLACE FUNCTION {schema}.key_low_v1(l {schema}.job_limit, p_key bytea) RETURNS bytea
+LANGUAGE sql IMMUTABLE AS $$
+    SELECT CASE WHEN l.per IN ('group', 'scope') THEN p_key ELSE coalesce(l.scope, '') END
+$$;
+
+CREATE OR REPLACE FUNCTION {schema}.key_high_v1(l {schema}.job_limit, p_key bytea) RETURNS bytea
+LANGUAGE sql IMMUTABLE AS $$
+    SELECT {schema}.key_low_v1(l, p_key) || CASE l.per WHEN 'group' THEN '' ELSE decode(repeat('ff', 33), 'hex') END
+$$;
+
+CREATE OR REPLACE FUNCTION {schema}.key_kinds_v1(l {schema}.job_limit, p_key bytea) RETURNS bytea[]
+LANGUAGE sql IMMUTABLE AS $$
+    SELECT CASE l.per WHEN 'kind' THEN ARRAY[p_key, p_key || decode('00', 'hex')] ELSE l.kind_bounds END
+$$;
+
 -- Returns a limit with the numbers that apply to one key. An override cannot add a rule.
 CREATE OR REPLACE FUNCTION {schema}.overridden_v1(l {schema}.job_limit, o {schema}.key_setting)
 RETURNS {schema}.job_limit LANGUAGE plpgsql IMMUTABLE AS $$

@@ -1,5 +1,5 @@
 -- The usage of `running`, rate and ordered limits, which check_limits_v1 in scheduler.sql compares with their numbers.
--- Running jobs are counted from `job`, so a slot cannot leak.
+-- Running jobs are counted from `job`, so a slot cannot leak. See also lease_lists.sql.
 
 CREATE OR REPLACE FUNCTION {schema}.add_time_v1(p_at bigint, p_us bigint) RETURNS bigint LANGUAGE sql IMMUTABLE
 RETURN least(p_at, 9223372036854775807 - p_us) + p_us;
@@ -38,9 +38,12 @@ $$;
 CREATE OR REPLACE FUNCTION {schema}.key_usage_v1(l {schema}.job_limit, p_key bytea, p_now bigint)
 RETURNS {schema}.usage_v1 LANGUAGE plpgsql STABLE AS $$
 DECLARE
-    v_low bytea := CASE WHEN l.per IN ('group', 'scope') THEN p_key ELSE coalesce(l.scope, '') END;
-    v_high bytea := CASE l.per WHEN 'group' THEN v_low ELSE v_low || decode(repeat('ff', 33), 'hex') END;
-    v_kinds bytea[] := CASE l.per WHEN 'kind' THEN ARRAY[p_key, p_key || decode('00', 'hex')] ELSE l.kind_bounds END;
+    v_low bytea := {schema}.key_low_v1(l, p_key);
+    v_high bytea := {schema}.key_high_v1(l, p_key);
+    v_kinds bytea[] := {schema}.key_kinds_v1(l, p_key);
+    v_first_number bigint;
+    v_leased bigint;
+    v_reserved bigint;
     v_running CONSTANT bigint := l.running;
     o {schema}.key_setting;
     u {schema}.usage_v1;
@@ -50,19 +53,17 @@ BEGIN
         l := {schema}.overridden_v1(l, o);
     END IF;
     IF l.running IS NOT NULL THEN
-        SELECT count(*) - l.running + v_running INTO u.running FROM (
-            (
-                SELECT FROM {schema}.job
-                WHERE state = 1 AND scope || job_group BETWEEN v_low AND v_high AND width_bucket(kind, v_kinds) % 2 = 1
-                    AND NOT {schema}.is_control_v1(kind)
-                ORDER BY scope || job_group
-            ) UNION ALL (
-                SELECT FROM {schema}.reserved_slot
-                WHERE scope || job_group BETWEEN v_low AND v_high AND width_bucket(kind, v_kinds) % 2 = 1
-                    AND NOT {schema}.is_control_v1(kind)
-                    AND (ends_at > p_now) IS TRUE  -- hidden from the index on ends_at
-            ) LIMIT l.running
-        ) taken;
+        SELECT first_number, total, slots INTO v_first_number, v_leased, v_reserved FROM (
+            SELECT count(*) AS slots FROM {schema}.reserved_slot
+            WHERE scope || job_group BETWEEN v_low AND v_high AND width_bucket(kind, v_kinds) % 2 = 1
+                AND NOT {schema}.is_control_v1(kind)
+                AND (ends_at > p_now) IS TRUE  -- hidden from the index on ends_at
+        ) reserved LEFT JOIN {schema}.list_end_v1(l.name, p_key) ON true;
+        IF v_leased IS NULL OR v_leased + v_reserved >= l.running THEN  -- a shorter list proves that there is room
+            SELECT count(*) INTO v_leased
+            FROM (SELECT FROM {schema}.key_leases_v1(l, p_key, v_first_number) LIMIT l.running) leased;
+        END IF;
+        u.running := least(v_leased + v_reserved - l.running, 0) + v_running;
     END IF;
     IF l.rate_count IS NOT NULL THEN
         SELECT * INTO u.starts, u.full_until FROM {schema}.rate_usage_v1(l, p_key, p_now);

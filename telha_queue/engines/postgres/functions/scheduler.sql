@@ -3,6 +3,9 @@
 --
 -- The search finds the first job that passes every other rule, and only that job is checked against its budgets, in
 -- cost_budgets.sql.
+--
+-- It takes the first ready jobs, the *front*, for as long as they may be leased, and only then searches the lanes.
+-- That search rewrites rows for each job, and an old snapshot makes every later search read all their versions.
 
 CREATE OR REPLACE FUNCTION {schema}.is_due_v1(p_not_before bigint, p_expires_at bigint, p_moved_at bigint, p_now bigint)
 RETURNS boolean LANGUAGE sql IMMUTABLE
@@ -41,13 +44,18 @@ DECLARE
     u {schema}.usage_v1;
     v_key bytea;
     v_holder {schema}.job;
+    v_waste bigint;
 BEGIN
     is_open := false;
     FOREACH l IN ARRAY s.limits LOOP
         CONTINUE WHEN p_level <> {schema}.level_of_v1(l.per, l.scope)
             OR NOT {schema}.limit_matches_v1(l, p_scope, p_kind, p_group <> '');
         v_key := {schema}.limit_key_v1(l.per, p_scope, p_kind, p_group);
+        v_waste := {schema}.count_waste_v1();
         u := {schema}.key_usage_v1(l, v_key, s.now);
+        IF l.running IS NOT NULL AND {schema}.needs_list_v1(v_waste) THEN
+            PERFORM {schema}.rewrite_list_v1(l, v_key);
+        END IF;
         closed_until := CASE WHEN u.running >= l.running THEN v_never ELSE u.full_until END;
         IF closed_until IS NOT NULL OR {schema}.is_skipped_v1(s, l.name, v_key, p_kind) THEN
             RETURN;
@@ -141,8 +149,8 @@ BEGIN
 END $$;
 
 -- Returns the place of the first job that may be leased, among kinds with and without limits.
-CREATE OR REPLACE FUNCTION {schema}.first_eligible_v1(
-    s {schema}.search_v1, p_scope bytea, p_limited bytea[], p_free bytea[]
+CREATE OR REPLACE FUNCTION {schema}.first_eligible_v2(
+    s {schema}.search_v1, p_scope bytea, p_limited bytea[], p_free bytea[], p_bound {schema}.scan_bound_v2
 ) RETURNS bytea LANGUAGE plpgsql AS $$
 DECLARE
     v_best bytea;
@@ -155,9 +163,7 @@ BEGIN
         p_free := {schema}.unpaused_v1(p_scope, p_free);
     END IF;
     WHILE cardinality(p_free) > 0 LOOP
-        v_best := (CASE WHEN s.has_pauses AND p_scope IS NULL
-            THEN {schema}.unpaused_candidates_v1(p_free, v_after, 1, s.now)
-            ELSE {schema}.candidates_v1(p_scope, p_free, v_after, 1, s.now) END)[1];
+        v_best := ({schema}.front_v1(p_scope, p_free, p_bound, v_after, 1, s.now, s.has_pauses))[1];
         EXIT WHEN v_best IS NULL OR v_best <> ALL (s.skipped_places);
         v_after := v_best;
     END LOOP;
@@ -176,7 +182,10 @@ BEGIN
             END IF;
             EXIT WHEN NOT FOUND OR v_head.closed_until IS NOT NULL OR v_head.place >= v_best;
             v_after := v_head.place;
-            v_best := least(v_best, {schema}.search_lanes_v1(s, v_head.ctid, v_head.h));
+            v_best := least(v_best, coalesce(
+                CASE WHEN p_scope IS NOT NULL THEN {schema}.open_near_head_v1(s, v_head.h) END,
+                {schema}.search_lanes_v1(s, v_head.ctid, v_head.h)
+            ));
             EXIT WHEN p_scope IS NOT NULL OR v_best <= v_after;
         END LOOP;
     END LOOP;
@@ -184,8 +193,8 @@ BEGIN
 END $$;
 
 -- Returns the first scope from p_from on that has a ready job of these kinds, at one index probe per scope and kind.
-CREATE OR REPLACE FUNCTION {schema}.next_ready_scope_v1(p_from bytea, p_before bytea, p_kinds bytea[]) RETURNS bytea
-LANGUAGE plpgsql STABLE AS $$
+CREATE OR REPLACE FUNCTION {schema}.next_ready_scope_v2(p_from bytea, p_before bytea, p_kinds bytea[], p_after bytea)
+RETURNS bytea LANGUAGE plpgsql STABLE AS $$
 DECLARE
     v_sample CONSTANT integer := 1000;
     v_sample_after CONSTANT integer := 32;
@@ -195,7 +204,7 @@ DECLARE
 BEGIN
     LOOP
         SELECT scope, kind INTO p_from, v_kind FROM {schema}.job
-        WHERE ready AND (scope, kind) > (p_from, v_kind) ORDER BY scope, kind LIMIT 1;
+        WHERE ready AND (scope, kind) > (p_from, v_kind) AND place > p_after ORDER BY scope, kind LIMIT 1;
         IF NOT FOUND OR p_from >= p_before OR v_kind = ANY (p_kinds) THEN
             RETURN p_from;
         END IF;
@@ -203,7 +212,8 @@ BEGIN
         IF v_misses = v_sample_after THEN  -- the kinds are rare, so reading all their jobs may be quicker
             SELECT count(*) AS jobs, min(ARRAY[scope]) FILTER (WHERE scope >= p_from) AS first INTO v_few FROM (
                 SELECT j.scope FROM unnest(p_kinds) k (kind), LATERAL (
-                    SELECT scope FROM {schema}.job WHERE ready AND state = 0 AND kind = k.kind ORDER BY place
+                    SELECT scope FROM {schema}.job
+                    WHERE ready AND state = 0 AND kind = k.kind AND place > p_after ORDER BY place
                 ) j LIMIT v_sample
             ) sample;
             IF v_few.jobs < v_sample THEN
@@ -213,9 +223,9 @@ BEGIN
     END LOOP;
 END $$;
 
--- Like first_eligible_v1, in the first scope from p_from on that has such a job.
-CREATE OR REPLACE FUNCTION {schema}.first_in_turn_v1(
-    s {schema}.search_v1, p_from bytea, p_limited bytea[], p_free bytea[]
+-- Like first_eligible_v2, in the first scope from p_from on that has such a job.
+CREATE OR REPLACE FUNCTION {schema}.first_in_turn_v2(
+    s {schema}.search_v1, p_from bytea, p_limited bytea[], p_free bytea[], p_bound {schema}.scan_bound_v2
 ) RETURNS bytea LANGUAGE plpgsql AS $$
 DECLARE
     v_scope bytea;
@@ -240,10 +250,12 @@ BEGIN
             END IF;
         END LOOP;
         IF cardinality(p_free) > 0 THEN
-            v_scope := least(v_scope, {schema}.next_ready_scope_v1(p_from, v_scope, p_free));
+            v_scope := least(
+                v_scope, {schema}.next_ready_scope_v2(p_from, v_scope, p_free, coalesce(p_bound.after, ''))
+            );
         END IF;
         EXIT WHEN v_scope IS NULL;
-        v_place := {schema}.first_eligible_v1(s, v_scope, p_limited, p_free);
+        v_place := {schema}.first_eligible_v2(s, v_scope, p_limited, p_free, p_bound);
         EXIT WHEN v_place IS NOT NULL;
         p_from := v_scope || decode('00', 'hex');
     END LOOP;
@@ -273,9 +285,11 @@ END $$;
 
 -- Leases jobs one at a time, so that each counts against the next, and returns them in that order. See claim_v2.
 -- p_filter is NULL unless the lease is fair.
-CREATE OR REPLACE FUNCTION {schema}.schedule_v1(
+CREATE OR REPLACE FUNCTION {schema}.schedule_v2(
     p_n bigint, p_call bytea, p_version bigint, p_now bigint, p_scope bytea, p_kinds bytea[], p_max_bytes bigint,
-    p_worker bytea, p_ttl bigint, p_filter bytea, p_continues boolean, p_has_pauses boolean
+    p_worker bytea, p_ttl bigint, p_filter bytea, p_continues boolean, p_has_pauses boolean,
+    p_bound {schema}.scan_bound_v2,
+    p_has_lanes boolean  -- whether the lanes are up to date; see needs_lanes_v1
 ) RETURNS SETOF {schema}.claimed_v1 LANGUAGE plpgsql SET enable_incremental_sort = off AS $$
 DECLARE
     v_max_jobs CONSTANT integer := 128;  -- each job leaves row versions that the next one must step over
@@ -288,8 +302,11 @@ DECLARE
     v_kind bytea;
     v_turn {schema}.turn;
     v_stays boolean;
+    v_front bytea[];  -- NULL once the lanes are searched instead
+    v_full bytea[] := '{}';  -- the kinds that have left v_limited, because a limit admits none of their jobs
     v_place bytea;
     v_job record;
+    v_check record;
     v_claimed {schema}.claimed_v1;
     v_leased {schema}.lane_v1[] := '{}';
     v_has_budgets boolean;
@@ -316,21 +333,42 @@ BEGIN
     END LOOP;
     IF p_filter IS NOT NULL THEN
         SELECT * INTO v_turn FROM {schema}.turn WHERE filter = p_filter;
+    ELSE
+        v_front := {schema}.front_v1(p_scope, p_kinds, p_bound, '', least(p_n, v_max_jobs), p_now, p_has_pauses);
     END IF;
 
     WHILE cardinality(v_leased) < p_n LOOP
         IF cardinality(v_leased) = v_max_jobs THEN
             v_place := '';
+        ELSIF v_front IS NOT NULL THEN
+            v_place := v_front[1];
+            EXIT WHEN v_place IS NULL;
+            v_check := {schema}.check_job_v1(s, v_place, 0);
+            -- An ordered key could be freed meanwhile, and a job of another kind would then overtake this one.
+            IF v_check.closed_level = 0 AND NOT p_has_lanes THEN
+                v_full := v_full || v_check.kind;
+                v_limited := array_remove(v_limited, v_check.kind);
+                v_front := {schema}.front_v1(
+                    p_scope, v_limited || v_free, p_bound, v_place, cardinality(v_front), p_now, p_has_pauses
+                );
+            ELSIF NOT v_check.is_open THEN
+                v_front := NULL;
+            END IF;
+            CONTINUE WHEN NOT v_check.is_open;
+        ELSIF NOT p_has_lanes THEN
+            p_has_lanes := {schema}.update_lanes_v1(p_now);
+            CONTINUE WHEN p_has_lanes;
+            v_place := '';
         ELSIF p_filter IS NULL THEN
-            v_place := {schema}.first_eligible_v1(s, p_scope, v_limited, v_free);
+            v_place := {schema}.first_eligible_v2(s, p_scope, v_limited, v_free, p_bound);
         ELSE
             v_stays := EXISTS (SELECT FROM {schema}.weight WHERE scope = v_turn.scope AND weight > v_turn.used);
             v_place := coalesce(
-                {schema}.first_in_turn_v1(
+                {schema}.first_in_turn_v2(
                     s, coalesce(v_turn.scope || decode(CASE WHEN v_stays THEN '' ELSE '00' END, 'hex'), ''),
-                    v_limited, v_free
+                    v_limited, v_free, p_bound
                 ),
-                {schema}.first_in_turn_v1(s, '', v_limited, v_free)
+                {schema}.first_in_turn_v2(s, '', v_limited, v_free, p_bound)
             );
         END IF;
         IF v_place = '' THEN
@@ -383,6 +421,7 @@ BEGIN
         RETURNING id, version, scope, state, place, archived, moved_at, record, stamp_worker, stamp_ttl, stamp_floor
         INTO v_claimed;
         RETURN NEXT v_claimed;
+        v_front := v_front[2:];
         v_leased := v_leased || (v_job.scope, v_job.kind, v_job.job_group)::{schema}.lane_v1;
         v_turn.used := CASE WHEN v_stays AND v_job.scope = v_turn.scope THEN v_turn.used + 1 ELSE 1 END;
         v_turn.scope := v_job.scope;
@@ -390,6 +429,11 @@ BEGIN
             IF l.rate_count IS NOT NULL AND {schema}.limit_matches_v1(l, v_job.scope, v_job.kind, v_job.grouped) THEN
                 PERFORM {schema}.record_start_v1(
                     l.name, {schema}.limit_key_v1(l.per, v_job.scope, v_job.kind, v_job.job_group), v_job.at
+                );
+            END IF;
+            IF l.running IS NOT NULL AND {schema}.limit_matches_v1(l, v_job.scope, v_job.kind, v_job.grouped) THEN
+                PERFORM {schema}.list_lease_v1(
+                    l, {schema}.limit_key_v1(l.per, v_job.scope, v_job.kind, v_job.job_group), v_claimed.id
                 );
             END IF;
             -- If this lease fills the group's key, a budget must now be asked about the job of another group.
@@ -414,6 +458,13 @@ BEGIN
 
     IF v_has_budgets THEN
         PERFORM {schema}.record_spends_v1(v_spends);
+    END IF;
+    -- A caller that a limit has stopped goes on to next_opening_v1, which samples the first lanes.
+    IF cardinality(v_limited || v_full) > 0 AND ({schema}.is_sweep_due_v1(cardinality(v_leased)) OR (
+        cardinality(v_leased) < p_n AND (v_front IS NULL OR cardinality(v_full) > 0)
+        AND (v_has_budgets OR EXISTS (SELECT FROM {schema}.key_setting))
+    )) THEN
+        PERFORM {schema}.sweep_lanes_v1(s, p_scope, v_limited || v_full);
     END IF;
     IF cardinality(v_leased) > 0 THEN
         INSERT INTO {schema}.receipt VALUES (p_call, cardinality(v_leased));

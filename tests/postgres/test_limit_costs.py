@@ -1,0 +1,126 @@
+"""A limit costs only the jobs that it covers, and stays cheap and exact while an old snapshot keeps dead rows."""
+
+import pytest
+
+from telha_queue import Exact, JobSpec
+from telha_queue.engines.postgres import scan_bounds
+from tests.postgres.engines import ids_of
+from tests.postgres.test_limits import ACME, add, lease, open_queue
+from tests.postgres.test_plans import rows_read
+
+ENTRIES = """
+SELECT sum(pg_stat_get_xact_tuples_returned(oid))::bigint FROM pg_class WHERE relnamespace = $1::text::regnamespace
+"""
+
+
+@pytest.fixture
+def queue(postgres_url):
+    with open_queue(postgres_url) as queue:
+        yield queue
+
+
+@pytest.fixture
+def old_snapshot(postgres, queue):
+    with postgres.connect() as reader:
+        reader.execute("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1")
+        yield
+
+
+def rows_in(queue, table):
+    return queue._engine.database.read(f"SELECT count(*) FROM {{schema}}.{table}")[0][0]
+
+
+@pytest.mark.parametrize("kinds", [None, [Exact("crm"), Exact("mail")]], ids=["any kind", "exact kinds"])
+@pytest.mark.parametrize(
+    "rule", [{"running": 1}, {"rate": (1, 60)}, {"running": 1, "by": "group"}, {"running": 1, "by": "scope"}], ids=str
+)
+def test_uncovered_jobs_do_not_wait_for_the_scheduler(postgres, queue, rule, kinds):
+    def lease_beside_scheduler(n):
+        with postgres.connect(autocommit=False) as connection:
+            connection.execute(queue._engine.database.sql("SELECT {schema}.lock_scheduler_v1()"))
+            return ids_of(lease(queue, n, None, kinds=kinds))
+
+    queue.set_limit("crm", kinds="crm", **rule)
+    assert ids_of(add(queue, "ab")) == lease_beside_scheduler(10)
+    earlier, limited = add(queue, "ab"), add(queue, "aa", "crm")
+    assert ids_of(earlier) == lease_beside_scheduler(2)
+    assert ids_of(lease(queue)) == ids_of(limited[:1])
+    assert ids_of(add(queue, "ab")) == lease_beside_scheduler(10)
+
+
+@pytest.mark.parametrize("by", ["all", "scope", "group"])
+def test_uncovered_jobs_do_not_overtake_one_whose_slot_was_freed(queue, by):
+    queue.set_limit("crm", kinds="crm", running=1, by=by)
+    _, second = add(queue, "aa", "crm")
+    queue.complete_many(lease(queue))
+    add(queue, "a")
+    assert ids_of(lease(queue, 1)) == ids_of([second])
+
+
+def test_skipping_a_locked_job_does_not_overtake_a_limited_one(postgres, queue):
+    queue.set_limit("crm", kinds="crm", running=1)
+    [first], limited, _ = add(queue, "a"), add(queue, "a", "crm"), add(queue, "a")
+    with postgres.connect(autocommit=False) as connection:
+        lock = queue._engine.database.sql("SELECT FROM {schema}.job WHERE id = %s FOR UPDATE")
+        connection.execute(lock, [first.job_id.bytes])
+        assert ids_of(lease(queue, 1)) == ids_of(limited)
+
+
+@pytest.mark.parametrize(
+    ("config", "rule"),
+    [
+        ({}, {"running": 100}),
+        ({}, {"running": 100, "by": "group"}),
+        ({}, {"rate": (1000, 60)}),
+        ({}, {"cost_rate": (1000, 60)}),
+        ({"fairness": "fair"}, {"running": 100}),
+        ({"fairness": "fair"}, {"waiting": 1000}),
+    ],
+    ids=str,
+)
+def test_a_lease_does_not_read_what_earlier_ones_left(postgres_url, old_snapshot, monkeypatch, config, rule):
+    monkeypatch.setattr(scan_bounds, "MIN_BUFFERS", 0)
+    monkeypatch.setattr(scan_bounds, "ADVANCE_CLAIMS", 1)
+    with open_queue(postgres_url, **config) as queue:
+        queue.set_limit("most", **rule)
+        add(queue, "a" * 420)
+        for n in [50] * 8 + [1]:
+            queue.complete_many(lease(queue, n, None))
+        leased = []
+        assert rows_read(queue._engine, lambda: leased.extend(lease(queue, 10, None)), ENTRIES) < 1500
+        assert len(leased) == 10
+
+
+def test_leases_from_the_front_leave_few_lanes(queue):
+    queue.set_limit("one", by="group", running=1)
+    add(queue, map(str, range(101)))
+    assert len(lease(queue, 100)) == 100
+    assert rows_in(queue, "lane") + rows_in(queue, "lane_update") == 1
+
+
+@pytest.mark.parametrize("by", ["all", "kind", "scope", "group"])
+def test_a_listed_key_stays_exact(queue, old_snapshot, by):
+    queue.set_limit("crm", kinds="crm", running=3, by=by)
+    add(queue, "a" * 20, "crm")
+    [oldest] = lease(queue, 1)
+    queue.enqueue_many(ACME, [JobSpec("mail", group="a")] * 200)
+    queue.complete_many(lease(queue, 200, kinds="mail"))
+    for _ in range(3):
+        released, completed = lease(queue)
+        queue.release(released)
+        queue.complete(completed)
+    assert 0 < rows_in(queue, "lease_list") <= 3
+    queue.cancel(ACME, oldest.job_id)  # its slot stays reserved
+    assert len(lease(queue, 1)) == 1
+
+    queue.set_limit("crm", kinds="other", running=3, by=by)
+    [unlisted] = lease(queue, 1)
+    queue.set_limit("crm", kinds="crm", running=3, by=by)
+    assert not lease(queue)
+    queue.complete(unlisted)
+    assert len(lease(queue)) == 1
+
+    queue._engine.database.write("UPDATE {schema}.lease_list SET started_at = 0")
+    queue._engine.database.write("SELECT true FROM {schema}.tidy_scheduler_v1(0)")
+    assert rows_in(queue, "lease_list") == 0
+    assert not lease(queue)
