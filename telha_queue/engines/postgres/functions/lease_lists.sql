@@ -66,9 +66,12 @@ BEGIN
     INSERT INTO {schema}.lease_list
     SELECT name, key, number + 1, first_number, total + 1, started_at, ARRAY[p_id]
     FROM {schema}.list_end_v1(l.name, p_key) RETURNING * INTO v_end;
-    IF FOUND AND (
-        v_end.number - v_end.first_number >= v_max_rows OR v_end.total > ({schema}.limit_of_key_v1(l, p_key)).running
-    ) THEN
+    IF NOT FOUND THEN
+        RETURN;
+    END IF;
+    -- While a list is shorter than the limit, key_usage_v1 need not read its jobs.
+    l := {schema}.limit_of_key_v1(l, p_key);
+    IF v_end.total > l.running OR v_end.number - v_end.first_number >= least(l.running / 2, v_max_rows) THEN
         PERFORM {schema}.rewrite_list_v1(l, p_key);
     END IF;
 END $$;
