@@ -385,6 +385,7 @@ BEGIN
                 v_spend_keys := '{}';
             END IF;
             IF v_verdict.budgets IS NULL THEN
+                v_front := NULL;
                 s.skipped_keys := array_remove(s.skipped_keys || v_verdict.skipped_key, NULL);
                 s.skipped_places := array_remove(s.skipped_places || v_verdict.oversized, NULL);
                 v_oversized := array_remove(v_oversized || v_verdict.oversized, NULL);
