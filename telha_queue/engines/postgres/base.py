@@ -5,6 +5,7 @@ from __future__ import annotations
 import logging
 import os
 import threading
+import weakref
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
@@ -83,6 +84,8 @@ class EngineBase(ABC):
     def _reset_process_state(self) -> None:
         self._created_lock = threading.RLock()  # a signal handler may use the queue
         self._leases = LeaseCache()
+        leases = weakref.ref(self._leases)  # the notification threads must not keep an unused queue alive
+        self.database.notifications.dispatch.holds_leases = lambda: bool((held := leases()) and held.rows)
 
     @property
     def _config(self) -> QueueConfig:
@@ -183,12 +186,12 @@ class EngineBase(ABC):
     def _after_commit(self, write: Write, result: int) -> None:
         """Update the caches and wake waiters."""
         self._last_seen_us = max(self._last_seen_us, write.now_us)
-        may_free_slot = result == APPLIED_UNDER_LIMITS and (write.has_finished or write.reported_cost is not None)
-        self.database.notify(ready=write.has_pending or may_free_slot, finished=write.has_finished)
         if self.database.is_borrowed:
+            self._announce(write, result)
             return
         holds_leases = bool(self._leases.rows)
         self._leases.update(write.leased, write.unleased_ids)
+        self._announce(write, result)  # after the update, so that it can report this process as idle
         self._renew_requests(write.leased, write.now_us, holds_leases)
         # Under limits, each job adds a lane update. A lease must not be left to apply those of a bulk action.
         self._writes_since_tidy += len(write.inserted) + len(write.updated) if result == APPLIED_UNDER_LIMITS else 1
@@ -197,6 +200,14 @@ class EngineBase(ABC):
                 self.tidy(write.now_us)
             except JobError as error:  # the caller's write has succeeded
                 _log.warning("could not fold the job counts; will try again later: %s", error)
+
+    def _announce(self, write: Write, result: int) -> None:
+        # Every waiter must learn when a delayed or limited job can start, so those are not offered to one.
+        if result == APPLIED and write.only_adds_due_jobs() and not self.database.in_transaction:
+            self.database.notifications.offer(write.new_jobs)
+            return
+        may_free_slot = result == APPLIED_UNDER_LIMITS and (write.has_finished or write.reported_cost is not None)
+        self.database.notify(ready=write.has_pending or may_free_slot, finished=write.has_finished)
 
     def _renew_requests(self, leased: Iterable[Row], now_us: int, holds_leases: bool) -> None:
         """Keep this process's settings in force until the `leased` jobs have been reaped, in case it dies."""

@@ -365,6 +365,10 @@ class Database:
         if self._is_closed and self._thread.session is None:
             raise StoreClosed
 
+    def shrink_pool(self) -> None:
+        """See `Pool.shrink`."""
+        self._pool.shrink()
+
     def reopen(self) -> None:
         """Replace the idle connections and check the schema again."""
         self.notice_fork()

@@ -18,7 +18,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any, Never
 
 from telha_queue.config import QueueConfig
-from telha_queue.engines.interface import Capabilities
+from telha_queue.engines.interface import Capabilities, JobRecords, Kinds
 from telha_queue.engines.postgres.change_feed import ChangeFeed
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.fsck import check_jobs
@@ -63,6 +63,16 @@ class PostgresEngine(HotPaths, Reads, LimitsAndPauses, Monitoring, ChangeFeed, W
         if keys:
             self._note_awaited(keys[-1][-ID_BYTES:])  # that of the latest wait
         return super().finished_among(keys)
+
+    def lease_many(
+        self, scope: bytes | None, n: int, max_bytes: int, kinds: Kinds, worker_id: str, ttl_us: int, now_us: int
+    ) -> JobRecords:
+        notifications = self.database.notifications
+        offers = notifications.dispatch.assigned.copy()
+        leased = super().lease_many(scope, n, max_bytes, kinds, worker_id, ttl_us, now_us)
+        notifications.dispatch.note_lease(offers, scope, kinds, leased, len(leased) == n)
+        notifications.share_news()
+        return leased
 
     def reap_expired(self, now_us: int) -> ReapReport:
         return ReaperPass(self, self._settings, now_us).run()

@@ -2,6 +2,7 @@
 
 NOTIFY serializes the commits that contain it, so a thread sends it separately and at a limited rate. Notifications can
 therefore be lost, and waiters also poll. The rate is higher while a process of a small fleet waits for results.
+See dispatch.py for which processes a new job wakes.
 """
 
 from __future__ import annotations
@@ -15,7 +16,7 @@ import socket
 import threading
 import time
 import zlib
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from contextlib import closing, suppress
 
 import psycopg
@@ -24,9 +25,11 @@ from telha_queue._internal.green import wait_for_socket
 from telha_queue._internal.locks import new_event
 from telha_queue._internal.platform import IS_WINDOWS
 from telha_queue.engines.postgres.address import Address
+from telha_queue.engines.postgres.dispatch import MARKS, MAX_OFFERS, OFFER, Dispatch, Offer
 from telha_queue.engines.postgres.pool import Pool
 from telha_queue.engines.postgres.session import OwnedSession, Session, log
 from telha_queue.errors import JobError
+from telha_queue.job import JobRecord
 
 READY, FINISHED = "ready", "finished"
 _AWAITED = "awaited"
@@ -40,6 +43,9 @@ _RECENT_SECS = 1.0
 _RECONNECT_SECS = 1
 _SEND_SECS = 2
 _LISTEN_WAIT_MS = 60_000
+_NEWS_DELAY_SECS = 0.02
+"""How long the news of `Dispatch` waits for an event to accompany, such as the end of a short job."""
+_KEPT_OFFERS = 64
 _jitter = random.SystemRandom().uniform  # leaves the application's seeded generator alone
 
 
@@ -51,12 +57,29 @@ class Topic:
         self._tickets = itertools.count(1)
         self.waiters: set[Callable[[], object]] = set()
         self._poll_at: float | None = None
+        self._offers: dict[int, Offer] = {}
+        """The latest events that concern only one job, by ticket."""
 
     def fire(self) -> None:
         """Change the ticket and wake all waiters."""
         self.ticket, self._poll_at = next(self._tickets), None
         for wake in self.waiters.copy():
             wake()
+
+    def fire_for(self, offer: Offer) -> None:
+        """Like `fire`, for the listening thread. The next poll stays due, because waiters may ignore this event."""
+        ticket = next(self._tickets)
+        self._offers[ticket] = offer
+        if len(self._offers) > _KEPT_OFFERS:
+            del self._offers[next(iter(self._offers))]
+        self.ticket = ticket
+        for wake in self.waiters.copy():
+            wake()
+
+    def has_event(self, after: int, until: int, is_wanted: Callable[[Offer], bool]) -> bool:
+        """Return whether anything but unwanted offers may have happened between two tickets."""
+        offers = map(self._offers.get, range(after + 1, until + 1))
+        return until < after or any(offer is None or is_wanted(offer) for offer in offers)
 
     def poll(self) -> float:
         """Fire if waiters have seen no event for a polling interval. Returns the seconds until that is due."""
@@ -74,7 +97,7 @@ class Pace:
         self.waited_at = -math.inf
         """When this process last waited for a result."""
         self._other_waited_at = -math.inf
-        self._senders: dict[frozenset[str], float] = {}
+        self._senders: dict[str, float] = {}
         """When each recent sender was last heard, oldest first."""
 
     def is_waiting(self, now: float) -> bool:
@@ -85,7 +108,7 @@ class Pace:
         """Record a notification of another process."""
         if _AWAITED in words:
             self._other_waited_at = now
-        sender = frozenset(words) - {READY, FINISHED, _AWAITED}
+        sender = _sender_of(words)
         self._senders.pop(sender, None)
         self._senders[sender] = now
         while now - self._senders[oldest := next(iter(self._senders))] > _RECENT_SECS:
@@ -96,6 +119,10 @@ class Pace:
         if self._senders and now - max(self.waited_at, self._other_waited_at) < _RECENT_SECS:
             return min(_DELIVERY_SECS * (len(self._senders) + 1) ** 2, _NOTIFY_INTERVAL_SECS)
         return _NOTIFY_INTERVAL_SECS
+
+
+def _sender_of(words: list[str]) -> str:
+    return next((word for word in words if word[0] not in MARKS and word not in (READY, FINISHED, _AWAITED)), "")
 
 
 class Notifications:
@@ -111,6 +138,11 @@ class Notifications:
         self._sender_id = os.urandom(8).hex()
         self._unsent: set[str] = set()
         self._has_unsent = new_event()
+        self._may_send = new_event()
+        """Set with `_has_unsent`, and also for the news of `dispatch`."""
+        self.dispatch = Dispatch(self._sender_id, self.topics[READY].fire_for)
+        self.interruptions = 0
+        """Changes with each `wake`."""
         self._closing = new_event()
         self._threads: dict[str, threading.Thread] = {}
         self._listener: OwnedSession | None = None
@@ -119,10 +151,23 @@ class Notifications:
     def publish(self, topic: str) -> None:
         """Announce a committed event to all processes. Does not block."""
         self.topics[topic].fire()
-        if topic not in self._unsent:
-            self._unsent.add(topic)
-            self._has_unsent.set()
-            self._start("telha-notify", self._send_until_closed)
+        self._send_soon(topic)
+
+    def offer(self, jobs: Sequence[JobRecord]) -> None:
+        """Like `publish(READY)`, if new, ready jobs are the only cause."""
+        if len(self._unsent) + len(jobs) > MAX_OFFERS:
+            self.publish(READY)
+            return
+        self.topics[READY].fire()
+        for job in jobs:
+            self._send_soon(Offer.of(job).word(OFFER))
+
+    def share_news(self) -> None:
+        """Send the news of `dispatch` soon, if it has any. Does not block."""
+        if self.dispatch.decline():
+            self._send_soon(READY)
+        elif self._listener is not None and self.dispatch.has_news():
+            self._wake_sender()
 
     def send(self, session: Session, words: set[str]) -> None:
         """Send topic names, which are delivered when the session's transaction commits."""
@@ -139,6 +184,7 @@ class Notifications:
 
     def wake(self) -> None:
         """Wake all waiters in this process."""
+        self.interruptions += 1
         for topic in self.topics.values():
             topic.fire()
 
@@ -146,8 +192,10 @@ class Notifications:
         """Ask the threads to end, after sending what is pending."""
         if os.getpid() != self.process_id:  # the threads and the socket are the parent's
             return
+        self.dispatch.awaited = None
         self._closing.set()
         self._has_unsent.set()
+        self._may_send.set()
         self.wake()
         with self._listener_lock, suppress(OSError, psycopg.Error):
             if self._listener is not None:
@@ -175,25 +223,48 @@ class Notifications:
                 with suppress(RuntimeError):  # at the thread limit or at exit, polling takes over
                     thread.start()
 
+    def _send_soon(self, word: str) -> None:
+        if word not in self._unsent:
+            self._unsent.add(word)
+            if not self._has_unsent.is_set():
+                self._has_unsent.set()
+            self._wake_sender()
+
+    def _wake_sender(self) -> None:
+        if not self._may_send.is_set():
+            self._may_send.set()
+        self._start("telha-notify", self._send_until_closed)
+
     def _send_until_closed(self) -> None:
         while self._unsent or not self._closing.is_set():
             if not (is_busy := bool(self._unsent)):
-                self._has_unsent.wait()
+                self._may_send.wait()
+                self._has_unsent.wait(_NEWS_DELAY_SECS)
+            self._may_send.clear()
             self._has_unsent.clear()
+            if self._unsent:
+                self._send_pending()
+                self._closing.wait(self._pace.interval_secs(time.monotonic()) * (2 if is_busy else 1))
+            elif self.dispatch.has_news() and not self._closing.is_set():
+                self._send_pending()
+        if self.dispatch.has_news():  # leaves the stack
             self._send_pending()
-            self._closing.wait(self._pace.interval_secs(time.monotonic()) * (2 if is_busy else 1))
 
     def _send_pending(self) -> None:
         def send(session: Session) -> None:
             session.timeout_secs = _SEND_SECS
-            self.send(session, topics | {self._sender_id})
+            news = self.dispatch.take_words() if self._listener is not None else set()
+            self.send(session, words | news | {self._sender_id})
 
-        if topics := self._unsent.copy():
-            self._unsent.difference_update(topics)
-            if self._pace.is_waiting(time.monotonic()):
-                topics.add(_AWAITED)
-            with suppress(JobError):
-                self._pool.run(send, _SEND_SECS)
+        words = self._unsent.copy()
+        self._unsent.difference_update(words)
+        if offers := {word for word in words if word[0] == OFFER}:
+            # Without offers, READY wakes all processes. With them, it wakes only those of earlier releases.
+            words = words - offers if READY in words else words | {READY}
+        if self._pace.is_waiting(time.monotonic()):
+            words.add(_AWAITED)
+        with suppress(JobError):
+            self._pool.run(send, _SEND_SECS)
 
     def _listen_until_closed(self) -> None:
         level = logging.WARNING
@@ -215,19 +286,30 @@ class Notifications:
         if session.is_direct:
             session.script("SET idle_session_timeout = 0")
         session.script(f"LISTEN {self._channel}")
+        self.dispatch.reset()
         self._listener = session
         try:
             self.wake()  # covers the events before LISTEN
             while not self._closing.is_set():
                 while (notification := session.pgconn.notifies()) is not None:
-                    words = notification.extra.decode(errors="replace").split()
-                    if self._sender_id not in words:
-                        self._pace.note_received(words, time.monotonic())
-                        for topic in self.topics.keys() & words:
-                            self.topics[topic].fire()
-                wait_for_socket(session.pgconn.socket, False, _LISTEN_WAIT_MS)
+                    self._deliver(notification.extra.decode(errors="replace").split())
+                wait_ms = min(1000 * self.dispatch.expire(time.monotonic()), _LISTEN_WAIT_MS)
+                wait_for_socket(session.pgconn.socket, False, math.ceil(wait_ms))
                 if not self._closing.is_set():
                     session.pgconn.consume_input()
         finally:
             with self._listener_lock:
                 self._listener = None
+
+    def _deliver(self, words: list[str]) -> None:
+        sender, now = _sender_of(words), time.monotonic()
+        has_offers = self.dispatch.receive(sender, words, now)
+        if sender == self._sender_id or self.dispatch.assigned:
+            self.share_news()  # the process may have changed its state since it last reported it
+        if sender == self._sender_id:
+            return
+        self._pace.note_received(words, now)
+        if READY in words and not has_offers:
+            self.topics[READY].fire()
+        if FINISHED in words:
+            self.topics[FINISHED].fire()

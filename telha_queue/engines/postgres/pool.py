@@ -22,6 +22,11 @@ from telha_queue.errors import ServerUnreachable, StoreClosed, TooBusy
 T = TypeVar("T")
 
 _MAX_IDLE_SECS = 60
+_CORE_SLOTS = 2
+"""Enough for an idle worker, although more of its threads sometimes make calls at the same moment."""
+_GROWTH_SECS = 0.25
+"""The other slots come into use once callers have waited this long in total. Urgent calls may always use them."""
+_SHRINK_SECS = 3
 
 
 class _Slot:
@@ -50,6 +55,8 @@ class Pool:
         self._slots = [_Slot() for _ in range(address.pool_size + 1)]
         self._mutex = threading.RLock()  # a signal handler may use the queue
         self._waiters: list[threading.Event] = []
+        self._waited_secs = 0.0
+        self._shrunk_at = time.monotonic()
 
     def run(self, work: Callable[[OwnedSession], T], wait_secs: float, is_urgent: bool = False) -> T:
         """Call `work` with a connection. Raises TooBusy if none becomes free within `wait_secs`."""
@@ -77,6 +84,18 @@ class Pool:
                 if not slot.claim.locked() and slot.used_at <= time.monotonic() - idle_secs:
                     slot.disconnect()
 
+    def shrink(self) -> None:
+        """Close the connections beyond the core that were not needed lately. Call it regularly while idle."""
+        if (now := time.monotonic()) - self._shrunk_at < _SHRINK_SECS:
+            return
+        with self._mutex:
+            self._shrunk_at, extra = now, self._slots[_CORE_SLOTS:]
+            unused = [slot for slot in extra if not slot.claim.locked() and slot.used_at <= now - _SHRINK_SECS]
+            for slot in unused:
+                slot.disconnect()
+            if unused == extra:
+                self._waited_secs = 0
+
     def close(self, wait_secs: float, cancel_secs: float = 0) -> None:
         """Reject new calls, cancel the statements that still run after `wait_secs`, and close all connections.
 
@@ -98,11 +117,12 @@ class Pool:
             if slot.session is not None:
                 slot.session.abandon()
 
-    def _take(self, claim: threading.Lock, is_urgent: bool) -> _Slot | None:
+    def _take(self, claim: threading.Lock, is_urgent: bool, is_late: bool = False) -> _Slot | None:
         with self._mutex:
             if self.is_closed:
                 raise StoreClosed
-            for slot in self._slots:
+            may_grow = is_urgent or is_late or self._waited_secs >= _GROWTH_SECS
+            for slot in self._slots if may_grow else self._slots[:_CORE_SLOTS]:
                 if not slot.claim.locked() and (is_urgent or slot is not self._slots[-1]):
                     slot.thread, slot.claim, slot.used_at = threading.get_ident(), claim, time.monotonic()
                     return slot
@@ -113,13 +133,14 @@ class Pool:
         try:
             self._waiters.insert(0 if is_urgent else len(self._waiters), turn)
             while True:
-                is_late = time.monotonic() >= deadline
-                if (is_late or self._waiters[0] is turn) and (slot := self._take(claim, is_urgent)):
+                is_late = (now := time.monotonic()) >= deadline
+                if (is_late or self._waiters[0] is turn) and (slot := self._take(claim, is_urgent, is_late)):
                     return slot
                 if is_late:
                     raise exhausted(self._address)
                 turn.wait(SIGNAL_CHECK_SECS)
                 turn.clear()
+                self._waited_secs += time.monotonic() - now
         finally:
             self._waiters.remove(turn)
             self._wake_first()

@@ -9,6 +9,7 @@ from contextlib import suppress
 
 from telha_queue.engines.interface import Kinds
 from telha_queue.engines.postgres.database import Database
+from telha_queue.engines.postgres.dispatch import Offer
 from telha_queue.engines.postgres.notifications import FINISHED, READY
 from telha_queue.engines.postgres.session import SIGNAL_CHECK_SECS
 from telha_queue.engines.postgres.settings import renewal_interval_secs
@@ -28,8 +29,17 @@ class Waits:
         return self._ticket(READY)
 
     def wait_ready(self, scope: bytes | None, kinds: Kinds, ticket: int, timeout_us: int) -> None:
+        notifications = self.database.notifications
+        interruptions = notifications.interruptions
+        notifications.dispatch.awaited = scope, kinds
+        notifications.share_news()
+        self.database.shrink_pool()
         # The caller then leases again, which renews its requests for settings.
-        self._wait_for_event(READY, ticket, min(timeout_us, round(renewal_interval_secs() * 1_000_000)))
+        timeout_us = min(timeout_us, round(renewal_interval_secs() * 1_000_000))
+        has_event = self._wait_for_event(READY, ticket, timeout_us, lambda offer: offer.may_match(scope, kinds))
+        if not has_event or notifications.interruptions != interruptions:  # the caller may not come back
+            notifications.dispatch.awaited = None
+            notifications.share_news()
 
     def finished_ticket(self, job_id: bytes) -> int:
         return self._ticket(FINISHED)
@@ -50,15 +60,22 @@ class Waits:
         self.database.require_open()
         return self.database.notifications.topics[name].ticket
 
-    def _wait_for_event(self, name: str, ticket: int, timeout_us: int) -> None:
+    def _wait_for_event(
+        self, name: str, ticket: int, timeout_us: int, is_wanted: Callable[[Offer], bool] = lambda offer: True
+    ) -> bool:
+        """Return False on timeout."""
         deadline = time.monotonic() + timeout_us / 1_000_000
         topic = self.database.notifications.topics[name]
         sleep, wake = self._sleeper()
         try:
             topic.waiters.add(wake)
-            while self._ticket(name) == ticket and (remaining_secs := deadline - time.monotonic()) > 0:
+            while not topic.has_event(ticket, latest := self._ticket(name), is_wanted):
+                if (remaining_secs := deadline - time.monotonic()) <= 0:
+                    return False
+                ticket = latest
                 self.database.notifications.listen()
                 sleep(max(min(remaining_secs, topic.poll()), 0))
+            return True
         finally:
             topic.waiters.discard(wake)
 

@@ -39,6 +39,7 @@ class Write(JobWrites):
     def __init__(self, now_us: int) -> None:
         super().__init__(new_version())
         self.now_us = now_us
+        self.new_jobs: list[JobRecord] = []
         self.call: bytes | None = None
         """The id of the receipt. It is set when the write is first sent."""
         self.keys: list[tuple[bytes, bool, bytes, bytes | None, bytes | None]] = []
@@ -58,6 +59,17 @@ class Write(JobWrites):
     def insert(self, job: JobRecord) -> None:
         self.now_us = max(self.now_us, job.created_at)  # the next engine continues from the latest stored time
         super().insert(job)
+        self.new_jobs.append(job)
+
+    def insert_new(self, *arguments: Any, **options: Any) -> list[JobRecord]:
+        jobs = super().insert_new(*arguments, **options)
+        self.new_jobs += jobs
+        return jobs
+
+    def only_adds_due_jobs(self) -> bool:
+        """Return whether it adds pending jobs without a delay, and updates none."""
+        is_insert = self.has_pending and not (self.updated or self.has_finished)
+        return is_insert and all(job.not_before is None for job in self.new_jobs)
 
     def arguments(self, checks_clock: bool) -> list[Any]:
         """Return the arguments of `write_v1`, without the optional ones if none is needed."""
