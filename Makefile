@@ -180,6 +180,11 @@ bench-postgres: build .venv/.peers ## Benchmark the PostgreSQL engine (3 minutes
 	@$(SYSTEM) $(TELHA_ROCKSDB) postgresql
 	@$(PY) -m bench.postgres $(ARGS)
 
+.PHONY: bench-fleet
+bench-fleet: build ## Measure what 2, 8 and 24 workers cost PostgreSQL (1 minute): make bench-fleet [ARGS=--quick]
+	@$(SYSTEM) $(TELHA_ROCKSDB) postgresql
+	@$(PY) -m bench.fleet $(ARGS)
+
 .PHONY: bench-web
 bench-web: export TELHA_ROCKSDB = bundled
 bench-web: rocksdb build .venv/.peers ## Compare a web server's calls with taskiq and pgqueuer (3 minutes): make bench-web [ARGS=--quick]
@@ -214,7 +219,7 @@ bench-dashboard: rocksdb build ## Benchmark the dashboard with a million jobs (6
 bytecode: .venv/.made
 	@$(PY) -m compileall -q telha_queue bench
 
-bench bench-peers bench-tasks bench-batching bench-workflows bench-output bench-reaction bench-postgres bench-web bench-celery bench-limits bench-dashboard: bytecode
+bench bench-peers bench-tasks bench-batching bench-workflows bench-output bench-reaction bench-postgres bench-fleet bench-web bench-celery bench-limits bench-dashboard: bytecode
 
 # Benchmarks link the bundled RocksDB.
 .PHONY: bench bench-check bench-options bench-pytest

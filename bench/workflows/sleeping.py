@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-import os
 import re
 import time
 from collections.abc import Callable, Iterator
-from contextlib import suppress
 from pathlib import Path
 
 from bench.load import FILL_BATCH, Measurement, Options, pause
 from bench.peers.protocol import expect
+from bench.usage import cpu_secs, total
 from bench.workflows import LIMIT_SECS
 from bench.workflows.application import Workflows, serving
 from bench.workflows.stores import DIRECTORY, Store, empty_store
@@ -48,15 +47,15 @@ def _measure(options: Options, engine: str, count: int) -> Sample:
             _put_to_sleep(workflows, count)
             processes = _processes(engine, store, worker_pid)
             pause(0 if options.quick else SETTLE_SECS)
-            before = {name: _total(_cpu_secs, pids()) for name, pids in processes.items()}
+            before = {name: total(cpu_secs, pids()) for name, pids in processes.items()}
             pause(idle_secs)
             for name, pids in processes.items():
-                sample[name, CPU] = 100 * (_total(_cpu_secs, pids()) - before[name]) / idle_secs
-                sample[name, MEMORY] = _total(_private_megabytes, pids())
+                sample[name, CPU] = 100 * (total(cpu_secs, pids()) - before[name]) / idle_secs
+                sample[name, MEMORY] = total(_private_megabytes, pids())
         if engine == DIRECTORY:
             with serving(store.location, store.directory):
                 pause(0 if options.quick else SETTLE_SECS)
-                sample["owner", RESTARTED] = _total(_private_megabytes, store.pids())
+                sample["owner", RESTARTED] = total(_private_megabytes, store.pids())
     return sample
 
 
@@ -75,21 +74,6 @@ def _put_to_sleep(workflows: Workflows, count: int) -> None:
         expect(time.monotonic() < deadline, f"{counts[JobState.LEASED]} sleeping workflows hold a lease")
         pause(0.05)
     expect((counts[JobState.PENDING], queue.ready_count(scope)) == (count, 0), "some workflows are not asleep")
-
-
-def _total(read: Callable[[int], float], pids: list[int]) -> float:
-    total = read(pids[0])
-    for pid in pids[1:]:
-        with suppress(OSError):  # a database's child has exited
-            total += read(pid)
-    return total
-
-
-def _cpu_secs(pid: int) -> float:
-    """Return the CPU time of a process and of its children that have exited."""
-    children_ticks = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[13:15]
-    clock = ~pid << 3 | 2  # clock_getcpuclockid(3), which is far more precise than the ticks
-    return time.clock_gettime(clock) + sum(map(int, children_ticks)) / os.sysconf("SC_CLK_TCK")
 
 
 def _private_megabytes(pid: int) -> float:

@@ -1,0 +1,1 @@
+"""What a fleet of workers costs a PostgreSQL server."""
