@@ -1,10 +1,15 @@
 """A limit costs only the jobs that it covers, and stays cheap and exact while an old snapshot keeps dead rows."""
 
+from concurrent.futures import ThreadPoolExecutor
+
 import pytest
 
 from telha_queue import Exact, JobSpec
-from telha_queue.engines.postgres import scan_bounds
+from telha_queue.engines.postgres import migration, migration_script, scan_bounds
+from telha_queue.errors import TooBusy
+from tests.postgres.activity import wait_until_blocked
 from tests.postgres.engines import ids_of
+from tests.postgres.schemas import create_schema
 from tests.postgres.test_limits import ACME, add, lease, open_queue
 from tests.postgres.test_plans import rows_read
 
@@ -124,3 +129,24 @@ def test_a_listed_key_stays_exact(queue, old_snapshot, by):
     queue._engine.database.write("SELECT true FROM {schema}.tidy_scheduler_v1(0)")
     assert rows_in(queue, "lease_list") == 0
     assert not lease(queue)
+
+
+@pytest.mark.matrix
+def test_a_lease_that_spans_the_upgrade_is_counted(postgres, postgres_url, postgres_schema, monkeypatch):
+    def refuse(*_):
+        raise TooBusy("locked")
+
+    create_schema(postgres, postgres_schema, 3)
+    monkeypatch.setattr(migration, "upgrade", refuse)
+    with open_queue(postgres_url) as queue, postgres.connect() as reader:
+        sql = queue._engine.database.sql
+        reader.execute("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1")
+        add(queue, "a" * 210)
+        queue.complete_many(lease(queue, 200))
+        queue.set_limit("three", running=3, rate=(100, 60))
+        with ThreadPoolExecutor(1) as pool, postgres.connect(autocommit=False) as connection:
+            connection.execute(sql("LOCK TABLE {schema}.limit_start IN SHARE MODE"))
+            leased = pool.submit(lease, queue)
+            wait_until_blocked(postgres)
+            postgres.execute(sql(migration_script.transaction(3, includes_steps=False)))
+        assert len(leased.result() + lease(queue)) == 3

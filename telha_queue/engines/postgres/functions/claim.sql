@@ -261,7 +261,8 @@ BEGIN
         ELSE
             v_has_news := EXISTS (
                 SELECT FROM unnest(p_prefixes) prefix
-                WHERE NOT {schema}.unpaused_v1(p_scope, {schema}.ready_kinds_v1(p_scope, prefix)) <@ (p_kinds || v_limited)
+                WHERE NOT {schema}.unpaused_v1(p_scope, {schema}.ready_kinds_v1(p_scope, prefix))
+                    <@ (p_kinds || v_limited)
             );
         END IF;
         IF v_has_news THEN

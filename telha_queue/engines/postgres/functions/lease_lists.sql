@@ -3,8 +3,9 @@
 -- that have ended. Only `job` says which are still leased, so a slot cannot leak.
 --
 -- Lists are written under the scheduler lock. A change of limits deletes them all, and upkeep deletes the old ones.
--- A claim that began before the upgrade to schema 4 lists its leases too: after the scheduler lock it locks `lane`,
--- which makes it load the new schedule_v1.
+--
+-- The scheduler of schema 3 lists no leases, and if it is running during the upgrade, it calls the new checks. So only
+-- schedule_v2 may start a list. Any later holder of the lock also locks `lane`, which makes it load the new scheduler.
 
 -- Grows with the dead entries that this session reads. A live entry offsets four, as it costs more through a list.
 CREATE OR REPLACE FUNCTION {schema}.count_waste_v1() RETURNS bigint LANGUAGE sql AS $$
@@ -48,6 +49,9 @@ DECLARE
     v_number bigint;
     v_ids bytea[];
 BEGIN
+    IF current_setting('telha.lists_leases', true) IS DISTINCT FROM 'on' THEN
+        RETURN;
+    END IF;
     SELECT * INTO v_end FROM {schema}.list_end_v1(l.name, p_key);
     v_number := coalesce(v_end.number + 1, {schema}.clock_v1());  -- after the dead rows of earlier lists
     v_ids := ARRAY(SELECT id FROM {schema}.key_leases_v1(l, p_key, v_end.first_number));

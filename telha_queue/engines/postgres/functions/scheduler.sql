@@ -318,6 +318,7 @@ DECLARE
     v_spend_keys bytea[] := '{}';
     b {schema}.budget_v1;
 BEGIN
+    PERFORM set_config('telha.lists_leases', 'on', true);  -- see lease_lists.sql
     SELECT * INTO v_meta FROM {schema}.meta;
     s.limits := ARRAY(SELECT spec FROM {schema}.lease_limits_v1() spec);
     IF cardinality(s.limits) > 0 THEN
