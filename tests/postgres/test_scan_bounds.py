@@ -180,8 +180,15 @@ def test_jobs_without_an_arrival_are_found(engine, other, cause):
     assert ids_of(lease(engine, now=NOW + LIFETIME_US * (cause == "expiry"))) == ids_of(restored)
 
 
-@pytest.mark.matrix(keep=["None"])
-@pytest.mark.parametrize("scope", [SCOPE, None])
+@pytest.fixture(params=["one scope", "all scopes", "unpaused scopes"])
+def scope(request, other):
+    if request.param == "unpaused scopes":
+        enqueue(other, scope=OTHER_SCOPE)
+        other.pause(OTHER_SCOPE, None, "operator", NOW)
+    return SCOPE if request.param == "one scope" else None
+
+
+@pytest.mark.matrix(keep=["all scopes"])
 def test_jobs_among_dead_entries_are_leased_without_reading_those(postgres, engine, other, scope):
     def require_cheap(jobs):
         for advances in False, True:
@@ -214,11 +221,11 @@ def test_jobs_among_dead_entries_are_leased_without_reading_those(postgres, engi
 
 
 @pytest.mark.parametrize("max_spans", [256, 2])
-@pytest.mark.parametrize("scope", [SCOPE, None])
 def test_random_arrivals_are_leased_in_order(engine, other, monkeypatch, scope, max_spans):
     monkeypatch.setattr(scan_bounds, "ADVANCE_CLAIMS", 4)
     engine.database.write(f"CREATE OR REPLACE FUNCTION {{schema}}.max_spans_v1() RETURNS integer RETURN {max_spans}")
-    first = "SELECT id FROM {schema}.job WHERE state = 0 AND coalesce(not_before, 0) <= $1 ORDER BY place LIMIT $2"
+    first = """SELECT id FROM {schema}.job WHERE scope = $1 AND state = 0 AND coalesce(not_before, 0) <= $2
+        ORDER BY place LIMIT $3"""
     random, running = Random(max_spans), []
     for now in range(NOW, NOW + 150_000, 1000):
         new = [
@@ -231,7 +238,7 @@ def test_random_arrivals_are_leased_in_order(engine, other, monkeypatch, scope, 
             commands = [Command(Operation.RELEASE, delay_us=random.choice((0, 2000))) for _ in tokens]
             other.update_with_rules(fenced_many(tokens, commands, None), False, now)
         n = random.randint(1, 6)
-        expected = [job_id for (job_id,) in other.database.read(first, [now, n])]
+        expected = [job_id for (job_id,) in other.database.read(first, [SCOPE, now, n])]
         running += (leased := lease(engine, n, scope=scope, now=now))
         assert ids_of(leased) == expected
     assert engine._claim_bounds._scans[scope, None].bound

@@ -51,8 +51,9 @@ END $$;
 
 -- Like candidates_v1 for all scopes, but without the paused ones. It filters the head of each kind. If paused jobs fill
 -- that head, it merges the other scopes instead, at a cost that depends on their number and not on the paused backlog.
-CREATE OR REPLACE FUNCTION {schema}.unpaused_candidates_v1(p_kinds bytea[], p_after bytea, p_n bigint, p_now bigint)
-RETURNS bytea[] LANGUAGE plpgsql STABLE AS $$
+CREATE OR REPLACE FUNCTION {schema}.unpaused_candidates_v2(
+    p_kinds bytea[], p_after bytea, p_n bigint, p_now bigint, p_spans {schema}.span_v1[]
+) RETURNS bytea[] LANGUAGE plpgsql STABLE AS $$
 DECLARE
     v_head_size bigint := 2 * p_n + 256;
     v_places bytea[] := '{}';
@@ -60,16 +61,19 @@ DECLARE
     v_paused bytea[];
     v_kind bytea;
     v_scope bytea;
+    v_spans {schema}.span_v1[];
     v_seen bigint;
     v_blocked_kinds bytea[] := '{}';
 BEGIN
-    FOREACH v_kind IN ARRAY p_kinds LOOP
+    FOR v_kind, v_spans IN
+        SELECT * FROM {schema}.spans_by_kind_v1(coalesce(p_spans, {schema}.open_spans_v1(p_kinds, '')), p_kinds)
+    LOOP
         v_paused := ARRAY(SELECT scope FROM {schema}.pause WHERE kind IN ('', v_kind));
         SELECT count(*), coalesce(array_agg(place) FILTER (WHERE scope <> ALL (v_paused)), '{}') INTO v_seen, v_found
         FROM (
-            SELECT scope, place FROM {schema}.job
-            WHERE ready AND state = 0 AND kind = v_kind AND place > p_after AND coalesce(expires_at > p_now, true)
-            ORDER BY place LIMIT v_head_size
+            SELECT scope, place
+            FROM unnest(v_spans), {schema}.span_jobs_v1(NULL, kind, low, high, p_after, v_head_size, p_now)
+            LIMIT v_head_size
         ) head;
         IF v_seen = v_head_size AND cardinality(v_found) < p_n THEN
             v_blocked_kinds := v_blocked_kinds || v_kind;
@@ -81,24 +85,39 @@ BEGIN
     WHILE cardinality(v_blocked_kinds) > 0 LOOP
         SELECT scope INTO v_scope FROM {schema}.job WHERE ready AND scope < v_scope ORDER BY scope DESC LIMIT 1;
         EXIT WHEN NOT FOUND;
-        v_places := v_places
-            || {schema}.candidates_v1(v_scope, {schema}.unpaused_v1(v_scope, v_blocked_kinds), p_after, p_n, p_now);
+        v_places := v_places || {schema}.candidates_v2(
+            v_scope, {schema}.unpaused_v1(v_scope, v_blocked_kinds), p_after, p_n, p_now, false, p_spans
+        );
     END LOOP;
     RETURN ARRAY(SELECT unnest(v_places) ORDER BY 1 LIMIT p_n);
 END $$;
 
+-- The same without a scan bound.
+CREATE OR REPLACE FUNCTION {schema}.unpaused_candidates_v1(p_kinds bytea[], p_after bytea, p_n bigint, p_now bigint)
+RETURNS bytea[] LANGUAGE sql STABLE AS $$
+    SELECT {schema}.unpaused_candidates_v2($1, $2, $3, $4, NULL)
+$$;
+
+-- The spans of each of these kinds. They are in order, so a scan reads the later ones only if it needs more jobs.
+CREATE OR REPLACE FUNCTION {schema}.spans_by_kind_v1(p_spans {schema}.span_v1[], p_kinds bytea[])
+RETURNS TABLE (kind bytea, spans {schema}.span_v1[]) LANGUAGE sql STABLE AS $$
+    SELECT kind, array_agg(s ORDER BY low) FROM unnest(p_spans) s
+    WHERE (kind IN (SELECT unnest(p_kinds))) IS TRUE  -- hashed, not joined
+    GROUP BY kind
+$$;
+
 -- The first ready, unexpired jobs of a span that follow p_after. The planner inlines this function.
 CREATE OR REPLACE FUNCTION {schema}.span_jobs_v1(
     p_scope bytea, p_kind bytea, p_low bytea, p_high bytea, p_after bytea, p_n bigint, p_now bigint
-) RETURNS TABLE (place bytea, requeued boolean) LANGUAGE sql STABLE AS $$
+) RETURNS TABLE (scope bytea, place bytea, requeued boolean) LANGUAGE sql STABLE AS $$
     (
-        SELECT place, requeued FROM {schema}.job
+        SELECT scope, place, requeued FROM {schema}.job
         WHERE p_scope IS NULL AND ready AND state = 0 AND kind = p_kind
             AND place BETWEEN p_low AND p_high AND place > p_after AND coalesce(expires_at > p_now, true)
         ORDER BY place LIMIT p_n
     ) UNION ALL (
         SELECT head.* FROM (VALUES (false), (true)) g (grouped), LATERAL (
-            SELECT place, requeued FROM {schema}.job
+            SELECT scope, place, requeued FROM {schema}.job
             WHERE ready AND scope = p_scope AND kind = p_kind AND grouped = g.grouped
                 AND place BETWEEN p_low AND p_high AND place > p_after AND coalesce(expires_at > p_now, true)
             ORDER BY place LIMIT p_n
@@ -107,24 +126,19 @@ CREATE OR REPLACE FUNCTION {schema}.span_jobs_v1(
     )
 $$;
 
--- Like candidates_v1, but skips the paused scopes, or else reads only the spans of a scan bound, if there is one.
+-- Like candidates_v1, but can skip the paused scopes, and reads only the spans of a scan bound, if there is one.
 CREATE OR REPLACE FUNCTION {schema}.candidates_v2(
     p_scope bytea, p_kinds bytea[], p_after bytea, p_n bigint, p_now bigint, p_skips_scopes boolean,
     p_spans {schema}.span_v1[]
 ) RETURNS bytea[] LANGUAGE plpgsql STABLE AS $$
 BEGIN
     IF p_skips_scopes THEN
-        RETURN {schema}.unpaused_candidates_v1(p_kinds, p_after, p_n, p_now);
+        RETURN {schema}.unpaused_candidates_v2(p_kinds, p_after, p_n, p_now, p_spans);
     ELSIF p_spans IS NULL THEN
         RETURN {schema}.candidates_v1(p_scope, p_kinds, p_after, p_n, p_now);
     END IF;
     RETURN ARRAY(
-        SELECT head.place FROM (
-            SELECT array_agg(s ORDER BY low) FROM unnest(p_spans) s
-            WHERE high > p_after AND (kind IN (SELECT unnest(p_kinds))) IS TRUE  -- hashed, not joined
-            GROUP BY kind
-        ) k (spans), LATERAL (
-            -- The spans are in order, so the later ones are read only if needed.
+        SELECT head.place FROM {schema}.spans_by_kind_v1(p_spans, p_kinds) k, LATERAL (
             SELECT place FROM unnest(k.spans) s, {schema}.span_jobs_v1(p_scope, s.kind, low, high, p_after, p_n, p_now)
             LIMIT p_n
         ) head

@@ -94,7 +94,7 @@ BEGIN
     RETURN ARRAY(SELECT (kind, p_low, decode('ffff', 'hex'))::{schema}.span_v1 FROM unnest(p_kinds) kind ORDER BY kind);
 END $$;
 
--- Narrows spans to start at a ready job and to stay within one priority, and drops the empty ones.
+-- Narrows spans to start at a ready, unpaused job and to stay within one priority, and drops the empty ones.
 CREATE OR REPLACE FUNCTION {schema}.narrow_spans_v1(p_scope bytea, p_spans {schema}.span_v1[])
 RETURNS {schema}.span_v1[] LANGUAGE plpgsql STABLE AS $$
 DECLARE
@@ -103,10 +103,14 @@ DECLARE
     v_job record;
     v_end bytea;
     v_splits_left integer := 32;
+    v_skips_scopes boolean := p_scope IS NULL AND EXISTS (SELECT FROM {schema}.pause WHERE scope <> '');
 BEGIN
     FOREACH s IN ARRAY p_spans LOOP
         v_end := '';
         WHILE v_end < s.high LOOP
+            IF v_skips_scopes THEN
+                s.low := ({schema}.unpaused_candidates_v2(ARRAY[s.kind], v_end, 1, 0, ARRAY[s]))[1];
+            END IF;
             SELECT * INTO v_job FROM {schema}.span_jobs_v1(p_scope, s.kind, s.low, s.high, v_end, 1, 0);
             EXIT WHEN NOT FOUND;
             IF v_job.requeued AND v_splits_left > 0 THEN  -- dead entries usually follow it
@@ -208,7 +212,6 @@ DECLARE
     b {schema}.scan_bound_v2 := {schema}.lower_bound_v2({schema}.parse_bound_v1(p_previous));
     v_buffers bigint := {schema}.buffers_read_v1();
     v_snapshot pg_snapshot := pg_current_snapshot();
-    v_skips_scopes boolean := p_scope IS NULL AND EXISTS (SELECT FROM {schema}.pause WHERE scope <> '');
 BEGIN
     IF b.kinds IS NULL THEN
         IF EXISTS (SELECT FROM {schema}.upgrade_wait) THEN
@@ -216,7 +219,6 @@ BEGIN
             RETURN NULL;
         END IF;
         b.kinds := {schema}.ready_kinds_v1(p_scope, '');
-        b.after := '';
         b.spans := {schema}.open_spans_v1(b.kinds, '');
         b.not_before := 0;
     END IF;
@@ -238,17 +240,9 @@ BEGIN
         SELECT kind FROM unnest({schema}.unpaused_v1(p_scope, b.kinds)) kind
         WHERE width_bucket(kind, p_kind_bounds) % 2 = 1
     );
-    IF v_skips_scopes THEN
-        b.spans := ARRAY(
-            SELECT (kind, head, decode('ffff', 'hex'))::{schema}.span_v1
-            FROM unnest(b.kinds) kind, unnest({schema}.unpaused_candidates_v1(ARRAY[kind], b.after, 1, 0)) head
-            ORDER BY kind
-        );
-    ELSE
-        b.spans := {schema}.narrow_spans_v1(p_scope, ARRAY(
-            SELECT s FROM unnest(b.spans) s WHERE (kind IN (SELECT unnest(b.kinds))) IS TRUE  -- hashed, not joined
-        ));
-    END IF;
+    b.spans := {schema}.narrow_spans_v1(
+        p_scope, ARRAY(SELECT unnest(spans) FROM {schema}.spans_by_kind_v1(b.spans, b.kinds) ORDER BY 1)
+    );
     SELECT coalesce(array_agg(DISTINCT kind), '{}'), substr((min(ARRAY[low]))[1], 1, 24) INTO b.kinds, b.after
     FROM unnest(b.spans);
     IF p_previous IS NULL AND {schema}.buffers_read_v1() - v_buffers < p_min_buffers THEN
