@@ -136,6 +136,11 @@ BEGIN
         RETURN {schema}.unpaused_candidates_v2(p_kinds, p_after, p_n, p_now, p_spans);
     ELSIF p_spans IS NULL THEN
         RETURN {schema}.candidates_v1(p_scope, p_kinds, p_after, p_n, p_now);
+    ELSIF cardinality(p_spans) <= least(cardinality(p_kinds), 64) THEN  -- about one per kind: grouping saves nothing
+        RETURN ARRAY(
+            SELECT place FROM unnest(p_spans), {schema}.span_jobs_v1(p_scope, kind, low, high, p_after, p_n, p_now)
+            WHERE kind = ANY (p_kinds) ORDER BY place LIMIT p_n
+        );
     END IF;
     RETURN ARRAY(
         SELECT head.place FROM {schema}.spans_by_kind_v1(p_spans, p_kinds) k, LATERAL (

@@ -72,9 +72,10 @@ BEGIN
         v_merged := '{}';
         v_last := NULL;
         v_gaps := 0;
-        FOR s IN SELECT kind, (min(ARRAY[low]))[1], high FROM unnest(p_spans) GROUP BY kind, high ORDER BY 1, 2 LOOP
+        FOR s IN SELECT * FROM unnest(p_spans) ORDER BY kind, low LOOP
+            CONTINUE WHEN s.kind = v_last.kind AND s.high <= v_last.high;
             IF s.kind = v_last.kind AND substr(s.low, 1, v_bytes) <= v_last.high THEN
-                v_last.high := greatest(v_last.high, s.high);
+                v_last.high := s.high;
                 v_merged[cardinality(v_merged)] := v_last;
             ELSE
                 v_gaps := v_gaps + (s.kind IS NOT DISTINCT FROM v_last.kind)::integer;
