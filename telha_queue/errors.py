@@ -250,6 +250,16 @@ class TooBusy(JobError):
     """
 
 
+class JobLocked(JobError):
+    """Another PostgreSQL transaction has locked the job. Nothing was changed.
+
+    Only the calls of a worker, lease keeper or reaper receive it, and they try again. A program's own calls wait.
+    """
+
+    def __init__(self, message: str = "another transaction has locked the job; try again when it has ended") -> None:
+        super().__init__(message)
+
+
 class StorageError(JobError):
     """The store failed.
 

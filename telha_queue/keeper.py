@@ -18,9 +18,10 @@ from telha_queue._internal._keeper import Keeper
 from telha_queue._internal.clock import Clock, monotonic_us
 from telha_queue._internal.green import OsCondition, OsThread, green_library, has_gevent_threads, poll, unpatched
 from telha_queue._internal.locks import Condition
+from telha_queue._internal.skip_locked import LOCKED_RETRY_SECS, skipping_locked
 from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.engines.interface import Engine
-from telha_queue.errors import InvalidType, JobError, JobNotFound, LeaseConflict, StoreClosed, StoreForked
+from telha_queue.errors import InvalidType, JobError, JobLocked, JobNotFound, LeaseConflict, StoreClosed, StoreForked
 from telha_queue.facade import arguments as check
 from telha_queue.job import JobRecord, JobState, Lease, Outcomes
 
@@ -363,7 +364,7 @@ class ThreadKeeper:
     def _renew(self, due: list[Hold], start_us: int) -> None:
         outcomes: Outcomes
         try:
-            outcomes = self._extend_many([hold.lease for hold in due])
+            outcomes = skipping_locked(self._extend_many, [hold.lease for hold in due])
         except StoreClosed:
             raise
         except JobError as error:  # the write failed, so no lease was renewed
@@ -379,6 +380,8 @@ class ThreadKeeper:
                     hold.renew_at_us = max(hold.renew_at_us, start_us + MIN_RENEWAL_INTERVAL_US)
                 elif isinstance(outcome, (LeaseConflict, JobNotFound)):
                     self._stop_renewing(hold, "ended" if _is_completed(outcome) else "lost")
+                elif isinstance(outcome, JobLocked):  # a reaper can take it as soon as it is unlocked
+                    hold.renew_at_us = now_us + round(LOCKED_RETRY_SECS * 1_000_000)
                 else:
                     hold.renew_at_us = now_us + max(hold.ttl_us // 10, MIN_RENEWAL_INTERVAL_US)
 

@@ -22,6 +22,7 @@ from telha_queue._internal import retry_period
 from telha_queue._internal.clock import monotonic_us
 from telha_queue._internal.green import grpc_blocks_green_threads, reject_green_threads
 from telha_queue._internal.locks import Condition, call_locked
+from telha_queue._internal.skip_locked import skips_locked
 from telha_queue._internal.unix_socket import ShortPath, grpc_target
 from telha_queue.client.address import UNIX, ServerAddress
 from telha_queue.client.shielding import ShieldedCall, shielded
@@ -152,7 +153,7 @@ class Transport:
         if len(data) > limit_bytes:
             raise PayloadTooLarge("the request", size_bytes=len(data), limit_bytes=limit_bytes)
         metadata, options = (
-            self._headers,
+            (*self._headers, (headers.SKIP_LOCKED, "1")) if skips_locked() else self._headers,
             {} if name in _CALLS_WITHOUT_TIMEOUT else {"timeout": self.timeout_secs},
         )
         if not call.is_idempotent:

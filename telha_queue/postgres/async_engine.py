@@ -9,6 +9,7 @@ from collections.abc import Callable
 from concurrent import futures
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import suppress
+from contextvars import copy_context
 from functools import partial, partialmethod
 from typing import Any, TypeVar
 
@@ -106,7 +107,7 @@ class AsyncEngine(PostgresEngine):
         self.database.require_open()
         work = partial(self.resolving, work, name in _LEASE_METHODS)
         if name == "update_many" and args[1][0].operation is Operation.EXTEND:
-            future = self.urgent_executor.submit(self.database.urgently, work)
+            future = self.urgent_executor.submit(copy_context().run, self.database.urgently, work)
         else:
             future = self._executor.submit(run_until, current_deadline(), self._queued.run, time.monotonic(), work)
         try:

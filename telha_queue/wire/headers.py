@@ -13,6 +13,8 @@ CALL = "telha-call"
 """A unique call id. The server executes each id at most once."""
 REPEATED = "telha-repeated"
 """Marks a retry. Holds the id of the server that got the first attempt, and that attempt's age in milliseconds."""
+SKIP_LOCKED = "telha-skip-locked"
+"""Selects the mode of `_internal/skip_locked.py`."""
 MAX_DIGITS = 15
 
 

@@ -17,6 +17,7 @@ DETAILS_KEY = "grpc-status-details-bin"
 
 _CODES: tuple[tuple[type[JobError], grpc.StatusCode], ...] = (
     (errors.LeaseConflict, grpc.StatusCode.ABORTED),
+    (errors.JobLocked, grpc.StatusCode.ABORTED),
     (errors.JobNotFound, grpc.StatusCode.NOT_FOUND),
     (errors.InvalidArgument, grpc.StatusCode.INVALID_ARGUMENT),
     (errors.InvalidPath, grpc.StatusCode.INVALID_ARGUMENT),

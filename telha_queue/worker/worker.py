@@ -248,6 +248,7 @@ class Worker:
             begin_refill=lambda: self._poller.begin_refill(),
             end_refill=lambda refill, records: self._poller.end_refill(refill, records),
             on_batch_done=self._on_batch_done,
+            on_locked=self._end_throttles,
             on_answer=self._deadline.note_answer,
         )
         self._prefetch = (
@@ -759,9 +760,12 @@ class Worker:
             free_locals(error)
         if self._cooldowns.waiting:
             self._cooldowns.prune()
-        if self._slots.throttled and self._slots.end_throttles(batch):
-            self._poller.interrupt()
+        self._end_throttles(batch)
         self._slots.finish_outcomes(len(batch))
+
+    def _end_throttles(self, jobs: Sequence[RunningJob]) -> None:
+        if self._slots.throttled and self._slots.end_throttles(jobs):
+            self._poller.interrupt()
 
     def _report_failure(self, job: RunningJob, stored: JobRecord, failed: Failed) -> None:
         try:

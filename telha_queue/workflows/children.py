@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import re
 import secrets
-from collections.abc import Callable
+import time
+from collections.abc import Callable, Iterable
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 from uuid import UUID
 
+from telha_queue._internal.skip_locked import LOCKED_RETRY_SECS, skipping_locked
 from telha_queue.errors import InvalidTransition, JobFailed, JobNotFound
 from telha_queue.facade.batching import batches
 from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec, shown_error
@@ -81,12 +83,18 @@ def parent_id(job: JobRecord) -> UUID | None:
 
 def cancel_children(queue: Queue, scope: Scope, parent: UUID, step: Step, reason: str = _PARENT_ENDED) -> None:
     """Cancel a gather's unfinished children, and end its timer."""
-    for positions in batches(range(step.enqueued)):
-        while True:  # a child that has changed state since it was read is skipped
-            children = (queue.get_by_idempotency_key(scope, child_key(parent, step, each)) for each in positions)
-            unfinished = [child for child in children if child is not None and child.state not in FINISHED_STATES]
-            if not unfinished or len(queue.operate_many("cancel", unfinished, reason=reason)) == len(unfinished):
-                break
+
+    def cancel(positions: Iterable[int]) -> bool:
+        """Returns False if a child was skipped, because it is locked or has changed state since it was read."""
+        children = (queue.get_by_idempotency_key(scope, child_key(parent, step, each)) for each in positions)
+        unfinished = [child for child in children if child is not None and child.state not in FINISHED_STATES]
+        if not unfinished:
+            return True
+        return len(skipping_locked(queue.operate_many, "cancel", unfinished, reason=reason)) == len(unfinished)
+
+    remaining = [*batches(range(step.enqueued))]
+    while remaining := [positions for positions in remaining if not cancel(positions)]:
+        time.sleep(LOCKED_RETRY_SECS)
     end_timer(queue, scope, parent, step)
 
 

@@ -27,6 +27,7 @@ EXAMPLES = [
     errors.StorageFull("disk full"),
     errors.InvalidType("wrong type"),
     errors.TooBusy("later"),
+    errors.JobLocked(),
 ]
 
 

@@ -144,11 +144,14 @@ class Database:
 
     def attempt_write(self, session: OwnedSession, sql: str, params: Sequence[Any], prepare: bool) -> Rows:
         """Make one attempt of `write`, within `run`."""
-        # A resent call must wait for its first request, to learn its outcome.
-        rows = session.execute(sql.replace(_LOCK_TIMEOUT, "") if self._thread.is_in_doubt else sql, params, prepare)
+        rows = session.execute(self.for_attempt(sql), params, prepare)
         if self._thread.is_in_doubt:  # it may have found its work done, by a commit that is not yet replicated
             session.await_standby()
         return rows
+
+    def for_attempt(self, sql: str) -> str:
+        """Remove `lock_clause` from a resent write, which must wait for its first request to learn the outcome."""
+        return sql.replace(_LOCK_TIMEOUT, "") if self._thread.is_in_doubt else sql
 
     def await_standby(self) -> None:
         """Wait until what this thread has read is as durable as a write. In a transaction, its commit waits."""
@@ -236,11 +239,12 @@ class Database:
     def without_waiting(self, work: Callable[[], T]) -> T:
         """Call `work`, whose writes of jobs raise TooBusy instead of waiting more than a moment for a lock."""
         self.notice_fork()
+        waited = self._thread.waits_for_locks
         try:
             self._thread.waits_for_locks = False
             return work()
         finally:
-            self._thread.waits_for_locks = True
+            self._thread.waits_for_locks = waited
 
     @property
     def lock_clause(self) -> str:

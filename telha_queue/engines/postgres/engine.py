@@ -1,7 +1,7 @@
 """The PostgreSQL engine, composed of six parts. A part uses no other, except through what `EngineBase` declares.
 
 - `HotPaths` changes jobs. It tries one round trip, with `Leasing` for claims, and falls back to `Operations`, which
-  runs the shared rules.
+  runs the shared rules. `Skipping` lets its callers pass locked jobs.
 - `Reads` finds and lists jobs.
 - `LimitsAndPauses` stores what holds jobs back.
 - `Monitoring` counts jobs and lists workers.
@@ -17,16 +17,17 @@ import os
 from collections.abc import Mapping, Sequence
 from typing import Any, Never
 
+from telha_queue._internal.skip_locked import skipping_locked
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import Capabilities, JobRecords, Kinds
 from telha_queue.engines.postgres.change_feed import ChangeFeed
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.fsck import check_jobs
-from telha_queue.engines.postgres.hot_paths import HotPaths
 from telha_queue.engines.postgres.limits_and_pauses import LimitsAndPauses
 from telha_queue.engines.postgres.monitoring import Monitoring
 from telha_queue.engines.postgres.reads import Reads
 from telha_queue.engines.postgres.reaping import ReaperPass
+from telha_queue.engines.postgres.skipping import Skipping
 from telha_queue.engines.postgres.waits import Waits
 from telha_queue.engines.rules import owned_rows
 from telha_queue.engines.rules import settings as setting_rules
@@ -35,7 +36,7 @@ from telha_queue.job import ID_BYTES, JobRecord, ReapReport
 from telha_queue.reports import FsckReport, Setting
 
 
-class PostgresEngine(HotPaths, Reads, LimitsAndPauses, Monitoring, ChangeFeed, Waits):
+class PostgresEngine(Skipping, Reads, LimitsAndPauses, Monitoring, ChangeFeed, Waits):
     """Stores jobs in one PostgreSQL schema, which any number of engines may share. See `Engine` for the contract."""
 
     capabilities = Capabilities(durable=True, single_owner=False, networked=True)
@@ -75,7 +76,7 @@ class PostgresEngine(HotPaths, Reads, LimitsAndPauses, Monitoring, ChangeFeed, W
         return leased
 
     def reap_expired(self, now_us: int) -> ReapReport:
-        return ReaperPass(self, self._settings, now_us).run()
+        return skipping_locked(ReaperPass(self, self._settings, now_us).run)
 
     def fsck(self, repair: bool) -> FsckReport:
         self._settings.reload_if_stale()

@@ -33,10 +33,6 @@ from telha_queue.model.transitions import Command, Operation
 _CLAIMED = f"SELECT {ROW_COLUMNS} FROM {{schema}}.job WHERE state = 1 AND claim = $1"
 # Not prepared, because a plan that was made for a small table would go on reading all of it.
 _PAYLOADS = "SELECT id, value FROM {schema}.blob WHERE id = ANY ($1::bytea[]) AND NOT is_result"
-_LOCKED = """
-WITH free AS (SELECT id FROM {schema}.job WHERE id = ANY ($1::bytea[]) FOR NO KEY UPDATE SKIP LOCKED)
-SELECT id FROM {schema}.job WHERE id = ANY ($1::bytea[]) EXCEPT TABLE free
-"""
 _MAX_LOADED_BYTES = 4 * 1024 * 1024
 """A claim loads large payloads up to this total. The others are loaded on first access."""
 _UNFINISHED = b""
@@ -91,10 +87,6 @@ class Leasing(Operations):
     ) -> JobRecords:
         return self._lease(Claim(scope, n, max_bytes, kinds, worker_id, ttl_us, now_us))
 
-    def locked_among(self, ids: Sequence[bytes]) -> set[bytes]:
-        """Return the jobs that a write would now wait for, because another transaction has locked their rows."""
-        return {job_id for (job_id,) in self.database.read(_LOCKED, [bytea_array(ids)])}
-
     def _lease(self, claim: Claim) -> JobRecords:
         with self._unreceived.guard() as sent:
             return self._collect(claim, self._send(sent, claim), sent)
@@ -108,7 +100,7 @@ class Leasing(Operations):
         """Run a claim, and add it to `sent`. `write` holds the arguments of a write that must succeed first."""
         has_claim_v2 = self._has_claim_v2
         prefetch = self._prefetch_arguments(claim) if has_claim_v2 else []
-        sql = _claim_statement(has_claim_v2, len(write), bool(prefetch))
+        sql = _claim_statement(has_claim_v2, len(write), bool(prefetch), self.database.lock_clause)
         arguments = [*self._claim_arguments(claim, continues, has_claim_v2), *write, *prefetch]
         claim_id = ClaimId(*arguments[1:3])
         if self.database.in_transaction:
@@ -128,7 +120,7 @@ class Leasing(Operations):
                 session.execute(SEAL, claim_id)
                 is_sealed = True
             try:
-                return build(sql, arguments)(session)
+                return build(self.database.for_attempt(sql), arguments)(session)
             except JobError as error:
                 if not has_claim_v2 or sqlstate(error) not in _UNDEFINED:
                     raise
@@ -136,7 +128,7 @@ class Leasing(Operations):
             self._has_claim_v2 = False
             older = arguments[: len(arguments) - len(prefetch)]
             older[_BOUND_ARGUMENT] = b""
-            return build(_claim_statement(False, len(write), False), older)(session)
+            return build(_claim_statement(False, len(write), False, ""), older)(session)
 
         try:
             sent.append(claim_id)
@@ -261,7 +253,7 @@ class Leasing(Operations):
 
 
 @cache
-def _claim_statement(has_claim_v2: bool, write_arguments: int, prefetches: bool) -> str:
+def _claim_statement(has_claim_v2: bool, write_arguments: int, prefetches: bool, lock_clause: str) -> str:
     """Return the statement whose parameters are those of the claim, of the write and of `prefetch_v1`.
 
     With a write, it yields no row if that lost a race, and a job of nulls if no job was ready. The numbers of jobs
@@ -274,9 +266,13 @@ def _claim_statement(has_claim_v2: bool, write_arguments: int, prefetches: bool)
         arguments += f", CASE WHEN result > 0 THEN {room} END" if write_arguments else f", {room}"
     if not write_arguments:
         return f"SELECT {ROW_COLUMNS} FROM {claim}($1, {arguments})"
+    n = "$1::bigint * least(result, 1)"
+    if lock_clause:  # the claim must still wait for the scheduler's lock
+        n = f"CASE WHEN set_config('lock_timeout', NULL, true) <> '' THEN {n} END"
     return f"""
-SELECT result, {ROW_COLUMNS} FROM {{schema}}.write_v1({placeholders(16, write_arguments)}) result
-LEFT JOIN LATERAL {claim}($1::bigint * least(result, 1), {arguments}) ON true WHERE result > 0
+SELECT result, {ROW_COLUMNS}
+FROM (SELECT {{schema}}.write_v1({placeholders(16, write_arguments)}){lock_clause} OFFSET 0) written (result)
+LEFT JOIN LATERAL {claim}({n}, {arguments}) ON true WHERE result > 0
 """
 
 

@@ -13,6 +13,7 @@ from functools import partial
 from typing import NamedTuple, TypeVar
 
 from telha_queue._internal._codec import make_job_id
+from telha_queue._internal.skip_locked import skips_locked
 from telha_queue.engines.interface import (
     DataWrite,
     JobGroup,
@@ -26,12 +27,13 @@ from telha_queue.engines.postgres.backlogs import BacklogNearlyFull, LockedBackl
 from telha_queue.engines.postgres.base import EngineBase
 from telha_queue.engines.postgres.database import with_unknown_outcome
 from telha_queue.engines.postgres.reserved_slots import free_slots
+from telha_queue.engines.postgres.row_locks import PostponedReleases, RowLocks
 from telha_queue.engines.postgres.working_set import PAGE_JOBS, Context, StaleRead, UnsettledJobs, WorkingSet
 from telha_queue.engines.postgres.write import Write
 from telha_queue.engines.rules import enqueue, retention, updates
 from telha_queue.engines.rules.keys import keys_of
 from telha_queue.engines.rules.store import JobKey
-from telha_queue.errors import CorruptRecord, JobError
+from telha_queue.errors import CorruptRecord, JobError, JobLocked
 from telha_queue.job import BATCH_REFERENCE_PREFIX, JobEvent, JobRecord, unpack_ids
 from telha_queue.model.transitions import Command, Operation
 
@@ -39,6 +41,9 @@ T = TypeVar("T")
 
 OPTIMISTIC_ATTEMPTS = 3
 """After losing this many races, an operation locks its rows before reading them, so that it cannot starve."""
+
+_RELEASE_TIMEOUTS = 10
+"""A release outwaits brief locks, such as another worker's on a common dependent, before it is postponed."""
 
 _log = logging.getLogger("telha_queue.postgres")
 
@@ -49,6 +54,8 @@ class _ReleaseCursor(NamedTuple):
     after: bytes = b""
     events: tuple[JobEvent, ...] = ()
     """The job's trail at the time. If it has changed, the job may have been retried and have finished again."""
+    has_skipped: bool = False
+    """Whether a locked dependent has been left out."""
 
 
 class Operations(EngineBase):
@@ -56,6 +63,11 @@ class Operations(EngineBase):
 
     See `Engine` for the contract of its methods.
     """
+
+    def _reset_process_state(self) -> None:
+        super()._reset_process_state()
+        self.row_locks = RowLocks(self.database)
+        self._postponed = PostponedReleases(partial(self._release_unlocked, is_retry=True))
 
     def enqueue_with_rules(
         self, scope: bytes, jobs: Sequence[NewJob], atomic: bool, now_us: int, *, is_nearly_full: bool = False
@@ -118,7 +130,7 @@ class Operations(EngineBase):
         if self.database.is_borrowed:
             return
         try:
-            self._release_all(job_ids)
+            (self._release_unlocked if skips_locked() else self._release_all)(job_ids)
         except JobError as error:
             _log.warning("could not release dependent jobs; the next reaper pass will: %s", error)
 
@@ -224,34 +236,55 @@ class Operations(EngineBase):
         """Update the dependents of jobs, and of those that die as a result, one page per write."""
         heap = sorted(job_ids)
         while heap:
-            job_id = heapq.heappop(heap)
-            cursor: _ReleaseCursor | None = _ReleaseCursor()
-            with suppress(CorruptRecord):  # it stays in pending_release until the row is restored
-                while cursor is not None:
-                    cursor, rows = self.commit_rule(partial(_release_page, job_id, cursor), 0, [job_id])
-                    for finished in rows.finished_ids():
-                        heapq.heappush(heap, finished)
+            self._release_pages(heapq.heappop(heap), heap)
+
+    def _release_unlocked(self, job_ids: Iterable[bytes], is_retry: bool = False) -> None:
+        """Like `_release_all`, but postpone a release that meets a lock. Its retries skip the locked dependents."""
+        heap, locks = sorted(job_ids), self.row_locks if is_retry else None
+        while heap:
+            job_id, is_done = heapq.heappop(heap), False
+            for _ in range(1 if is_retry else _RELEASE_TIMEOUTS):
+                with suppress(JobLocked):
+                    is_done = self.row_locks.write_all([job_id], partial(self._release_pages, job_id, heap, locks))
+                    break
+            if not is_done:
+                self._postponed.add(job_id)
+
+    def _release_pages(self, job_id: bytes, heap: list[bytes], locks: RowLocks | None = None) -> bool:
+        """Update one job's dependents, and push those that die. Returns False if `locks` has left any out."""
+        cursor, has_more = _ReleaseCursor(), True
+        with suppress(CorruptRecord):  # it stays in pending_release until the row is restored
+            while has_more:
+                (cursor, has_more), rows = self.commit_rule(partial(_release_page, job_id, cursor, locks), 0, [job_id])
+                for finished in rows.finished_ids():
+                    heapq.heappush(heap, finished)
+        return not cursor.has_skipped
 
     def _new_id(self, now_us: int) -> tuple[bytes, int]:
         created_at = self._next_created_at(now_us)
         return make_job_id(created_at, self._id_bits(62)), created_at
 
 
-def _release_page(job_id: bytes, cursor: _ReleaseCursor, rows: WorkingSet) -> _ReleaseCursor | None:
-    """Update the next page of a job's dependents. Returns None when no more remain."""
+def _release_page(
+    job_id: bytes, cursor: _ReleaseCursor, locks: RowLocks | None, rows: WorkingSet
+) -> tuple[_ReleaseCursor, bool]:
+    """Update the next page of a job's dependents. Returns the new cursor, and whether more remain."""
     finished_us = rows.pending_releases.get(job_id)
     if finished_us is None:  # another process has done it
-        return None
+        return _ReleaseCursor(), False
     job = rows.find(job_id)
     if job is not None:
         after = cursor.after if cursor.events == job.fields.events else b""
         dependents = rows.pending_dependent_ids(job_id, after, PAGE_JOBS)
-        rows.load(dependents)
-        updates.settle(rows, job.fields, dependents, finished_us)
+        locked = locks.locked_among(dependents) if locks and dependents else set()
+        rows.load(unlocked := [each for each in dependents if each not in locked])
+        updates.settle(rows, job.fields, unlocked, finished_us)
+        cursor = cursor._replace(has_skipped=cursor.has_skipped or bool(locked))
         if len(dependents) == PAGE_JOBS:
-            return _ReleaseCursor(dependents[-1], job.fields.events)
-    rows.end_release(job_id)
-    return None
+            return cursor._replace(after=dependents[-1], events=job.fields.events), True
+    if not cursor.has_skipped:
+        rows.end_release(job_id)
+    return cursor, False
 
 
 def _referenced_by(groups: Sequence[JobGroup]) -> tuple[list[bytes], list[JobKey]]:

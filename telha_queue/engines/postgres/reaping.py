@@ -154,13 +154,17 @@ class ReaperPass:
         def apply(job_ids: list[bytes], rows: WorkingSet) -> T:
             return rule(rows, [job_id for job_id in job_ids if job_id not in rows.corrupt], self._now_us)
 
+        def commit(page: list[bytes], group: list[int]) -> tuple[T, WorkingSet]:
+            job_ids = [page[index] for index in group]
+            return self._engine.commit_rule(partial(apply, job_ids), self._now_us, job_ids)
+
         for batch in batches:
             for start in range(0, len(batch), PAGE_JOBS):
                 page = batch[start : start + PAGE_JOBS]
-                result, rows = self._engine.commit_rule(partial(apply, page), self._now_us, page)
-                for job_id, (version, _) in rows.corrupt.items():
-                    self._engine.set_aside(job_id, version)
-                yield result
+                for _, (result, rows) in self._engine.row_locks.write_each(page, partial(commit, page)):
+                    for job_id, (version, _) in rows.corrupt.items():
+                        self._engine.set_aside(job_id, version)
+                    yield result
 
     def _select_ids(self, query: str, *params: object) -> list[bytes]:
         return [row[0] for row in self._engine.database.read(query, params, is_large=True)]

@@ -12,6 +12,7 @@ from uuid import uuid4
 from google.protobuf.message import DecodeError
 
 from telha_queue import __version__
+from telha_queue._internal.skip_locked import skipping_locked
 from telha_queue.errors import InvalidArgument, JobError, StorageError
 from telha_queue.server.access import OWNER
 from telha_queue.server.address import Exposure
@@ -63,6 +64,8 @@ class Dispatcher:
             self._handlers[call.name],
             Caller(session, headers.ROWS in metadata, self._is_stopping, *hooks),
         )
+        if headers.SKIP_LOCKED in metadata:
+            handler = partial(skipping_locked, handler)
         try:
             request = decode_request(call, data)
             call_id = metadata.get(headers.CALL)

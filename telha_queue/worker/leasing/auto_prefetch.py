@@ -17,7 +17,7 @@ from telha_queue.job import Exact, JobRecord
 from telha_queue.queue import Queue
 from telha_queue.worker.execution.outcome import Requeued
 from telha_queue.worker.execution.running_job import RunningJob
-from telha_queue.worker.leasing.releasing import locked_ids, release_all
+from telha_queue.worker.leasing.releasing import release_all
 from telha_queue.worker.slots import MAX_HELD_BYTES, Slots
 from telha_queue.worker.task import AnyTask
 
@@ -29,7 +29,6 @@ MAX_HELD_JOBS = 240
 HOLD_SECS = 0.25
 """A job that has not started by then is released. If its lease call took longer, it gets less time."""
 _TICK_SECS = 0.025
-_LOCKED_RETRY_SECS = 0.1
 _MAX_STALL = 0.6
 """The most time that the rate leaves out. On a slow queue, this keeps a write to about 125 ms, so it is not overdue."""
 
@@ -115,20 +114,12 @@ class AutoPrefetch:
                     return
 
     def _give_back(self, jobs: Sequence[RunningJob]) -> None:
-        """Release the jobs in their own thread, so that a locked row blocks neither the writer nor `_watch`."""
+        """Release the jobs in their own thread, so that a slow queue blocks neither the writer nor `_watch`."""
         self._short_jobs = 0
         try:
-            threading.Thread(target=self._release_when_unlocked, args=[jobs], name="telha-release", daemon=True).start()
+            threading.Thread(target=self._release, args=[jobs], name="telha-release", daemon=True).start()
         except RuntimeError:
             self._release(jobs)
-
-    def _release_when_unlocked(self, jobs: Sequence[RunningJob]) -> None:
-        while jobs:
-            locked = locked_ids(self._queue, [job.record for job in jobs])
-            if unlocked := [job for job in jobs if job.job_id.bytes not in locked]:
-                self._release(unlocked)
-            if jobs := [job for job in jobs if job.job_id.bytes in locked]:
-                time.sleep(_LOCKED_RETRY_SECS)
 
     def _release(self, jobs: Sequence[RunningJob]) -> None:
         """The writer retries the releases that fail."""

@@ -10,7 +10,8 @@ import logging
 from collections.abc import Iterable
 from contextlib import suppress
 
-from telha_queue.errors import InvalidTransition, JobNotFound, PermissionDenied
+from telha_queue._internal.skip_locked import skipping_locked
+from telha_queue.errors import InvalidTransition, JobLocked, JobNotFound, PermissionDenied
 from telha_queue.job import Exact, JobRecord, JobState
 from telha_queue.queue import MAX_LIST, Queue
 from telha_queue.scope import Scope
@@ -93,8 +94,8 @@ class LeaseRecovery:
 
     def _cancel_backoff(self, job: JobRecord, now_us: int) -> None:
         if (job.not_before or 0) > now_us and job.events[-1].transition == "reaped":
-            with suppress(InvalidTransition, JobNotFound):  # another worker was faster
-                self._queue.reschedule(job.scope, job.job_id, delay_secs=0)
+            with suppress(InvalidTransition, JobNotFound, JobLocked):  # another worker was faster
+                skipping_locked(self._queue.reschedule, job.scope, job.job_id, delay_secs=0)
 
     def _expiry_us(self, job: JobRecord) -> int:
         return (job.lease_deadline or 0) + round(self._queue.config.lease_grace_secs * 1_000_000)

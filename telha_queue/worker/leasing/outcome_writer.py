@@ -5,7 +5,8 @@ loop that has run out of jobs makes that call itself, which saves two thread swi
 other calls.
 
 After a transient storage error, a write is retried until it succeeds or the lease is lost, so that a briefly full disk
-does not cause finished work to run again. An outcome that is permanently rejected is replaced with a failure.
+does not cause finished work to run again. An outcome that is permanently rejected is replaced with a failure. That of
+a job that another transaction has locked is set aside, and retried between the other writes.
 """
 
 from __future__ import annotations
@@ -20,11 +21,13 @@ from queue import SimpleQueue
 from typing import Any
 
 from telha_queue._internal._worker import set_write_results, split_completions, split_stored
+from telha_queue._internal.skip_locked import LOCKED_RETRY_SECS, skipping_locked
 from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.errors import (
     CorruptionError,
     InvalidArgument,
     JobError,
+    JobLocked,
     LeaseConflict,
     StorageError,
     StoreClosed,
@@ -44,7 +47,9 @@ log = logging.getLogger("telha_queue.worker")
 
 _MIN_RETRY_SECS = 0.05
 _MAX_RETRY_SECS = 1.0
+_MAX_PAUSE_SECS = 2.0
 _OVERDUE_SECS = 0.25
+_POLL_SECS = 0.005
 _LINGER_SECS = 0.002
 """With prefetch, how long to wait for more outcomes before writing a batch."""
 
@@ -67,6 +72,7 @@ class OutcomeWriter:
         begin_refill: Callable[[], Refill | None],
         end_refill: Callable[[Refill, Sequence[JobRecord]], None],
         on_batch_done: Callable[[Sequence[RunningJob]], None],
+        on_locked: Callable[[Sequence[RunningJob]], None],
         on_answer: Callable[[], None],
     ) -> None:
         self._queue = queue
@@ -78,6 +84,7 @@ class OutcomeWriter:
         self._begin_refill = begin_refill
         self._end_refill = end_refill
         self._on_batch_done = on_batch_done
+        self._on_locked = on_locked
         self._on_answer = on_answer
         self._writing = threading.Lock()
         self._wakeups: SimpleQueue[None] = SimpleQueue()
@@ -86,6 +93,9 @@ class OutcomeWriter:
         """The jobs of the last batch whose outcomes its one call has not stored."""
         self._maybe_applied = False
         """Whether that call failed with an unknown outcome."""
+        self._locked: list[RunningJob] = []
+        self._retry_locked_at = 0.0
+        self._abandons_locked = False
         self._is_woken = False
         self._is_stopping = False
         self._is_broken = False
@@ -140,18 +150,32 @@ class OutcomeWriter:
         deadline.join(self._thread, _MAX_RETRY_SECS, until=lambda: deadline.is_hurried)
         self._stop_retrying.set()
         deadline.join(self._thread)
+        self._abandons_locked = True
 
     def _run(self) -> None:
         is_last = False
-        while not is_last or self._outcomes:
-            self._wakeups.get()
+        while not is_last or self._outcomes or self._locked:
+            was_woken = self._await_work()
             if self._linger:
                 time.sleep(_LINGER_SECS)
             with self._writing:
                 self._is_woken, is_last = False, self._is_stopping
                 self._resolve_unstored()
-                self._write_batch()
-                self._resolve_unstored()
+                if was_woken:
+                    self._write_batch()
+                    self._resolve_unstored()
+                if self._locked and time.monotonic() >= self._retry_locked_at:
+                    self._unstored, self._locked = self._locked, []
+                    self._resolve_unstored()
+
+    def _await_work(self) -> bool:
+        """Block until the thread is woken, and return True, or until the locked jobs are due for a retry."""
+        while self._locked and self._wakeups.empty():  # before Python 3.13, `get` can miss its timeout
+            if time.monotonic() >= self._retry_locked_at:
+                return False
+            time.sleep(_POLL_SECS)
+        self._wakeups.get()
+        return True
 
     def _write_batch(self) -> None:
         """Make one call, and leave whatever it does not store to the writer's thread."""
@@ -162,7 +186,7 @@ class OutcomeWriter:
         leased: Sequence[JobRecord] = ()
         self._maybe_applied = False
         try:
-            leased = self._finish(batch) if refill is None else self._finish(batch, **refill.arguments)
+            leased = skipping_locked(self._finish, batch, **({} if refill is None else refill.arguments))
         except Exception as error:  # noqa: BLE001  # it may concern only the lease; `_write` handles it if it recurs
             self._maybe_applied = _may_have_applied(error)
         if refill is not None:
@@ -199,7 +223,24 @@ class OutcomeWriter:
             if isinstance(job.write_result, REJECTIONS):
                 job.set_outcome(rejection_failure(job.outcome, job.write_result))
                 self._write([job], self._finish)
-        self._conclude(batch)
+        self._conclude(self._set_locked_aside(batch))
+
+    def _set_locked_aside(self, batch: Sequence[RunningJob]) -> Sequence[RunningJob]:
+        """Move the locked jobs to `_locked`, and return the others."""
+        locked = [job for job in batch if type(job.write_result) is JobLocked]
+        if not locked or self._abandons_locked:
+            for job in locked:
+                job.write_result = StorageError(str(job.write_result))
+            return batch
+        others = [job for job in batch if type(job.write_result) is not JobLocked]
+        for job in locked:
+            job.write_result = None
+        if not self._locked:  # slow retries are less frequent
+            now = time.monotonic()
+            self._retry_locked_at = now + min(max(LOCKED_RETRY_SECS, 4 * (now - self._busy_since)), _MAX_PAUSE_SECS)
+        self._locked += locked
+        self._on_locked(locked)
+        return others
 
     def _conclude(self, batch: Sequence[RunningJob]) -> None:
         self._busy_since = math.inf
@@ -212,7 +253,7 @@ class OutcomeWriter:
         failed = [job for job in others if type(job.outcome) is Failed]
         failures = [_to_failure(job) for job in failed]
         written, leased = self._queue.finish_many(records, results, failures, late=self._late, **lease)
-        if written:
+        if any(type(each) is not JobLocked for each in written):
             self._on_answer()
         set_write_results(done + failed, written)
         return leased
@@ -232,8 +273,8 @@ class OutcomeWriter:
         retry_secs = 0.0
         while jobs:
             try:
-                write(jobs)
-            except (CorruptionError, StoreClosed) as error:
+                skipping_locked(write, jobs)
+            except (CorruptionError, StoreClosed, JobLocked) as error:
                 self._isolate_error(jobs, write, error)
                 return
             except (StorageError, TooBusy, MemoryError) as error:

@@ -35,7 +35,7 @@ from telha_queue.worker.lanes import Share
 from telha_queue.worker.leasing.auto_prefetch import AutoPrefetch
 from telha_queue.worker.leasing.lease_monitor import UNBOUNDED_SECS, LeaseMonitor
 from telha_queue.worker.leasing.lease_recovery import LeaseRecovery
-from telha_queue.worker.leasing.releasing import release_all
+from telha_queue.worker.leasing.releasing import give_back
 from telha_queue.worker.periodic import PeriodicScheduler
 from telha_queue.worker.slots import Slots
 from telha_queue.worker.task import AnyTask
@@ -400,7 +400,7 @@ class Poller:
             self.on_capacity()
 
     def take_over(self) -> None:
-        """Lease without the writer until its next write, because this one is overdue. It may wait for one job's row."""
+        """Lease without the writer until its next write, because this one is overdue."""
         if self._close_refill():
             self._leasing.release()
         if self._slots.refills:
@@ -417,9 +417,7 @@ class Poller:
     def _give_back(self, records: Sequence[JobRecord]) -> None:
         if not records:
             return
-        for record, result in zip(records, release_all(self._queue, records), strict=True):
-            if isinstance(result, JobError):
-                log.warning("job %s: could not release it, so its lease will expire: %s", record.job_id, result)
+        give_back(self._queue, records)
         self._deadline.note_answer()
 
     def _admit_refill(self, refill: Refill, jobs: Sequence[RunningJob]) -> None:

@@ -9,8 +9,9 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from typing import cast
 
+from telha_queue._internal.skip_locked import skipping_locked
 from telha_queue.config import MAX_CHECKED_LEASES
-from telha_queue.errors import JobError, JobNotFound, LeaseConflict, PermissionDenied, UnsupportedByEngine
+from telha_queue.errors import JobError, JobLocked, JobNotFound, LeaseConflict, PermissionDenied, UnsupportedByEngine
 from telha_queue.job import DeadJob, JobRecord, Lease
 from telha_queue.queue import Queue
 from telha_queue.reaper import log_dead
@@ -91,23 +92,30 @@ class Reclaimer:
                 if (worker := read_dead_worker(file)) is not None:
                     # With an older server or owner, or a damaged file, the leases wait for their deadlines.
                     with suppress(UnsupportedByEngine, PermissionDenied, ValueError):
-                        self._reclaim(worker)
+                        skipping_locked(self._reclaim, worker)
                 os.unlink(file.name)
 
     def _reclaim(self, worker: DeadWorker) -> None:
+        """Raises JobLocked if any job remains for the next pass."""
         death = f"died ({worker.cause})" if worker.cause else "died"
-        count = 0
+        count, locked = 0, 0
         for first in range(0, len(worker.leases), MAX_CHECKED_LEASES):
             leases = cast("list[Lease]", worker.leases[first : first + MAX_CHECKED_LEASES])
             for lease, status in zip(leases, self._queue.check_leases(leases), strict=True):
-                with suppress(LeaseConflict, JobNotFound):
+                try:
                     if status == "cancelled":
                         self._queue.release(lease)  # rejected, but it frees the job's slot under a limit
                     elif status == "held":
                         self._end_lease(lease, f"the worker {death}")
                         count += 1
+                except JobLocked:
+                    locked += 1
+                except (LeaseConflict, JobNotFound):
+                    pass
         if count:
             log.warning("worker %s %s; reclaimed %d of its jobs", worker.worker_id, death, count)
+        if locked:
+            raise JobLocked
 
     def _end_lease(self, lease: Lease, note: str) -> None:
         self._queue.stats(lease, note)
