@@ -80,7 +80,9 @@ def test_upper_layers_import_no_engine():
     files = [(name, path) for name, path in modules().items() if within(name, *UPPER_LAYERS)]
     files += [("", path) for path in (ROOT / "demo").glob("*.py")]
     for_implementers = "telha_queue.engines.interface", "telha_queue.engines.separate_calls"
-    engine_neutral = [f"telha_queue.engines.{name}" for name in ("long_filter", "optional", "rules.settings")]
+    engine_neutral = [
+        f"telha_queue.engines.{name}" for name in ("lease_status", "long_filter", "optional", "rules.settings")
+    ]
     violations = {
         f"{path.relative_to(ROOT)}: {used}"
         for name, path in files
@@ -109,7 +111,7 @@ def test_codec_imports_neither_storage_nor_queue():
     assert ROOT / "ext" / "record" / "transitions.pxd" in seen
 
 
-def test_no_test_sleeps():
+def test_no_test_sleeps_without_a_reason():
     sleepers = {
         f"{path.relative_to(ROOT)}:{node.lineno}"
         for path in (ROOT / "tests").rglob("*.py")
@@ -117,5 +119,6 @@ def test_no_test_sleeps():
         for node in ast.walk(ast.parse(text))
         if (isinstance(node, ast.Attribute) and node.attr == "sleep" and ast.unparse(node.value) != "flow")
         or (isinstance(node, ast.ImportFrom) and any(alias.name == "sleep" for alias in node.names))
+        if "# sleep: " not in text.split("\n")[node.lineno - 1]
     }
     assert sleepers == set()

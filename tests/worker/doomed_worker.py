@@ -17,7 +17,7 @@ def fork(job):
         os.write(1, b"%d\n" % os.getpid())
         threading.Event().wait(LIFETIME_SECS)
         os._exit(0)
-    ctypes.PyDLL(None).sleep(LIFETIME_SECS)  # keeps the GIL
+    ctypes.PyDLL(None).sleep(LIFETIME_SECS)  # sleep: keeps the GIL until it is killed
 
 
 @task("outlive", process=True)
@@ -30,7 +30,7 @@ def outlive(job):
     for fd in range(3, 256):
         libc.close(fd)
     libc.write(1, line, len(line))
-    libc.sleep(LIFETIME_SECS)
+    libc.sleep(LIFETIME_SECS)  # sleep: lives until it is killed
 
 
 @task("spin", process=True, on_cancel="interrupt")

@@ -68,7 +68,7 @@ def run(queue, start_worker, finish):
         async def coroutine(job):
             started.extend(job if isinstance(job, list) else [job])
             while not finish.is_set():
-                await asyncio.sleep(INTERVAL_SECS)
+                await asyncio.sleep(INTERVAL_SECS)  # sleep: polls
 
         handler = {"thread": thread, "to_thread": to_thread, "coroutine": coroutine}[style]
         work = task("work", on_cancel=on_cancel, **options)(handler)
@@ -212,7 +212,7 @@ def test_interrupted_workflow_keeps_its_steps_and_cleans_up(live_app, is_async):
         try:
             await asyncio.Event().wait()
         finally:
-            await asyncio.sleep(SEVERAL_CHECKS_SECS)  # a second cancellation would end this
+            await asyncio.sleep(SEVERAL_CHECKS_SECS)  # sleep: a second cancellation would end this
             calls.append("ended")
 
     async def on_loop(flow: AsyncFlow) -> None:

@@ -130,6 +130,24 @@ CREATE TYPE stored_queue.scan_bound_v1 AS (
 	after bytea,
 	not_before bigint
 );
+CREATE TYPE stored_queue.span_v1 AS (
+	kind bytea,
+	low bytea,
+	high bytea
+);
+CREATE TYPE stored_queue.scan_bound_v2 AS (
+	scope bytea,
+	kind_bounds bytea[],
+	server_start double precision,
+	stats_reset double precision,
+	pauses bytea,
+	next_xid bigint,
+	running_xids bigint[],
+	kinds bytea[],
+	after bytea,
+	not_before bigint,
+	spans stored_queue.span_v1[]
+);
 SET default_tablespace = '';
 SET default_table_access_method = heap;
 CREATE TABLE stored_queue.job_limit (
@@ -184,6 +202,15 @@ CREATE FUNCTION stored_queue.add_time_v1(p_at bigint, p_us bigint) RETURNS bigin
     LANGUAGE sql IMMUTABLE
     RETURN (LEAST(p_at, ('9223372036854775807'::bigint - p_us)) + p_us);
 CREATE FUNCTION stored_queue.advance_bound_v1(p_scope bytea, p_kind_bounds bytea[], p_previous bytea, p_min_buffers integer) RETURNS bytea
+    LANGUAGE sql STABLE
+    SET extra_float_digits TO '1'
+    AS $_$
+    SELECT convert_to(
+        (scope, kind_bounds, server_start, stats_reset, pauses, next_xid, running_xids, kinds, after, not_before)::text,
+        'UTF8'
+    ) FROM "stored_queue".parse_bound_v1("stored_queue".advance_bound_v2($1, $2, $3, $4)) WHERE kinds IS NOT NULL
+$_$;
+CREATE FUNCTION stored_queue.advance_bound_v2(p_scope bytea, p_kind_bounds bytea[], p_previous bytea, p_min_buffers integer) RETURNS bytea
     LANGUAGE plpgsql STABLE
     SET plan_cache_mode TO 'force_generic_plan'
     SET enable_seqscan TO 'off'
@@ -194,10 +221,9 @@ CREATE FUNCTION stored_queue.advance_bound_v1(p_scope bytea, p_kind_bounds bytea
     SET stats_fetch_consistency TO 'none'
     AS $$
 DECLARE
-    b "stored_queue".scan_bound_v1 := "stored_queue".lower_bound_v1(convert_from(p_previous, 'UTF8')::"stored_queue".scan_bound_v1);
+    b "stored_queue".scan_bound_v2 := "stored_queue".lower_bound_v2("stored_queue".parse_bound_v1(p_previous));
     v_buffers bigint := "stored_queue".buffers_read_v1();
     v_snapshot pg_snapshot := pg_current_snapshot();
-    v_skips_scopes boolean := p_scope IS NULL AND EXISTS (SELECT FROM "stored_queue".pause WHERE scope <> '');
 BEGIN
     IF b.kinds IS NULL THEN
         IF EXISTS (SELECT FROM "stored_queue".upgrade_wait) THEN
@@ -205,7 +231,7 @@ BEGIN
             RETURN NULL;
         END IF;
         b.kinds := "stored_queue".ready_kinds_v1(p_scope, '');
-        b.after := '';
+        b.spans := "stored_queue".open_spans_v1(b.kinds, '');
         b.not_before := 0;
     END IF;
     b.scope := p_scope;
@@ -222,16 +248,19 @@ BEGIN
     b.not_before := (
         SELECT not_before FROM "stored_queue".job WHERE NOT ready AND not_before >= b.not_before ORDER BY not_before LIMIT 1
     );
-    SELECT coalesce(array_agg(kind), '{}'), substr((min(head))[1], 1, 24) INTO b.kinds, b.after FROM (
-        SELECT kind, CASE WHEN v_skips_scopes THEN "stored_queue".unpaused_candidates_v1(ARRAY[kind], b.after, 1, 0)
-            ELSE "stored_queue".candidates_v1(p_scope, ARRAY[kind], b.after, 1, 0) END
-        FROM unnest("stored_queue".unpaused_v1(p_scope, b.kinds)) kind WHERE width_bucket(kind, p_kind_bounds) % 2 = 1
-        OFFSET 0
-    ) heads (kind, head) WHERE cardinality(head) > 0;
+    b.kinds := ARRAY(
+        SELECT kind FROM unnest("stored_queue".unpaused_v1(p_scope, b.kinds)) kind
+        WHERE width_bucket(kind, p_kind_bounds) % 2 = 1
+    );
+    b.spans := "stored_queue".narrow_spans_v1(
+        p_scope, ARRAY(SELECT unnest(spans) FROM "stored_queue".spans_by_kind_v1(b.spans, b.kinds) ORDER BY 1)
+    );
+    SELECT coalesce(array_agg(DISTINCT kind), '{}'), substr((min(ARRAY[low]))[1], 1, 24) INTO b.kinds, b.after
+    FROM unnest(b.spans);
     IF p_previous IS NULL AND "stored_queue".buffers_read_v1() - v_buffers < p_min_buffers THEN
         RETURN NULL;
     END IF;
-    RETURN convert_to(b::text, 'UTF8');
+    RETURN convert_to('2' || b::text, 'UTF8');
 END $$;
 CREATE FUNCTION stored_queue.advance_feed_v1(p_batch bigint, p_waits boolean, OUT numbered bigint, OUT deleted bigint) RETURNS record
     LANGUAGE plpgsql
@@ -315,6 +344,7 @@ BEGIN
         GROUP BY scope, kind, job_group;
     END IF;
     PERFORM "stored_queue".reconsider_v1(NULL, NULL, NULL, true);
+    DELETE FROM "stored_queue".lease_list;
     v_name := '';
     LOOP
         SELECT name INTO v_name FROM "stored_queue".limit_total WHERE name > v_name ORDER BY name LIMIT 1;
@@ -327,6 +357,12 @@ BEGIN
     DELETE FROM "stored_queue".lane WHERE coalesce(width_bucket(kind, v_kinds), 0) % 2 = 0;
     DELETE FROM "stored_queue".scope_head WHERE coalesce(width_bucket(kind, v_kinds), 0) % 2 = 0;
 END $$;
+CREATE FUNCTION stored_queue.max_spans_v1() RETURNS integer
+    LANGUAGE sql IMMUTABLE
+    RETURN 256;
+CREATE FUNCTION stored_queue.arrival_key_v1(p_place bytea, p_jobs bigint) RETURNS bytea
+    LANGUAGE sql IMMUTABLE
+    RETURN substr(p_place, 1, CASE WHEN (p_jobs <= stored_queue.max_spans_v1()) THEN 8 ELSE 1 END);
 CREATE FUNCTION stored_queue.backlog_keys_v1(p_jobs stored_queue.lane_v1[]) RETURNS TABLE(l stored_queue.job_limit, key bytea, added bigint)
     LANGUAGE sql STABLE
     AS $$
@@ -378,6 +414,28 @@ BEGIN
             WHERE j.ready AND j.scope = p_scope AND j.kind = k.kind AND j.grouped = g.grouped AND j.place > p_after
                 AND coalesce(j.expires_at > p_now, true)
             ORDER BY j.place LIMIT p_n
+        ) head
+        ORDER BY head.place LIMIT p_n
+    );
+END $$;
+CREATE FUNCTION stored_queue.candidates_v2(p_scope bytea, p_kinds bytea[], p_after bytea, p_n bigint, p_now bigint, p_skips_scopes boolean, p_spans stored_queue.span_v1[]) RETURNS bytea[]
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    IF p_skips_scopes THEN
+        RETURN "stored_queue".unpaused_candidates_v2(p_kinds, p_after, p_n, p_now, p_spans);
+    ELSIF p_spans IS NULL THEN
+        RETURN "stored_queue".candidates_v1(p_scope, p_kinds, p_after, p_n, p_now);
+    ELSIF cardinality(p_spans) <= least(cardinality(p_kinds), 64) THEN  -- about one per kind: grouping saves nothing
+        RETURN ARRAY(
+            SELECT place FROM unnest(p_spans), "stored_queue".span_jobs_v1(p_scope, kind, low, high, p_after, p_n, p_now)
+            WHERE kind = ANY (p_kinds) ORDER BY place LIMIT p_n
+        );
+    END IF;
+    RETURN ARRAY(
+        SELECT head.place FROM "stored_queue".spans_by_kind_v1(p_spans, p_kinds) k, LATERAL (
+            SELECT place FROM unnest(k.spans) s, "stored_queue".span_jobs_v1(p_scope, s.kind, low, high, p_after, p_n, p_now)
+            LIMIT p_n
         ) head
         ORDER BY head.place LIMIT p_n
     );
@@ -497,6 +555,23 @@ BEGIN
     END IF;
     RETURN v;
 END $$;
+CREATE FUNCTION stored_queue.check_job_v1(s stored_queue.search_v1, p_place bytea, p_level integer, OUT is_open boolean, OUT closed_level integer, OUT kind bytea) RETURNS record
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_scope bytea;
+    v_group bytea;
+BEGIN
+    SELECT j.scope, j.kind, j.job_group INTO v_scope, kind, v_group FROM "stored_queue".job j
+    WHERE id = substr(p_place, 10)
+        AND CASE WHEN ready AND place = p_place THEN "stored_queue".is_due_v1(not_before, expires_at, moved_at, s.now) END;
+    is_open := FOUND AND p_place <> ALL (s.skipped_places);
+    FOR v_level IN p_level..2 LOOP
+        EXIT WHEN NOT is_open;
+        is_open := ("stored_queue".check_limits_v1(s, v_level, v_scope, kind, v_group)).is_open;
+        closed_level := CASE WHEN NOT is_open THEN v_level END;
+    END LOOP;
+END $$;
 CREATE FUNCTION stored_queue.check_limits_v1(s stored_queue.search_v1, p_level integer, p_scope bytea, p_kind bytea, p_group bytea, OUT is_open boolean, OUT only_place bytea, OUT closed_until bigint) RETURNS record
     LANGUAGE plpgsql STABLE
     AS $$
@@ -506,13 +581,18 @@ DECLARE
     u "stored_queue".usage_v1;
     v_key bytea;
     v_holder "stored_queue".job;
+    v_waste bigint;
 BEGIN
     is_open := false;
     FOREACH l IN ARRAY s.limits LOOP
         CONTINUE WHEN p_level <> "stored_queue".level_of_v1(l.per, l.scope)
             OR NOT "stored_queue".limit_matches_v1(l, p_scope, p_kind, p_group <> '');
         v_key := "stored_queue".limit_key_v1(l.per, p_scope, p_kind, p_group);
+        v_waste := "stored_queue".count_waste_v1();
         u := "stored_queue".key_usage_v1(l, v_key, s.now);
+        IF l.running IS NOT NULL AND "stored_queue".needs_list_v1(v_waste) THEN
+            PERFORM "stored_queue".rewrite_list_v1(l, v_key);
+        END IF;
         closed_until := CASE WHEN u.running >= l.running THEN v_never ELSE u.full_until END;
         IF closed_until IS NOT NULL OR "stored_queue".is_skipped_v1(s, l.name, v_key, p_kind) THEN
             RETURN;
@@ -534,7 +614,7 @@ CREATE FUNCTION stored_queue.claim_v1(p_n bigint, p_call bytea, p_version bigint
 BEGIN
     RETURN QUERY SELECT * FROM "stored_queue".claim_v2($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15);
 END $_$;
-CREATE FUNCTION stored_queue.claim_v2(p_n bigint, p_call bytea, p_version bigint, p_now bigint, p_checks_clock boolean, p_scope bytea, p_kinds bytea[], p_prefixes bytea[], p_max_bytes bigint, p_worker bytea, p_ttl bigint, p_after bytea, p_due_after bigint, p_filter bytea, p_continues boolean, p_prefetch stored_queue.prefetch_v1 DEFAULT NULL::stored_queue.prefetch_v1) RETURNS SETOF stored_queue.claimed_v1
+CREATE FUNCTION stored_queue.claim_v2(p_n bigint, p_call bytea, p_version bigint, p_now bigint, p_checks_clock boolean, p_scope bytea, p_kinds bytea[], p_prefixes bytea[], p_max_bytes bigint, p_worker bytea, p_ttl bigint, p_after bytea, p_due_after bigint, p_filter bytea, p_continues boolean, p_prefetch stored_queue.prefetch_v1 DEFAULT NULL::stored_queue.prefetch_v1, p_is_limited boolean DEFAULT false) RETURNS SETOF stored_queue.claimed_v1
     LANGUAGE plpgsql
     SET plan_cache_mode TO 'force_generic_plan'
     SET enable_seqscan TO 'off'
@@ -551,9 +631,10 @@ DECLARE
     -- A long filter is sorted. It is applied to the kinds that have ready jobs, and its bound may include other kinds.
     v_is_long boolean := cardinality(p_kinds) + cardinality(p_prefixes) > 64;
     v_ready_kinds bytea[];
-    v_stored "stored_queue".scan_bound_v1;
-    v_bound "stored_queue".scan_bound_v1;  -- v_stored, lowered by later arrivals
+    v_stored "stored_queue".scan_bound_v2;
+    v_bound "stored_queue".scan_bound_v2;  -- v_stored, lowered by later arrivals
     v_after bytea := p_after;
+    v_last bytea;
     v_has_news boolean;
     v_prefix bytea;
     v_rows tid[];
@@ -561,7 +642,11 @@ DECLARE
     v_floor bigint;
     v_changes_kept bigint;
     v_limited_kinds bytea[];
-    v_is_scheduled boolean := p_filter IS NOT NULL OR p_continues;
+    v_is_scheduled boolean := p_filter IS NOT NULL OR p_continues OR p_is_limited;
+    v_may_be_limited boolean := false;  -- the filter matches a limited kind, but the scheduler may not be needed
+    v_limited bytea[];  -- those kinds, once they have left p_kinds
+    v_limited_from bytea;
+    v_has_lanes boolean;
     v_prefetches boolean := p_prefetch.jobs IS NOT NULL AND NOT v_is_scheduled;
 BEGIN
     IF p_n = 0 AND NOT v_prefetches THEN
@@ -576,9 +661,13 @@ BEGIN
     -- Enabling the feed and raising the floor lock `job` to wait for running writes, so lock it before reading them.
     LOCK TABLE "stored_queue".job IN ROW EXCLUSIVE MODE;
     IF length(p_after) > 25 THEN
-        v_stored := convert_from(p_after, 'UTF8')::"stored_queue".scan_bound_v1;
-        v_bound := "stored_queue".lower_bound_v1(v_stored);
+        v_stored := "stored_queue".parse_bound_v1(p_after);
         v_after := '';
+    END IF;
+    IF v_is_scheduled THEN
+        p_due_after := NULL;  -- due jobs are sought under the lock
+    ELSIF v_stored.kinds IS NOT NULL THEN
+        v_bound := "stored_queue".lower_bound_v2(v_stored);
         p_due_after := CASE WHEN v_bound.kinds IS NULL THEN 0 ELSE v_bound.not_before END;
     END IF;
     SELECT generation_floor, changes_kept, limited_kinds, EXISTS (SELECT FROM "stored_queue".receipt WHERE call = p_call),
@@ -606,7 +695,7 @@ BEGIN
         END IF;
     END IF;
     IF v_limited_kinds IS NOT NULL AND NOT v_is_scheduled THEN
-        v_is_scheduled := EXISTS (
+        v_may_be_limited := EXISTS (
             SELECT FROM unnest(p_kinds || p_prefixes) kind WHERE width_bucket(kind, v_limited_kinds) % 2 = 1
             UNION ALL
             SELECT FROM unnest(p_prefixes) prefix, unnest(v_limited_kinds) bound
@@ -619,10 +708,12 @@ BEGIN
         IF p_checks_clock THEN  -- the wait must not count as part of a rate window
             p_now := greatest(p_now, "stored_queue".clock_v1());
         END IF;
+        v_bound := "stored_queue".lower_bound_v2(v_stored);
+        p_due_after := CASE WHEN v_bound.kinds IS NULL THEN 0 ELSE v_bound.not_before END;
         v_has_due := (
-            SELECT true FROM "stored_queue".job WHERE NOT ready AND not_before <= p_now ORDER BY not_before LIMIT 1
+            SELECT true FROM "stored_queue".job WHERE NOT ready AND not_before BETWEEN p_due_after AND p_now
+            ORDER BY not_before LIMIT 1
         );
-        p_due_after := 0;
     END IF;
     IF v_has_due THEN
         -- The record does not change, so neither does the version.
@@ -636,17 +727,22 @@ BEGIN
             INSERT INTO "stored_queue".lane_update SELECT * FROM due WHERE width_bucket(kind, v_limited_kinds) % 2 = 1
         ), arrived AS (
             INSERT INTO "stored_queue".arrival (scope, kind, place)
-            SELECT scope, kind, (min(ARRAY[place]))[1] FROM due GROUP BY scope, kind
+            SELECT scope, kind, (min(ARRAY[place]))[1] || (max(ARRAY[place]))[1] FROM due
+            GROUP BY scope, kind, "stored_queue".arrival_key_v1(place, (SELECT count(*) FROM due))
         )
         SELECT least(v_after, substr((min(ARRAY[place]))[1], 1, 9)), count(*) INTO v_after, v_count FROM due;
     END IF;
     -- The lanes are updated before the kinds are listed, so that the list includes the kinds of all lanes.
-    IF v_is_scheduled AND v_limited_kinds IS NOT NULL AND (NOT "stored_queue".update_lanes_v1(p_now) OR v_count = 10000) THEN
+    v_has_lanes := v_is_scheduled AND v_limited_kinds IS NOT NULL
+        AND (p_filter IS NOT NULL OR "stored_queue".needs_lanes_v1());
+    IF (v_has_lanes AND NOT "stored_queue".update_lanes_v1(p_now))
+        OR (v_count = 10000 AND v_limited_kinds IS NOT NULL AND (v_is_scheduled OR v_may_be_limited))
+    THEN
         RETURN NEXT "stored_queue".unfinished_claim_v1();
         RETURN;
     END IF;
-    IF v_bound.kinds IS NOT NULL AND (v_has_due OR v_is_scheduled) THEN
-        v_bound := "stored_queue".lower_bound_v1(v_stored);
+    IF v_bound.kinds IS NOT NULL AND (v_has_due OR v_has_lanes) THEN
+        v_bound := "stored_queue".lower_bound_v2(v_stored);
     END IF;
     IF v_bound.kinds IS NOT NULL THEN
         p_kinds := v_bound.kinds;
@@ -661,7 +757,8 @@ BEGIN
     IF v_is_long THEN
         v_ready_kinds := p_kinds;
         IF cardinality(p_kinds) > 8 AND p_scope IS NOT NULL
-            AND NOT (v_is_scheduled OR v_has_pauses OR v_prefetches)
+            AND NOT (v_is_scheduled OR v_may_be_limited OR v_has_pauses OR v_prefetches)
+            AND v_bound.spans[1].high = ALL (SELECT high FROM unnest(v_bound.spans))  -- it cannot skip gaps
         THEN
             v_rows := "stored_queue".lock_head_v1(p_scope, v_exact_kinds, p_prefixes, v_after, p_n, p_max_bytes, p_now);
         END IF;
@@ -676,40 +773,50 @@ BEGIN
         v_skips_scopes := p_scope IS NULL AND EXISTS (SELECT FROM "stored_queue".pause WHERE scope <> '');
     END IF;
     IF v_is_scheduled THEN
-        RETURN QUERY SELECT * FROM "stored_queue".schedule_v1(
+        RETURN QUERY SELECT * FROM "stored_queue".schedule_v2(
             p_n, p_call, p_version, p_now, p_scope, p_kinds, p_max_bytes, p_worker, p_ttl, p_filter, p_continues,
-            v_has_pauses
+            v_has_pauses, v_bound, v_has_lanes OR v_limited_kinds IS NULL
         );
         RETURN;
     END IF;
-    IF cardinality(p_kinds) = 0 THEN
+    IF v_may_be_limited THEN
+        SELECT coalesce(array_agg(kind) FILTER (WHERE width_bucket(kind, v_limited_kinds) % 2 = 1), '{}'),
+            coalesce(array_agg(kind) FILTER (WHERE width_bucket(kind, v_limited_kinds) % 2 = 0), '{}')
+        INTO v_limited, p_kinds FROM unnest(p_kinds) kind;
+        v_limited_from := "stored_queue".limited_from_v1(p_scope, v_limited, p_kinds, v_bound, p_n, p_now, v_has_pauses);
+        p_is_limited := (v_limited_from = '') IS TRUE;
+    END IF;
+    IF cardinality(p_kinds) = 0 AND NOT p_is_limited THEN
         RETURN;
     END IF;
-    -- One kind needs no merge. A job that exceeds its share of p_max_bytes yields NULL, for lock_ready_v1 to decide.
-    IF p_n = 0 THEN
+    v_last := coalesce(v_bound.spans[1].high, decode('ffff', 'hex'));
+    -- One span needs no merge. A job that exceeds its share of p_max_bytes yields NULL, for lock_ready_v2 to decide.
+    IF p_n = 0 OR p_is_limited THEN
         v_rows := '{}';
-    ELSIF cardinality(p_kinds) = 1 AND p_scope IS NOT NULL THEN
+    ELSIF cardinality(p_kinds) = 1 AND v_bound.spans[2] IS NULL AND p_scope IS NOT NULL THEN
         v_rows := ARRAY(
             SELECT CASE WHEN p_n = 1 OR payload_bytes <= p_max_bytes / p_n THEN ctid END FROM "stored_queue".job
-            WHERE ready AND scope = p_scope AND kind = p_kinds[1] AND NOT grouped AND place > v_after
+            WHERE ready AND scope = p_scope AND kind = p_kinds[1] AND NOT grouped AND place > v_after AND place <= v_last
                 AND NOT EXISTS (  -- jobs with groups must be merged in
                     SELECT FROM "stored_queue".job
-                    WHERE ready AND scope = p_scope AND kind = p_kinds[1] AND grouped AND place > v_after
+                    WHERE ready AND scope = p_scope AND kind = p_kinds[1] AND grouped AND place > v_after AND place <= v_last
                     ORDER BY place DESC OFFSET 0
                 )
                 AND (not_before > p_now OR expires_at <= greatest(p_now, moved_at)) IS NOT TRUE
             ORDER BY place LIMIT p_n FOR NO KEY UPDATE SKIP LOCKED
         );
-    ELSIF cardinality(p_kinds) = 1 AND NOT v_skips_scopes THEN
+    ELSIF cardinality(p_kinds) = 1 AND v_bound.spans[2] IS NULL AND NOT v_skips_scopes THEN
         v_rows := ARRAY(
             SELECT CASE WHEN p_n = 1 OR payload_bytes <= p_max_bytes / p_n THEN ctid END FROM "stored_queue".job
-            WHERE ready AND state = 0 AND kind = p_kinds[1] AND place > v_after
+            WHERE ready AND state = 0 AND kind = p_kinds[1] AND place > v_after AND place <= v_last
                 AND (not_before > p_now OR expires_at <= greatest(p_now, moved_at)) IS NOT TRUE
             ORDER BY place LIMIT p_n FOR NO KEY UPDATE SKIP LOCKED
         );
     END IF;
-    IF p_n > 0 AND (v_rows[1] IS NULL OR array_position(v_rows, NULL) > 0) THEN
-        v_rows := "stored_queue".lock_ready_v1(p_scope, p_kinds, v_after, p_n, p_max_bytes, p_now, v_skips_scopes);
+    IF p_n > 0 AND NOT p_is_limited AND (v_rows[1] IS NULL OR array_position(v_rows, NULL) > 0) THEN
+        v_rows := "stored_queue".lock_ready_v2(
+            p_scope, p_kinds, v_after, p_n, p_max_bytes, p_now, v_skips_scopes, v_bound.spans
+        );
         IF cardinality(v_rows) = 0 AND v_after <> '' AND v_bound.kinds IS NULL THEN
             v_rows := "stored_queue".lock_ready_v1(p_scope, p_kinds, '', p_n, p_max_bytes, p_now, v_skips_scopes);
         END IF;
@@ -717,15 +824,22 @@ BEGIN
     IF v_prefetches AND cardinality(v_rows) = p_n THEN
         v_rows := v_rows || "stored_queue".lock_plain_v1(
             p_scope, p_kinds, coalesce((SELECT place FROM "stored_queue".job WHERE ctid = v_rows[p_n]), v_after), p_now,
-            v_skips_scopes, p_prefetch
+            v_skips_scopes, p_prefetch, v_bound.spans
         );
     END IF;
     v_count := cardinality(v_rows);
-    IF v_count = 0 THEN
+    IF v_limited_from > '' THEN  -- others may have taken the jobs that preceded it
+        p_is_limited := p_n > (
+            SELECT count(*) FILTER (WHERE place < v_limited_from) FROM "stored_queue".job WHERE ctid = ANY (v_rows)
+        );
+    END IF;
+    IF v_count = 0 OR p_is_limited THEN
         -- While others took these jobs, one may have arrived that is of another kind or ahead of the bound.
-        IF v_bound.kinds IS NOT NULL THEN
-            v_stored := "stored_queue".lower_bound_v1(v_stored);
-            v_has_news := (v_stored.kinds <@ v_bound.kinds AND v_stored.after >= v_after) IS NOT TRUE;
+        IF p_is_limited THEN
+            v_has_news := true;
+        ELSIF v_bound.kinds IS NOT NULL THEN
+            v_stored := "stored_queue".lower_bound_v2(v_stored);
+            v_has_news := v_stored.spans IS DISTINCT FROM v_bound.spans;
         ELSIF v_is_long THEN
             v_has_news := EXISTS (
                 SELECT FROM unnest("stored_queue".ready_kinds_v1(p_scope, '')) kind
@@ -734,13 +848,14 @@ BEGIN
         ELSE
             v_has_news := EXISTS (
                 SELECT FROM unnest(p_prefixes) prefix
-                WHERE NOT "stored_queue".unpaused_v1(p_scope, "stored_queue".ready_kinds_v1(p_scope, prefix)) <@ p_kinds
+                WHERE NOT "stored_queue".unpaused_v1(p_scope, "stored_queue".ready_kinds_v1(p_scope, prefix))
+                    <@ (p_kinds || v_limited)
             );
         END IF;
         IF v_has_news THEN
             RETURN QUERY SELECT * FROM "stored_queue".claim_v2(
                 p_n, p_call, p_version, p_now, p_checks_clock, p_scope, v_exact_kinds, p_prefixes, p_max_bytes,
-                p_worker, p_ttl, p_after, coalesce(p_due_after, 0), p_filter, p_continues, p_prefetch
+                p_worker, p_ttl, p_after, coalesce(p_due_after, 0), p_filter, p_continues, p_prefetch, p_is_limited
             );
         END IF;
         RETURN;
@@ -774,6 +889,12 @@ CREATE FUNCTION stored_queue.cost_above_v1(p_place bytea, p_max_cost bigint) RET
     LANGUAGE sql STABLE
     AS $$
     SELECT cost FROM "stored_queue".job_cost WHERE id = substr(p_place, 10) AND cost > p_max_cost OFFSET 0
+$$;
+CREATE FUNCTION stored_queue.count_waste_v1() RETURNS bigint
+    LANGUAGE sql
+    AS $$
+    SELECT pg_stat_get_xact_tuples_returned('"stored_queue".job_leased'::regclass)
+        - 5 * pg_stat_get_xact_tuples_fetched('"stored_queue".job_leased'::regclass)
 $$;
 CREATE FUNCTION stored_queue.created_at_v1(place bytea) RETURNS bigint
     LANGUAGE sql IMMUTABLE
@@ -818,6 +939,12 @@ CREATE FUNCTION stored_queue.estimate_archived_v1(p_exact bigint) RETURNS bigint
 $$;
 CREATE FUNCTION stored_queue.first_eligible_v1(s stored_queue.search_v1, p_scope bytea, p_limited bytea[], p_free bytea[]) RETURNS bytea
     LANGUAGE plpgsql
+    AS $_$
+BEGIN
+    RETURN "stored_queue".first_eligible_v2($1, $2, $3, $4, NULL);
+END $_$;
+CREATE FUNCTION stored_queue.first_eligible_v2(s stored_queue.search_v1, p_scope bytea, p_limited bytea[], p_free bytea[], p_bound stored_queue.scan_bound_v2) RETURNS bytea
+    LANGUAGE plpgsql
     AS $$
 DECLARE
     v_best bytea;
@@ -830,9 +957,7 @@ BEGIN
         p_free := "stored_queue".unpaused_v1(p_scope, p_free);
     END IF;
     WHILE cardinality(p_free) > 0 LOOP
-        v_best := (CASE WHEN s.has_pauses AND p_scope IS NULL
-            THEN "stored_queue".unpaused_candidates_v1(p_free, v_after, 1, s.now)
-            ELSE "stored_queue".candidates_v1(p_scope, p_free, v_after, 1, s.now) END)[1];
+        v_best := ("stored_queue".front_v1(p_scope, p_free, p_bound, v_after, 1, s.now, s.has_pauses))[1];
         EXIT WHEN v_best IS NULL OR v_best <> ALL (s.skipped_places);
         v_after := v_best;
     END LOOP;
@@ -851,13 +976,22 @@ BEGIN
             END IF;
             EXIT WHEN NOT FOUND OR v_head.closed_until IS NOT NULL OR v_head.place >= v_best;
             v_after := v_head.place;
-            v_best := least(v_best, "stored_queue".search_lanes_v1(s, v_head.ctid, v_head.h));
+            v_best := least(v_best, coalesce(
+                CASE WHEN p_scope IS NOT NULL THEN "stored_queue".open_near_head_v1(s, v_head.h) END,
+                "stored_queue".search_lanes_v1(s, v_head.ctid, v_head.h)
+            ));
             EXIT WHEN p_scope IS NOT NULL OR v_best <= v_after;
         END LOOP;
     END LOOP;
     RETURN v_best;
 END $$;
 CREATE FUNCTION stored_queue.first_in_turn_v1(s stored_queue.search_v1, p_from bytea, p_limited bytea[], p_free bytea[]) RETURNS bytea
+    LANGUAGE plpgsql
+    AS $_$
+BEGIN
+    RETURN "stored_queue".first_in_turn_v2($1, $2, $3, $4, NULL);
+END $_$;
+CREATE FUNCTION stored_queue.first_in_turn_v2(s stored_queue.search_v1, p_from bytea, p_limited bytea[], p_free bytea[], p_bound stored_queue.scan_bound_v2) RETURNS bytea
     LANGUAGE plpgsql
     AS $$
 DECLARE
@@ -883,10 +1017,12 @@ BEGIN
             END IF;
         END LOOP;
         IF cardinality(p_free) > 0 THEN
-            v_scope := least(v_scope, "stored_queue".next_ready_scope_v1(p_from, v_scope, p_free));
+            v_scope := least(
+                v_scope, "stored_queue".next_ready_scope_v2(p_from, v_scope, p_free, coalesce(p_bound.after, ''))
+            );
         END IF;
         EXIT WHEN v_scope IS NULL;
-        v_place := "stored_queue".first_eligible_v1(s, v_scope, p_limited, p_free);
+        v_place := "stored_queue".first_eligible_v2(s, v_scope, p_limited, p_free, p_bound);
         EXIT WHEN v_place IS NOT NULL;
         p_from := v_scope || decode('00', 'hex');
     END LOOP;
@@ -942,12 +1078,12 @@ BEGIN
     IF NOT FOUND OR v_head.is_kept THEN
         RETURN v_head.place;
     END IF;
-    p_scope := "stored_queue".next_ready_scope_v1('', NULL, ARRAY[p_kind]);  -- as in unpaused_candidates_v1
+    p_scope := "stored_queue".next_ready_scope_v2('', NULL, ARRAY[p_kind], '');  -- as in unpaused_candidates_v1
     WHILE p_scope IS NOT NULL LOOP
         v_first := least(v_first, "stored_queue".first_waiting_v1(
             p_scope, p_kind, NULL, p_excluded, coalesce(v_first, p_before), p_now, p_oversized
         ));
-        p_scope := "stored_queue".next_ready_scope_v1(p_scope || decode('00', 'hex'), NULL, ARRAY[p_kind]);
+        p_scope := "stored_queue".next_ready_scope_v2(p_scope || decode('00', 'hex'), NULL, ARRAY[p_kind], '');
     END LOOP;
     RETURN v_first;
 END $$;
@@ -961,6 +1097,49 @@ BEGIN
             WHERE name = b.name AND key = b.key AND at > p_now - b.cost_us
             WINDOW so_far AS (ORDER BY at, number ROWS UNBOUNDED PRECEDING)
         ) leaving WHERE freed >= b.used + p_cost - b.cost_count OR n = p_max_rows LIMIT 1
+    );
+END $$;
+CREATE FUNCTION stored_queue.front_v1(p_scope bytea, p_kinds bytea[], p_bound stored_queue.scan_bound_v2, p_after bytea, p_n bigint, p_now bigint, p_has_pauses boolean) RETURNS bytea[]
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_skips_scopes boolean := false;
+BEGIN
+    IF p_has_pauses AND p_scope IS NULL THEN
+        v_skips_scopes := EXISTS (SELECT FROM "stored_queue".pause WHERE scope <> '');
+    END IF;
+    RETURN "stored_queue".candidates_v2(
+        p_scope, p_kinds, greatest(p_after, p_bound.after), p_n, p_now, v_skips_scopes, p_bound.spans
+    );
+END $$;
+CREATE FUNCTION stored_queue.is_blocked_v1(p_scope bytea, p_kind bytea, p_now bigint) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    l "stored_queue".job_limit;
+    u "stored_queue".usage_v1;
+    v_waste bigint;
+BEGIN
+    FOR l IN SELECT * FROM "stored_queue".lease_limits_v1() LOOP
+        CONTINUE WHEN "stored_queue".level_of_v1(l.per, l.scope) > 0 OR NOT "stored_queue".limit_matches_v1(l, NULL, p_kind, false);
+        v_waste := "stored_queue".count_waste_v1();
+        u := "stored_queue".key_usage_v1(l, "stored_queue".limit_key_v1(l.per, NULL, p_kind, ''), p_now);
+        IF u.running >= l.running OR u.full_until IS NOT NULL THEN
+            RETURN NOT "stored_queue".needs_list_v1(v_waste);  -- only the scheduler can start a list
+        END IF;
+    END LOOP;
+    RETURN coalesce(
+        (
+            SELECT false FROM "stored_queue".scope_head WHERE closed_until IS NULL AND kind = p_kind
+                AND scope BETWEEN coalesce(p_scope, '') AND coalesce(p_scope, decode(repeat('ff', 33), 'hex'))
+            ORDER BY scope DESC, place DESC LIMIT 1
+        ),
+        -- Anything that update_lanes_v1 would apply may open a lane.
+        (SELECT false FROM "stored_queue".lane_update ORDER BY scope DESC LIMIT 1),
+        (SELECT false FROM "stored_queue".lane WHERE closed_until <= p_now ORDER BY closed_until DESC LIMIT 1),
+        (SELECT false FROM "stored_queue".scope_head WHERE closed_until <= p_now ORDER BY closed_until DESC LIMIT 1),
+        (SELECT false FROM "stored_queue".reserved_slot WHERE ends_at <= p_now LIMIT 1),
+        true
     );
 END $$;
 CREATE FUNCTION stored_queue.is_control_v1(p_kind bytea) RETURNS boolean
@@ -1075,6 +1254,9 @@ END $$;
 CREATE FUNCTION stored_queue.is_skipped_v1(s stored_queue.search_v1, p_name bytea, p_key bytea, p_kind bytea) RETURNS boolean
     LANGUAGE sql IMMUTABLE
     RETURN ((cardinality((s).skipped_keys) > 0) AND ((s).skipped_keys && ARRAY[(sha256(p_name) || p_key), ((sha256(p_name) || p_key) || sha256(p_kind))]));
+CREATE FUNCTION stored_queue.is_sweep_due_v1(p_jobs integer) RETURNS boolean
+    LANGUAGE sql
+    RETURN ((random() * (64)::double precision) < (p_jobs)::double precision);
 CREATE FUNCTION stored_queue.is_wanted_v1(p_kind bytea, p_kinds bytea[]) RETURNS boolean
     LANGUAGE plpgsql STABLE
     AS $$
@@ -1270,13 +1452,48 @@ BEGIN
         WHERE place IS NOT NULL GROUP BY kind ORDER BY 1
     );
 END $$;
+CREATE FUNCTION stored_queue.key_high_v1(l stored_queue.job_limit, p_key bytea) RETURNS bytea
+    LANGUAGE sql IMMUTABLE
+    AS $$
+    SELECT "stored_queue".key_low_v1(l, p_key) || CASE l.per WHEN 'group' THEN '' ELSE decode(repeat('ff', 33), 'hex') END
+$$;
+CREATE FUNCTION stored_queue.key_kinds_v1(l stored_queue.job_limit, p_key bytea) RETURNS bytea[]
+    LANGUAGE sql IMMUTABLE
+    AS $$
+    SELECT CASE l.per WHEN 'kind' THEN ARRAY[p_key, p_key || decode('00', 'hex')] ELSE l.kind_bounds END
+$$;
+CREATE FUNCTION stored_queue.key_leases_v1(l stored_queue.job_limit, p_key bytea, p_first_number bigint) RETURNS TABLE(id bytea)
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT id FROM (
+        (
+            SELECT id, kind FROM "stored_queue".job WHERE p_first_number IS NULL AND state = 1
+                AND scope || job_group BETWEEN "stored_queue".key_low_v1(l, p_key) AND "stored_queue".key_high_v1(l, p_key)
+            ORDER BY scope || job_group
+        ) UNION ALL (
+            SELECT id, kind FROM "stored_queue".job WHERE p_first_number IS NOT NULL AND id = ANY (ARRAY(
+                SELECT unnest(ids) FROM "stored_queue".lease_list
+                WHERE name = l.name AND key = p_key AND number >= p_first_number
+            )) AND (state = 1) IS TRUE  -- hidden from job_leased
+        )
+    ) leased
+    WHERE width_bucket(kind, "stored_queue".key_kinds_v1(l, p_key)) % 2 = 1 AND NOT "stored_queue".is_control_v1(kind)
+$$;
+CREATE FUNCTION stored_queue.key_low_v1(l stored_queue.job_limit, p_key bytea) RETURNS bytea
+    LANGUAGE sql IMMUTABLE
+    AS $$
+    SELECT CASE WHEN l.per IN ('group', 'scope') THEN p_key ELSE coalesce(l.scope, '') END
+$$;
 CREATE FUNCTION stored_queue.key_usage_v1(l stored_queue.job_limit, p_key bytea, p_now bigint) RETURNS stored_queue.usage_v1
     LANGUAGE plpgsql STABLE
     AS $$
 DECLARE
-    v_low bytea := CASE WHEN l.per IN ('group', 'scope') THEN p_key ELSE coalesce(l.scope, '') END;
-    v_high bytea := CASE l.per WHEN 'group' THEN v_low ELSE v_low || decode(repeat('ff', 33), 'hex') END;
-    v_kinds bytea[] := CASE l.per WHEN 'kind' THEN ARRAY[p_key, p_key || decode('00', 'hex')] ELSE l.kind_bounds END;
+    v_low bytea := "stored_queue".key_low_v1(l, p_key);
+    v_high bytea := "stored_queue".key_high_v1(l, p_key);
+    v_kinds bytea[] := "stored_queue".key_kinds_v1(l, p_key);
+    v_first_number bigint;
+    v_leased bigint;
+    v_reserved bigint;
     v_running CONSTANT bigint := l.running;
     o "stored_queue".key_setting;
     u "stored_queue".usage_v1;
@@ -1286,19 +1503,17 @@ BEGIN
         l := "stored_queue".overridden_v1(l, o);
     END IF;
     IF l.running IS NOT NULL THEN
-        SELECT count(*) - l.running + v_running INTO u.running FROM (
-            (
-                SELECT FROM "stored_queue".job
-                WHERE state = 1 AND scope || job_group BETWEEN v_low AND v_high AND width_bucket(kind, v_kinds) % 2 = 1
-                    AND NOT "stored_queue".is_control_v1(kind)
-                ORDER BY scope || job_group
-            ) UNION ALL (
-                SELECT FROM "stored_queue".reserved_slot
-                WHERE scope || job_group BETWEEN v_low AND v_high AND width_bucket(kind, v_kinds) % 2 = 1
-                    AND NOT "stored_queue".is_control_v1(kind)
-                    AND (ends_at > p_now) IS TRUE  -- hidden from the index on ends_at
-            ) LIMIT l.running
-        ) taken;
+        SELECT first_number, total, slots INTO v_first_number, v_leased, v_reserved FROM (
+            SELECT count(*) AS slots FROM "stored_queue".reserved_slot
+            WHERE scope || job_group BETWEEN v_low AND v_high AND width_bucket(kind, v_kinds) % 2 = 1
+                AND NOT "stored_queue".is_control_v1(kind)
+                AND (ends_at > p_now) IS TRUE  -- hidden from the index on ends_at
+        ) reserved LEFT JOIN "stored_queue".list_end_v1(l.name, p_key) ON true;
+        IF v_leased IS NULL OR v_leased + v_reserved >= l.running THEN  -- a shorter list proves that there is room
+            SELECT count(*) INTO v_leased
+            FROM (SELECT FROM "stored_queue".key_leases_v1(l, p_key, v_first_number) LIMIT l.running) leased;
+        END IF;
+        u.running := least(v_leased + v_reserved - l.running, 0) + v_running;
     END IF;
     IF l.rate_count IS NOT NULL THEN
         SELECT * INTO u.starts, u.full_until FROM "stored_queue".rate_usage_v1(l, p_key, p_now);
@@ -1453,6 +1668,27 @@ BEGIN
         (SELECT "stored_queue".overridden_v1(l, o) FROM "stored_queue".key_setting o WHERE name = l.name AND key = p_key), l
     );
 END $$;
+CREATE FUNCTION stored_queue.limited_from_v1(p_scope bytea, p_limited bytea[], p_free bytea[], p_bound stored_queue.scan_bound_v2, p_n bigint, p_now bigint, p_has_pauses boolean) RETURNS bytea
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_free bytea[];
+    v_kind bytea;
+    v_place bytea;
+    v_from bytea;
+BEGIN
+    FOREACH v_kind IN ARRAY p_limited LOOP
+        v_place := ("stored_queue".front_v1(p_scope, ARRAY[v_kind], p_bound, '', 1, p_now, p_has_pauses))[1];
+        CONTINUE WHEN v_place IS NULL;
+        v_free := coalesce(v_free, "stored_queue".front_v1(p_scope, p_free, p_bound, '', p_n, p_now, p_has_pauses));
+        IF v_free[p_n] < v_place THEN
+            v_from := least(v_from, v_place);
+        ELSIF cardinality(v_free) = 0 OR NOT "stored_queue".is_blocked_v1(p_scope, v_kind, p_now) THEN
+            RETURN '';
+        END IF;
+    END LOOP;
+    RETURN v_from;
+END $$;
 CREATE FUNCTION stored_queue.list_bands_v1(p_scope bytea, p_state smallint, OUT band_scope bytea, OUT priority bytea) RETURNS SETOF record
     LANGUAGE plpgsql STABLE
     SET enable_sort TO 'off'
@@ -1479,6 +1715,21 @@ BEGIN
         END IF;
     END LOOP;
 END $$;
+CREATE TABLE stored_queue.lease_list (
+    name bytea NOT NULL,
+    key bytea NOT NULL,
+    number bigint NOT NULL,
+    first_number bigint NOT NULL,
+    total bigint NOT NULL,
+    started_at bigint NOT NULL,
+    ids bytea[] NOT NULL
+)
+WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='10000', vacuum_truncate='false');
+CREATE FUNCTION stored_queue.list_end_v1(p_name bytea, p_key bytea) RETURNS SETOF stored_queue.lease_list
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT * FROM "stored_queue".lease_list WHERE name = p_name AND key = p_key ORDER BY number DESC LIMIT 1
+$$;
 CREATE FUNCTION stored_queue.list_finished_v1(p_scope bytea, p_state smallint, p_archived boolean, p_since bigint, p_before_at bigint, p_before_id bytea, p_limit bigint) RETURNS SETOF stored_queue.job
     LANGUAGE plpgsql STABLE
     SET enable_sort TO 'off'
@@ -1527,6 +1778,25 @@ BEGIN
         SELECT scope, 0, '' INTO v_scope, v_state, v_place FROM "stored_queue".job
         WHERE (archived, scope) > (p_archived, v_scope) AND archived <= p_archived ORDER BY archived, scope LIMIT 1;
     END LOOP;
+END $$;
+CREATE FUNCTION stored_queue.list_lease_v1(l stored_queue.job_limit, p_key bytea, p_id bytea) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_max_rows CONSTANT integer := 256;
+    v_end "stored_queue".lease_list;
+BEGIN
+    INSERT INTO "stored_queue".lease_list
+    SELECT name, key, number + 1, first_number, total + 1, started_at, ARRAY[p_id]
+    FROM "stored_queue".list_end_v1(l.name, p_key) RETURNING * INTO v_end;
+    IF NOT FOUND THEN
+        RETURN;
+    END IF;
+    -- While a list is shorter than the limit, key_usage_v1 need not read its jobs.
+    l := "stored_queue".limit_of_key_v1(l, p_key);
+    IF v_end.total > l.running OR v_end.number - v_end.first_number >= least(l.running / 2, v_max_rows) THEN
+        PERFORM "stored_queue".rewrite_list_v1(l, p_key);
+    END IF;
 END $$;
 CREATE FUNCTION stored_queue.list_scopes_v1() RETURNS SETOF bytea
     LANGUAGE plpgsql STABLE
@@ -1652,7 +1922,7 @@ BEGIN
         LATERAL (SELECT FROM "stored_queue".job j WHERE j.id = v.id AND j.version = v.version FOR NO KEY UPDATE) locked
     );
 END $$;
-CREATE FUNCTION stored_queue.lock_plain_v1(p_scope bytea, p_kinds bytea[], p_after bytea, p_now bigint, p_skips_scopes boolean, p_room stored_queue.prefetch_v1) RETURNS tid[]
+CREATE FUNCTION stored_queue.lock_plain_v1(p_scope bytea, p_kinds bytea[], p_after bytea, p_now bigint, p_skips_scopes boolean, p_room stored_queue.prefetch_v1, p_spans stored_queue.span_v1[]) RETURNS tid[]
     LANGUAGE plpgsql
     AS $$
 DECLARE
@@ -1664,11 +1934,7 @@ DECLARE
     v_job record;
 BEGIN
     LOOP
-        IF p_skips_scopes THEN
-            v_places := "stored_queue".unpaused_candidates_v1(p_kinds, p_after, p_room.jobs, p_now);
-        ELSE
-            v_places := "stored_queue".candidates_v1(p_scope, p_kinds, p_after, p_room.jobs, p_now);
-        END IF;
+        v_places := "stored_queue".candidates_v2(p_scope, p_kinds, p_after, p_room.jobs, p_now, p_skips_scopes, p_spans);
         -- Reads before it locks, because a lock on a job that it leaves would hide that job from other claims.
         v_plain := '{}';
         v_bytes := 0;
@@ -1698,6 +1964,11 @@ BEGIN
     RETURN v_rows;
 END $$;
 CREATE FUNCTION stored_queue.lock_ready_v1(p_scope bytea, p_kinds bytea[], p_after bytea, p_n bigint, p_max_bytes bigint, p_now bigint, p_skips_scopes boolean) RETURNS tid[]
+    LANGUAGE sql
+    AS $_$
+    SELECT "stored_queue".lock_ready_v2($1, $2, $3, $4, $5, $6, $7, NULL)
+$_$;
+CREATE FUNCTION stored_queue.lock_ready_v2(p_scope bytea, p_kinds bytea[], p_after bytea, p_n bigint, p_max_bytes bigint, p_now bigint, p_skips_scopes boolean, p_spans stored_queue.span_v1[]) RETURNS tid[]
     LANGUAGE plpgsql
     AS $$
 DECLARE
@@ -1710,11 +1981,7 @@ DECLARE
     v_job record;
 BEGIN
     LOOP
-        IF p_skips_scopes THEN
-            v_places := "stored_queue".unpaused_candidates_v1(p_kinds, p_after, v_wanted, p_now);
-        ELSE
-            v_places := "stored_queue".candidates_v1(p_scope, p_kinds, p_after, v_wanted, p_now);
-        END IF;
+        v_places := "stored_queue".candidates_v2(p_scope, p_kinds, p_after, v_wanted, p_now, p_skips_scopes, p_spans);
         FOR v_job IN
             SELECT locked.* FROM unnest(v_places) c (place), LATERAL (
                 SELECT j.ctid, j.payload_bytes FROM "stored_queue".job j
@@ -1754,6 +2021,9 @@ BEGIN
     PERFORM pg_advisory_xact_lock(tableoid::integer, 1818324581) FROM "stored_queue".meta;  -- "lane"
 END $$;
 CREATE FUNCTION stored_queue.lower_bound_v1(b stored_queue.scan_bound_v1) RETURNS stored_queue.scan_bound_v1
+    LANGUAGE sql STABLE
+    RETURN NULL::stored_queue.scan_bound_v1;
+CREATE FUNCTION stored_queue.lower_bound_v2(b stored_queue.scan_bound_v2) RETURNS stored_queue.scan_bound_v2
     LANGUAGE plpgsql STABLE
     SET stats_fetch_consistency TO 'none'
     AS $$
@@ -1761,6 +2031,7 @@ DECLARE
     v_kept_from bigint;
     v_kinds bytea[];
     v_first bytea[];
+    v_spans "stored_queue".span_v1[];
     v_not_before bigint;
 BEGIN
     IF b.server_start IS DISTINCT FROM date_part('epoch', pg_postmaster_start_time())
@@ -1774,8 +2045,11 @@ BEGIN
         END IF;
     END IF;
     SELECT greatest(max(xid), b.next_xid - 1) - "stored_queue".kept_arrivals_v1(), min(not_before),
-        min(ARRAY[place]) FILTER (WHERE is_wanted), array_agg(kind) FILTER (WHERE is_wanted AND kind <> ALL (b.kinds))
-    INTO v_kept_from, v_not_before, v_first, v_kinds
+        min(ARRAY[place]) FILTER (WHERE is_wanted), array_agg(kind) FILTER (WHERE is_wanted AND kind <> ALL (b.kinds)),
+        array_agg((
+            kind, substr(place, 1, 25), coalesce(nullif(substr(place, 26), ''), decode('ffff', 'hex'))
+        )::"stored_queue".span_v1) FILTER (WHERE is_wanted)
+    INTO v_kept_from, v_not_before, v_first, v_kinds, v_spans
     FROM (
         SELECT * FROM "stored_queue".arrival WHERE xid >= b.next_xid
         UNION ALL SELECT * FROM "stored_queue".arrival WHERE xid = ANY (b.running_xids)
@@ -1792,6 +2066,9 @@ BEGIN
     END IF;
     IF cardinality(v_kinds) > 1 THEN
         v_kinds := ARRAY(SELECT DISTINCT unnest(v_kinds));
+    END IF;
+    IF v_spans IS NOT NULL THEN
+        b.spans := "stored_queue".merge_spans_v1(b.spans || v_spans);
     END IF;
     b.kinds := b.kinds || v_kinds;
     b.after := least(b.after, substr(v_first[1], 1, 24));  -- a prefix sorts before the place
@@ -1815,6 +2092,78 @@ END $$;
 CREATE FUNCTION stored_queue.may_keep_v1(p_place bytea, p_oversized bytea[]) RETURNS boolean
     LANGUAGE sql STABLE
     RETURN CASE WHEN (p_oversized IS NULL) THEN (NOT stored_queue.is_oversized_v1(p_place)) ELSE (p_place <> ALL (p_oversized)) END;
+CREATE FUNCTION stored_queue.merge_spans_v1(p_spans stored_queue.span_v1[]) RETURNS stored_queue.span_v1[]
+    LANGUAGE plpgsql IMMUTABLE
+    AS $$
+DECLARE
+    s "stored_queue".span_v1;
+    v_last "stored_queue".span_v1;
+    v_merged "stored_queue".span_v1[];
+    v_bytes integer;
+    v_gaps integer;
+BEGIN
+    FOREACH v_bytes IN ARRAY '{25,8,7,6,1}'::integer[] LOOP
+        v_merged := '{}';
+        v_last := NULL;
+        v_gaps := 0;
+        FOR s IN SELECT * FROM unnest(p_spans) ORDER BY kind, low LOOP
+            CONTINUE WHEN s.kind = v_last.kind AND s.high <= v_last.high;
+            IF s.kind = v_last.kind AND substr(s.low, 1, v_bytes) <= v_last.high THEN
+                v_last.high := s.high;
+                v_merged[cardinality(v_merged)] := v_last;
+            ELSE
+                v_gaps := v_gaps + (s.kind IS NOT DISTINCT FROM v_last.kind)::integer;
+                v_last := s;
+                v_merged := array_append(v_merged, s);
+            END IF;
+        END LOOP;
+        EXIT WHEN v_gaps < "stored_queue".max_spans_v1();
+        p_spans := v_merged;
+    END LOOP;
+    RETURN v_merged;
+END $$;
+CREATE FUNCTION stored_queue.narrow_spans_v1(p_scope bytea, p_spans stored_queue.span_v1[]) RETURNS stored_queue.span_v1[]
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    s "stored_queue".span_v1;
+    v_spans "stored_queue".span_v1[] := '{}';
+    v_job record;
+    v_end bytea;
+    v_splits_left integer := 32;
+    v_skips_scopes boolean := p_scope IS NULL AND EXISTS (SELECT FROM "stored_queue".pause WHERE scope <> '');
+BEGIN
+    FOREACH s IN ARRAY p_spans LOOP
+        v_end := '';
+        WHILE v_end < s.high LOOP
+            IF v_skips_scopes THEN
+                s.low := ("stored_queue".unpaused_candidates_v2(ARRAY[s.kind], v_end, 1, 0, ARRAY[s]))[1];
+            END IF;
+            SELECT * INTO v_job FROM "stored_queue".span_jobs_v1(p_scope, s.kind, s.low, s.high, v_end, 1, 0);
+            EXIT WHEN NOT FOUND;
+            IF v_job.requeued AND v_splits_left > 0 THEN  -- dead entries usually follow it
+                v_splits_left := v_splits_left - 1;
+                v_end := v_job.place;
+            ELSE
+                v_end := least(s.high, "stored_queue".priority_end_v1(v_job.place));
+            END IF;
+            v_spans := array_append(v_spans, (s.kind, v_job.place, v_end)::"stored_queue".span_v1);
+            EXIT WHEN v_end < v_job.place;  -- a corrupt place
+        END LOOP;
+    END LOOP;
+    RETURN v_spans;
+END $$;
+CREATE FUNCTION stored_queue.needs_lanes_v1() RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    RETURN EXISTS (SELECT FROM "stored_queue".job_limit WHERE ordered) OR EXISTS (SELECT FROM "stored_queue".limit_budget);
+END $$;
+CREATE FUNCTION stored_queue.needs_list_v1(p_waste_before bigint) RETURNS boolean
+    LANGUAGE sql
+    AS $$
+    SELECT "stored_queue".count_waste_v1() - p_waste_before > 128
+$$;
 CREATE FUNCTION stored_queue.next_due_v1(p_scope bytea, p_kinds bytea[], p_now bigint) RETURNS bigint
     LANGUAGE plpgsql STABLE
     SET enable_sort TO 'off'
@@ -1827,7 +2176,7 @@ BEGIN
             SELECT not_before FROM "stored_queue".scheduled_jobs_v1(p_scope, wanted, p_now)
             WHERE not_before > p_now ORDER BY not_before LIMIT 1
         ))
-        FROM "stored_queue".scheduled_kinds_v1(p_kinds) wanted
+        FROM "stored_queue".scheduled_kinds_v2(p_kinds, p_now) wanted
     );
 END $$;
 CREATE FUNCTION stored_queue.next_in_line_v1(p_scope bytea, p_kind bytea, p_now bigint, p_names_scope boolean) RETURNS stored_queue.outlook_v1
@@ -1929,6 +2278,12 @@ BEGIN
 END $$;
 CREATE FUNCTION stored_queue.next_ready_scope_v1(p_from bytea, p_before bytea, p_kinds bytea[]) RETURNS bytea
     LANGUAGE plpgsql STABLE
+    AS $_$
+BEGIN
+    RETURN "stored_queue".next_ready_scope_v2($1, $2, $3, '');
+END $_$;
+CREATE FUNCTION stored_queue.next_ready_scope_v2(p_from bytea, p_before bytea, p_kinds bytea[], p_after bytea) RETURNS bytea
+    LANGUAGE plpgsql STABLE
     AS $$
 DECLARE
     v_sample CONSTANT integer := 1000;
@@ -1939,7 +2294,7 @@ DECLARE
 BEGIN
     LOOP
         SELECT scope, kind INTO p_from, v_kind FROM "stored_queue".job
-        WHERE ready AND (scope, kind) > (p_from, v_kind) ORDER BY scope, kind LIMIT 1;
+        WHERE ready AND (scope, kind) > (p_from, v_kind) AND place > p_after ORDER BY scope, kind LIMIT 1;
         IF NOT FOUND OR p_from >= p_before OR v_kind = ANY (p_kinds) THEN
             RETURN p_from;
         END IF;
@@ -1947,7 +2302,8 @@ BEGIN
         IF v_misses = v_sample_after THEN  -- the kinds are rare, so reading all their jobs may be quicker
             SELECT count(*) AS jobs, min(ARRAY[scope]) FILTER (WHERE scope >= p_from) AS first INTO v_few FROM (
                 SELECT j.scope FROM unnest(p_kinds) k (kind), LATERAL (
-                    SELECT scope FROM "stored_queue".job WHERE ready AND state = 0 AND kind = k.kind ORDER BY place
+                    SELECT scope FROM "stored_queue".job
+                    WHERE ready AND state = 0 AND kind = k.kind AND place > p_after ORDER BY place
                 ) j LIMIT v_sample
             ) sample;
             IF v_few.jobs < v_sample THEN
@@ -2315,6 +2671,36 @@ BEGIN
         AND NOT "stored_queue".is_paused_v1('', p_kind)
     GROUP BY scope, job_group;
 END $$;
+CREATE TABLE stored_queue.scope_head (
+    scope bytea NOT NULL,
+    kind bytea NOT NULL,
+    place bytea NOT NULL,
+    closed_until bigint
+)
+WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='10000', vacuum_truncate='false');
+CREATE FUNCTION stored_queue.open_near_head_v1(s stored_queue.search_v1, p_head stored_queue.scope_head) RETURNS bytea
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_max_reads CONSTANT integer := 64;
+    v_reads bigint := "stored_queue".scope_reads_v1();
+    v_place bytea;
+BEGIN
+    IF cardinality(s.limits) = 0 OR (s.has_pauses AND "stored_queue".is_paused_v1(p_head.scope, p_head.kind)) THEN
+        RETURN NULL;  -- a search without limits is a sweep
+    END IF;
+    v_place := ("stored_queue".candidates_v1(p_head.scope, ARRAY[p_head.kind], substr(p_head.place, 1, 24), 1, s.now))[1];
+    IF v_place IS NULL OR "stored_queue".scope_reads_v1() - v_reads NOT BETWEEN 1 AND v_max_reads THEN
+        RETURN NULL;
+    END IF;
+    RETURN CASE WHEN ("stored_queue".check_job_v1(s, v_place, 1)).is_open THEN v_place END;
+END $$;
+CREATE FUNCTION stored_queue.open_spans_v1(p_kinds bytea[], p_low bytea) RETURNS stored_queue.span_v1[]
+    LANGUAGE plpgsql IMMUTABLE
+    AS $$
+BEGIN
+    RETURN ARRAY(SELECT (kind, p_low, decode('ffff', 'hex'))::"stored_queue".span_v1 FROM unnest(p_kinds) kind ORDER BY kind);
+END $$;
 CREATE TABLE stored_queue.key_setting (
     name bytea NOT NULL,
     key bytea NOT NULL,
@@ -2369,6 +2755,20 @@ BEGIN
         v_has_parked := v_has_parked OR (FOUND AND v_job.place = x.place);
     END LOOP;
     RETURN v_has_parked;
+END $$;
+CREATE FUNCTION stored_queue.parse_bound_v1(p_bound bytea) RETURNS stored_queue.scan_bound_v2
+    LANGUAGE plpgsql STABLE STRICT
+    AS $$
+DECLARE
+    v_text CONSTANT text := convert_from(p_bound, 'UTF8');
+    b "stored_queue".scan_bound_v2;
+BEGIN
+    IF starts_with(v_text, '2') THEN
+        RETURN substr(v_text, 2)::"stored_queue".scan_bound_v2;
+    END IF;
+    b := (left(v_text, -1) || ',)')::"stored_queue".scan_bound_v2;
+    b.spans := "stored_queue".open_spans_v1(b.kinds, b.after);
+    RETURN b;
 END $$;
 CREATE FUNCTION stored_queue.pause_again_v1() RETURNS trigger
     LANGUAGE plpgsql
@@ -2435,6 +2835,9 @@ $$;
 CREATE FUNCTION stored_queue.place_at_v1(p_place bytea, p_at bigint) RETURNS bytea
     LANGUAGE sql IMMUTABLE
     RETURN (substr(p_place, 1, 1) || int8send(COALESCE(p_at, '9223372036854775807'::bigint)));
+CREATE FUNCTION stored_queue.priority_end_v1(p_place bytea) RETURNS bytea
+    LANGUAGE sql IMMUTABLE
+    RETURN (substr(p_place, 1, 1) || decode('ff'::text, 'hex'::text));
 CREATE FUNCTION stored_queue.purge_v1(p_ids bytea[]) RETURNS void
     LANGUAGE plpgsql
     AS $$
@@ -2644,7 +3047,31 @@ CREATE FUNCTION stored_queue.restore_rows_v1() RETURNS void
     INSERT INTO "stored_queue".access_tokens SELECT WHERE NOT EXISTS (SELECT FROM "stored_queue".access_tokens);
     INSERT INTO "stored_queue".migration SELECT generate_series(1, 2) EXCEPT SELECT telha_version FROM "stored_queue".migration;
 $$;
+CREATE FUNCTION stored_queue.rewrite_list_v1(l stored_queue.job_limit, p_key bytea) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_end "stored_queue".lease_list;
+    v_number bigint;
+    v_ids bytea[];
+BEGIN
+    IF current_setting('telha.lists_leases', true) IS DISTINCT FROM 'on' THEN
+        RETURN;
+    END IF;
+    SELECT * INTO v_end FROM "stored_queue".list_end_v1(l.name, p_key);
+    v_number := coalesce(v_end.number + 1, "stored_queue".clock_v1());  -- after the dead rows of earlier lists
+    v_ids := ARRAY(SELECT id FROM "stored_queue".key_leases_v1(l, p_key, v_end.first_number));
+    DELETE FROM "stored_queue".lease_list WHERE name = l.name AND key = p_key AND number >= v_end.first_number;
+    INSERT INTO "stored_queue".lease_list
+    VALUES (l.name, p_key, v_number, v_number, cardinality(v_ids), coalesce(v_end.started_at, v_number), v_ids);
+END $$;
 CREATE FUNCTION stored_queue.schedule_v1(p_n bigint, p_call bytea, p_version bigint, p_now bigint, p_scope bytea, p_kinds bytea[], p_max_bytes bigint, p_worker bytea, p_ttl bigint, p_filter bytea, p_continues boolean, p_has_pauses boolean) RETURNS SETOF stored_queue.claimed_v1
+    LANGUAGE plpgsql
+    AS $_$
+BEGIN
+    RETURN QUERY SELECT * FROM "stored_queue".schedule_v2($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, NULL, true);
+END $_$;
+CREATE FUNCTION stored_queue.schedule_v2(p_n bigint, p_call bytea, p_version bigint, p_now bigint, p_scope bytea, p_kinds bytea[], p_max_bytes bigint, p_worker bytea, p_ttl bigint, p_filter bytea, p_continues boolean, p_has_pauses boolean, p_bound stored_queue.scan_bound_v2, p_has_lanes boolean) RETURNS SETOF stored_queue.claimed_v1
     LANGUAGE plpgsql
     SET enable_incremental_sort TO 'off'
     AS $$
@@ -2659,8 +3086,11 @@ DECLARE
     v_kind bytea;
     v_turn "stored_queue".turn;
     v_stays boolean;
+    v_front bytea[];  -- NULL once the lanes are searched instead
+    v_full bytea[] := '{}';  -- the kinds that have left v_limited, because a limit admits none of their jobs
     v_place bytea;
     v_job record;
+    v_check record;
     v_claimed "stored_queue".claimed_v1;
     v_leased "stored_queue".lane_v1[] := '{}';
     v_has_budgets boolean;
@@ -2672,6 +3102,7 @@ DECLARE
     v_spend_keys bytea[] := '{}';
     b "stored_queue".budget_v1;
 BEGIN
+    PERFORM set_config('telha.lists_leases', 'on', true);  -- see lease_lists.sql
     SELECT * INTO v_meta FROM "stored_queue".meta;
     s.limits := ARRAY(SELECT spec FROM "stored_queue".lease_limits_v1() spec);
     IF cardinality(s.limits) > 0 THEN
@@ -2687,20 +3118,41 @@ BEGIN
     END LOOP;
     IF p_filter IS NOT NULL THEN
         SELECT * INTO v_turn FROM "stored_queue".turn WHERE filter = p_filter;
+    ELSE
+        v_front := "stored_queue".front_v1(p_scope, p_kinds, p_bound, '', least(p_n, v_max_jobs), p_now, p_has_pauses);
     END IF;
     WHILE cardinality(v_leased) < p_n LOOP
         IF cardinality(v_leased) = v_max_jobs THEN
             v_place := '';
+        ELSIF v_front IS NOT NULL THEN
+            v_place := v_front[1];
+            EXIT WHEN v_place IS NULL;
+            v_check := "stored_queue".check_job_v1(s, v_place, 0);
+            -- An ordered key could be freed meanwhile, and a job of another kind would then overtake this one.
+            IF v_check.closed_level = 0 AND NOT p_has_lanes THEN
+                v_full := v_full || v_check.kind;
+                v_limited := array_remove(v_limited, v_check.kind);
+                v_front := "stored_queue".front_v1(
+                    p_scope, v_limited || v_free, p_bound, v_place, cardinality(v_front), p_now, p_has_pauses
+                );
+            ELSIF NOT v_check.is_open THEN
+                v_front := NULL;
+            END IF;
+            CONTINUE WHEN NOT v_check.is_open;
+        ELSIF NOT p_has_lanes THEN
+            p_has_lanes := "stored_queue".update_lanes_v1(p_now);
+            CONTINUE WHEN p_has_lanes;
+            v_place := '';
         ELSIF p_filter IS NULL THEN
-            v_place := "stored_queue".first_eligible_v1(s, p_scope, v_limited, v_free);
+            v_place := "stored_queue".first_eligible_v2(s, p_scope, v_limited, v_free, p_bound);
         ELSE
             v_stays := EXISTS (SELECT FROM "stored_queue".weight WHERE scope = v_turn.scope AND weight > v_turn.used);
             v_place := coalesce(
-                "stored_queue".first_in_turn_v1(
+                "stored_queue".first_in_turn_v2(
                     s, coalesce(v_turn.scope || decode(CASE WHEN v_stays THEN '' ELSE '00' END, 'hex'), ''),
-                    v_limited, v_free
+                    v_limited, v_free, p_bound
                 ),
-                "stored_queue".first_in_turn_v1(s, '', v_limited, v_free)
+                "stored_queue".first_in_turn_v2(s, '', v_limited, v_free, p_bound)
             );
         END IF;
         IF v_place = '' THEN
@@ -2717,6 +3169,7 @@ BEGIN
                 v_spend_keys := '{}';
             END IF;
             IF v_verdict.budgets IS NULL THEN
+                v_front := NULL;
                 s.skipped_keys := array_remove(s.skipped_keys || v_verdict.skipped_key, NULL);
                 s.skipped_places := array_remove(s.skipped_places || v_verdict.oversized, NULL);
                 v_oversized := array_remove(v_oversized || v_verdict.oversized, NULL);
@@ -2752,6 +3205,7 @@ BEGIN
         RETURNING id, version, scope, state, place, archived, moved_at, record, stamp_worker, stamp_ttl, stamp_floor
         INTO v_claimed;
         RETURN NEXT v_claimed;
+        v_front := v_front[2:];
         v_leased := v_leased || (v_job.scope, v_job.kind, v_job.job_group)::"stored_queue".lane_v1;
         v_turn.used := CASE WHEN v_stays AND v_job.scope = v_turn.scope THEN v_turn.used + 1 ELSE 1 END;
         v_turn.scope := v_job.scope;
@@ -2759,6 +3213,11 @@ BEGIN
             IF l.rate_count IS NOT NULL AND "stored_queue".limit_matches_v1(l, v_job.scope, v_job.kind, v_job.grouped) THEN
                 PERFORM "stored_queue".record_start_v1(
                     l.name, "stored_queue".limit_key_v1(l.per, v_job.scope, v_job.kind, v_job.job_group), v_job.at
+                );
+            END IF;
+            IF l.running IS NOT NULL AND "stored_queue".limit_matches_v1(l, v_job.scope, v_job.kind, v_job.grouped) THEN
+                PERFORM "stored_queue".list_lease_v1(
+                    l, "stored_queue".limit_key_v1(l.per, v_job.scope, v_job.kind, v_job.job_group), v_claimed.id
                 );
             END IF;
             -- If this lease fills the group's key, a budget must now be asked about the job of another group.
@@ -2783,6 +3242,13 @@ BEGIN
     IF v_has_budgets THEN
         PERFORM "stored_queue".record_spends_v1(v_spends);
     END IF;
+    -- A caller that a limit has stopped goes on to next_opening_v1, which samples the first lanes.
+    IF cardinality(v_limited || v_full) > 0 AND ("stored_queue".is_sweep_due_v1(cardinality(v_leased)) OR (
+        cardinality(v_leased) < p_n AND (v_front IS NULL OR cardinality(v_full) > 0)
+        AND (v_has_budgets OR EXISTS (SELECT FROM "stored_queue".key_setting))
+    )) THEN
+        PERFORM "stored_queue".sweep_lanes_v1(s, p_scope, v_limited || v_full);
+    END IF;
     IF cardinality(v_leased) > 0 THEN
         INSERT INTO "stored_queue".receipt VALUES (p_call, cardinality(v_leased));
         INSERT INTO "stored_queue".count_delta
@@ -2803,29 +3269,46 @@ CREATE FUNCTION stored_queue.scheduled_jobs_v1(p_scope bytea, p_kind bytea, p_no
         AND scope NOT IN (SELECT scope FROM "stored_queue".pause WHERE kind IN ('', p_kind))
 $$;
 CREATE FUNCTION stored_queue.scheduled_kinds_v1(p_kinds bytea[]) RETURNS SETOF bytea
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT * FROM "stored_queue".scheduled_kinds_v2(p_kinds, -1)
+$$;
+CREATE FUNCTION stored_queue.scheduled_kinds_v2(p_kinds bytea[], p_after bigint) RETURNS SETOF bytea
     LANGUAGE plpgsql STABLE
     AS $$
 DECLARE
-    v_kind bytea := '';
+    v_ranges bytea[] := p_kinds;
+    v_found bytea[] := '{}';
+    v_kind bytea;
 BEGIN
-    LOOP
-        SELECT kind INTO v_kind FROM "stored_queue".job WHERE not_before IS NOT NULL AND kind > v_kind ORDER BY kind LIMIT 1;
-        EXIT WHEN NOT FOUND;
-        IF "stored_queue".is_wanted_v1(v_kind, p_kinds) THEN
-            RETURN NEXT v_kind;
+    IF cardinality(p_kinds) > 512 THEN  -- one search is cheaper than this many probes
+        v_ranges := ARRAY[p_kinds[1], p_kinds[cardinality(p_kinds)]];
+    END IF;
+    FOR i IN 1 .. cardinality(v_ranges) BY 2 LOOP
+        v_kind := v_ranges[i + 1];
+        IF v_kind = v_ranges[i] || decode('00', 'hex') THEN
+            v_found := array_append(v_found, v_ranges[i]);
+            CONTINUE;
         END IF;
+        LOOP
+            SELECT kind INTO v_kind FROM "stored_queue".job
+            WHERE not_before > p_after AND kind >= v_ranges[i] AND kind < v_kind ORDER BY kind DESC LIMIT 1;
+            EXIT WHEN NOT FOUND;
+            v_found := array_append(v_found, v_kind);
+        END LOOP;
     END LOOP;
+    RETURN QUERY SELECT k FROM unnest(v_found) k
+    WHERE width_bucket(k, p_kinds) % 2 = 1 AND k NOT IN (SELECT kind FROM "stored_queue".pause WHERE scope = '');
 END $$;
 CREATE FUNCTION stored_queue.schema_version() RETURNS integer
     LANGUAGE sql
     AS $$SELECT 4$$;
-CREATE TABLE stored_queue.scope_head (
-    scope bytea NOT NULL,
-    kind bytea NOT NULL,
-    place bytea NOT NULL,
-    closed_until bigint
-)
-WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='10000', vacuum_truncate='false');
+CREATE FUNCTION stored_queue.scope_reads_v1() RETURNS bigint
+    LANGUAGE sql
+    AS $$
+    SELECT pg_stat_get_xact_tuples_returned('"stored_queue".job_ready_in_scope'::regclass)
+        + 4 * pg_stat_get_xact_blocks_fetched('"stored_queue".job_ready_in_scope'::regclass)
+$$;
 CREATE FUNCTION stored_queue.search_lanes_v1(s stored_queue.search_v1, p_row tid, p_head stored_queue.scope_head) RETURNS bytea
     LANGUAGE plpgsql
     AS $$
@@ -2956,6 +3439,31 @@ BEGIN
     END IF;
     RETURN num_nonnulls(v_old.running, v_old.rate_count, v_old.cost_count, v_old.waiting) > 0;
 END $$;
+CREATE FUNCTION stored_queue.span_jobs_v1(p_scope bytea, p_kind bytea, p_low bytea, p_high bytea, p_after bytea, p_n bigint, p_now bigint) RETURNS TABLE(scope bytea, place bytea, requeued boolean)
+    LANGUAGE sql STABLE
+    AS $$
+    (
+        SELECT scope, place, requeued FROM "stored_queue".job
+        WHERE p_scope IS NULL AND ready AND state = 0 AND kind = p_kind
+            AND place BETWEEN p_low AND p_high AND place > p_after AND coalesce(expires_at > p_now, true)
+        ORDER BY place LIMIT p_n
+    ) UNION ALL (
+        SELECT head.* FROM (VALUES (false), (true)) g (grouped), LATERAL (
+            SELECT scope, place, requeued FROM "stored_queue".job
+            WHERE ready AND scope = p_scope AND kind = p_kind AND grouped = g.grouped
+                AND place BETWEEN p_low AND p_high AND place > p_after AND coalesce(expires_at > p_now, true)
+            ORDER BY place LIMIT p_n
+        ) head
+        WHERE p_scope IS NOT NULL ORDER BY place LIMIT p_n
+    )
+$$;
+CREATE FUNCTION stored_queue.spans_by_kind_v1(p_spans stored_queue.span_v1[], p_kinds bytea[]) RETURNS TABLE(kind bytea, spans stored_queue.span_v1[])
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT kind, array_agg(s ORDER BY low) FROM unnest(p_spans) s
+    WHERE (kind IN (SELECT unnest(p_kinds))) IS TRUE  -- hashed, not joined
+    GROUP BY kind
+$$;
 CREATE FUNCTION stored_queue.spent_v1(p_name bytea, p_key bytea, p_after bigint) RETURNS bigint
     LANGUAGE plpgsql STABLE
     AS $$
@@ -3017,6 +3525,14 @@ BEGIN
 EXCEPTION WHEN SQLSTATE 'TQ100' THEN
     RETURN false;
 END $$;
+CREATE FUNCTION stored_queue.sweep_lanes_v1(s stored_queue.search_v1, p_scope bytea, p_kinds bytea[]) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    s.limits := '{}';  -- so that a full key does not end the search
+    PERFORM "stored_queue".update_lanes_v1(s.now);
+    PERFORM "stored_queue".first_eligible_v2(s, p_scope, ARRAY[kind], '{}', NULL) FROM unnest(p_kinds) kind;
+END $$;
 CREATE FUNCTION stored_queue.taken_slots_v1(p_now bigint) RETURNS TABLE(scope bytea, kind bytea, job_group bytea, grouped boolean)
     LANGUAGE sql STABLE
     AS $$
@@ -3034,6 +3550,7 @@ CREATE FUNCTION stored_queue.tidy_scheduler_v1(p_now bigint) RETURNS void
     AS $$
 DECLARE
     v_unused_before bigint := p_now - 604800000000;
+    v_listed_before bigint := "stored_queue".clock_v1() - 60000000;
     v_past bigint := greatest(p_now - 10000000, 0);  -- the 10 seconds are for callers whose time is behind this one's
     v_rows tid[];
     v_keys "stored_queue".limit_total[];
@@ -3048,7 +3565,7 @@ BEGIN
     WHERE ctid = ANY (v_rows) AND num_nonnulls(running, rate_count, cost_count, waiting) = 0;
     UPDATE "stored_queue".key_setting SET cooldown_until = NULL WHERE ctid = ANY (v_rows);
     IF NOT EXISTS (SELECT FROM "stored_queue".lane_update) AND NOT EXISTS (SELECT FROM "stored_queue".limit_start)
-        AND NOT EXISTS (SELECT FROM "stored_queue".limit_total)
+        AND NOT EXISTS (SELECT FROM "stored_queue".limit_total) AND NOT EXISTS (SELECT FROM "stored_queue".lease_list)
         AND NOT EXISTS (SELECT FROM "stored_queue".turn WHERE at < v_unused_before)
     THEN
         RETURN;
@@ -3072,6 +3589,7 @@ BEGIN
     );
     PERFORM "stored_queue".lock_scheduler_v1();
     DELETE FROM "stored_queue".turn WHERE at < v_unused_before;
+    DELETE FROM "stored_queue".lease_list WHERE started_at < v_listed_before;
     DELETE FROM "stored_queue".lane_update
     WHERE coalesce(width_bucket(kind, (SELECT limited_kinds FROM "stored_queue".meta)), 0) % 2 = 0;
     PERFORM "stored_queue".update_lanes_v1(0);
@@ -3186,6 +3704,11 @@ BEGIN
     SELECT scope, kind, (min(ARRAY[place]))[1] FROM unparked GROUP BY scope, kind;
 END $$;
 CREATE FUNCTION stored_queue.unpaused_candidates_v1(p_kinds bytea[], p_after bytea, p_n bigint, p_now bigint) RETURNS bytea[]
+    LANGUAGE sql STABLE
+    AS $_$
+    SELECT "stored_queue".unpaused_candidates_v2($1, $2, $3, $4, NULL)
+$_$;
+CREATE FUNCTION stored_queue.unpaused_candidates_v2(p_kinds bytea[], p_after bytea, p_n bigint, p_now bigint, p_spans stored_queue.span_v1[]) RETURNS bytea[]
     LANGUAGE plpgsql STABLE
     AS $$
 DECLARE
@@ -3195,16 +3718,19 @@ DECLARE
     v_paused bytea[];
     v_kind bytea;
     v_scope bytea;
+    v_spans "stored_queue".span_v1[];
     v_seen bigint;
     v_blocked_kinds bytea[] := '{}';
 BEGIN
-    FOREACH v_kind IN ARRAY p_kinds LOOP
+    FOR v_kind, v_spans IN
+        SELECT * FROM "stored_queue".spans_by_kind_v1(coalesce(p_spans, "stored_queue".open_spans_v1(p_kinds, '')), p_kinds)
+    LOOP
         v_paused := ARRAY(SELECT scope FROM "stored_queue".pause WHERE kind IN ('', v_kind));
         SELECT count(*), coalesce(array_agg(place) FILTER (WHERE scope <> ALL (v_paused)), '{}') INTO v_seen, v_found
         FROM (
-            SELECT scope, place FROM "stored_queue".job
-            WHERE ready AND state = 0 AND kind = v_kind AND place > p_after AND coalesce(expires_at > p_now, true)
-            ORDER BY place LIMIT v_head_size
+            SELECT scope, place
+            FROM unnest(v_spans), "stored_queue".span_jobs_v1(NULL, kind, low, high, p_after, v_head_size, p_now)
+            LIMIT v_head_size
         ) head;
         IF v_seen = v_head_size AND cardinality(v_found) < p_n THEN
             v_blocked_kinds := v_blocked_kinds || v_kind;
@@ -3216,8 +3742,9 @@ BEGIN
     WHILE cardinality(v_blocked_kinds) > 0 LOOP
         SELECT scope INTO v_scope FROM "stored_queue".job WHERE ready AND scope < v_scope ORDER BY scope DESC LIMIT 1;
         EXIT WHEN NOT FOUND;
-        v_places := v_places
-            || "stored_queue".candidates_v1(v_scope, "stored_queue".unpaused_v1(v_scope, v_blocked_kinds), p_after, p_n, p_now);
+        v_places := v_places || "stored_queue".candidates_v2(
+            v_scope, "stored_queue".unpaused_v1(v_scope, v_blocked_kinds), p_after, p_n, p_now, false, p_spans
+        );
     END LOOP;
     RETURN ARRAY(SELECT unnest(v_places) ORDER BY 1 LIMIT p_n);
 END $$;
@@ -3475,11 +4002,20 @@ BEGIN
     END IF;
     IF cardinality(v_jobs) > 1 THEN
         INSERT INTO "stored_queue".arrival (scope, kind, place, not_before)
-        SELECT scope, kind, (min(ARRAY[place]) FILTER (WHERE ready))[1], min(not_before) FILTER (WHERE NOT ready)
-        FROM unnest(v_jobs) WHERE ready OR not_before IS NOT NULL GROUP BY scope, kind;
-    ELSIF w.ready OR w.not_before IS NOT NULL THEN
-        INSERT INTO "stored_queue".arrival (scope, kind, place, not_before)
-        VALUES (w.scope, w.kind, CASE WHEN w.ready THEN w.place END, CASE WHEN NOT w.ready THEN w.not_before END);
+        SELECT scope, kind, CASE WHEN ready THEN (min(ARRAY[place]))[1] || (max(ARRAY[high]))[1] END,
+            min(not_before) FILTER (WHERE NOT ready)
+        FROM unnest(v_jobs) WITH ORDINALITY, LATERAL (
+            SELECT CASE WHEN ordinality <= cardinality(p_updated) THEN place ELSE "stored_queue".priority_end_v1(place) END
+        ) span (high)
+        WHERE ready OR not_before IS NOT NULL
+        GROUP BY scope, kind, ready, CASE WHEN ready THEN "stored_queue".arrival_key_v1(high, cardinality(p_updated)) END;
+    ELSIF w.ready THEN
+        INSERT INTO "stored_queue".arrival (scope, kind, place) VALUES (
+            w.scope, w.kind,
+            w.place || CASE WHEN p_updated IS NULL THEN "stored_queue".priority_end_v1(w.place) ELSE w.place END
+        );
+    ELSIF w.not_before IS NOT NULL THEN
+        INSERT INTO "stored_queue".arrival (scope, kind, not_before) VALUES (w.scope, w.kind, w.not_before);
     END IF;
     IF p_deleted IS NOT NULL THEN
         PERFORM "stored_queue".purge_v1(ARRAY(SELECT d.id FROM unnest(p_deleted) d));
@@ -3728,52 +4264,52 @@ CREATE TABLE stored_queue.worker (
     details bytea NOT NULL
 )
 WITH (fillfactor='50', vacuum_truncate='false');
-INSERT INTO stored_queue.access_tokens VALUES (true, '\x7b0a202276657273696f6e223a20312c0a2022746f6b656e73223a205b0a20207b0a20202022746f6b656e5f6964223a20226666623464393966222c0a202020226e616d65223a2022726561646572222c0a20202022736861323536223a202237613361653230313063656331363563633464313231666236646163343936393837306630346262373166373563623736356639336532626231633866666430222c0a2020202273636f706573223a205b0a202020202261636d65220a2020205d2c0a202020227065726d697373696f6e73223a205b0a2020202022726561643a776f726b5f6974656d220a2020205d2c0a20202022637265617465645f6174223a20313739383632323037313136333333312c0a20202022657870697265735f6174223a206e756c6c0a20207d0a205d0a7d', '\x89a230402c364e3897b4b6d3db0d6439', '\x0000000000000000000000000000000000000000000000000000000000000000');
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (727, 1, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x800006379da05b600001977420dc0070008dfa69d6c75f5379', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (992, 2, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x800006379da05b600101977420dc007001a42bc6bea794262f', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (996, 3, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x800006379da05b600201977420dc0070028d2a5af8dc1ad009', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1000, 4, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x800006379da05b600301977420dc007003b90574e3fd107ee2', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1003, 5, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x800006379da05b600401977420dc0070049ef73cdf5044c1ec', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1008, 6, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x800006379da05b600601977420dc0070068c1868f866087428', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1010, 7, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x800006379da05b600701977420dc00700798cbda4fe8119603', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1012, 8, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x800006379da05b600801977420dc007008b96b0852c797c6b9', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1014, 9, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x800006379da05b600901977420dc007009bb1cce0b8d2cacf8', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1017, 10, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', NULL, 1750000012000000);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1023, 11, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x800006379da079e48001977420e3d070008829ea88103b7b26', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1027, 12, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', '\x800006379da079e48101977420e3d070018d6c5c39cff31a3b', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1031, 13, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x800006379da079e48201977420e3d070028e6eaee199a0b6f7', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1034, 14, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', NULL, 1750003602000000);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1035, 15, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x800006379da079e48401977420e3d07004860182c7252d5e7e', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1036, 16, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x800006379da079e48501977420e3d07005b620093f6cbd3e08', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1038, 17, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x800006379da079e48601977420e3d07006bc168a961b4fb6ca', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1040, 18, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x800006379da079e48701977420e3d070078e9a6c5b651242c1', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1042, 19, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x800006379da079e48801977420e3d07008a1885abe2027a38c', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1043, 20, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x030006379da079e48801977420e3d07008a1885abe2027a38c', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1044, 21, '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\xff0006379da079e48901977420e3d07009b466d503529fddd4', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1047, 22, '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x800006379da079e48a01977420e3d0700a96b00158fdef0054', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1052, 23, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700b8817389cdd8a1d5d', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1055, 24, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700b8817389cdd8a1d5d', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1056, 25, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x800006379da079e48c01977420e3d0700ca11a11c1e8ddba99', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1075, 26, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4201977420ef887002921fb6b9f998081f', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1081, 27, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef88700890723b77d5a798d6', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1083, 28, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', NULL, 1750000125000000);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1085, 29, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700aac08e001dc7a9325', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1087, 30, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4d01977420ef88700da620f6297b7e8bf2', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1092, 31, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4e01977420ef88700ea120f309b7c1d052', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1095, 32, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4f01977420ef88700fad42fdafe301ddf9', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1098, 33, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', '\x800006379da0a7ab5101977420ef8870119997eaf92e8e38b6', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1101, 34, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x800006379da0a7ab5201977420ef887012a123536dbecb9cfb', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1104, 35, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', NULL, 1750000015000000);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1105, 36, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x800006379da0a7ab5301977420ef8870138d4451de76c266de', NULL);
+INSERT INTO stored_queue.access_tokens VALUES (true, '\x7b0a202276657273696f6e223a20312c0a2022746f6b656e73223a205b0a20207b0a20202022746f6b656e5f6964223a20226232313562353237222c0a202020226e616d65223a2022726561646572222c0a20202022736861323536223a202261303232323331373366393865343138376163303261323766393137633166643330366637643762303632653539373333333736623965633162653763653961222c0a2020202273636f706573223a205b0a202020202261636d65220a2020205d2c0a202020227065726d697373696f6e73223a205b0a2020202022726561643a776f726b5f6974656d220a2020205d2c0a20202022637265617465645f6174223a20313739383633323738373530373534392c0a20202022657870697265735f6174223a206e756c6c0a20207d0a205d0a7d', '\xb6b74bd35f4f4757b93a89de1ca12b4f', '\x0000000000000000000000000000000000000000000000000000000000000000');
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (727, 1, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x800006379da05b600001977420dc007000845497ca4a6ed31f80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (993, 2, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x800006379da05b600101977420dc0070019dedd76a5db4085980ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (996, 3, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x800006379da05b600201977420dc0070028adcac905f2a33e380ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (999, 4, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x800006379da05b600301977420dc00700399cecf9bae90713480ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1002, 5, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x800006379da05b600401977420dc00700491ad44b2eccbb19280ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1008, 6, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x800006379da05b600601977420dc007006b22791a6f315700280ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1010, 7, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x800006379da05b600701977420dc0070078689b7f274485bdb80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1011, 8, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x800006379da05b600801977420dc007008b7178de18a8f5e0580ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1013, 9, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x800006379da05b600901977420dc007009af5e457c12cd1d5180ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1016, 10, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', NULL, 1750000012000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1022, 11, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x800006379da079e48001977420e3d070009e4e14015bc314be80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1026, 12, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', '\x800006379da079e48101977420e3d07001ad539ddda9e55fbb80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1030, 13, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x800006379da079e48201977420e3d070029d6a6e1894f9030180ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1032, 14, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', NULL, 1750003602000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1033, 15, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x800006379da079e48401977420e3d070048f3f4fc90a8f6fb880ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1034, 16, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x800006379da079e48501977420e3d0700580390630eb03fb2480ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1036, 17, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x800006379da079e48601977420e3d07006b99c67b02c856f4180ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1038, 18, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x800006379da079e48701977420e3d070078a9de5de461fc88080ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1040, 19, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x800006379da079e48801977420e3d070088f36e9bb5e10d39080ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1041, 20, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x030006379da079e48801977420e3d070088f36e9bb5e10d390030006379da079e48801977420e3d070088f36e9bb5e10d390', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1042, 21, '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\xff0006379da079e48901977420e3d07009aa04fdc26f06e97dffff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1044, 22, '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x800006379da079e48a01977420e3d0700a9336fc283c338def80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1050, 23, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700b904f534df0c06b7a80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1053, 24, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700b904f534df0c06b7a800006379da079e48b01977420e3d0700b904f534df0c06b7a', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1054, 25, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x800006379da079e48c01977420e3d0700c9dfeac209b446a9680ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1071, 26, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4201977420ef88700283287f49936c62f880ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1076, 27, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef887008a0912d0992776f4680ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1078, 28, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', NULL, 1750000125000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1080, 29, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700a808690577747c5b080ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1082, 30, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4d01977420ef88700db1f0c312b9263e9e80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1086, 31, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4e01977420ef88700eac2833b49d1c537d80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1089, 32, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4f01977420ef88700f940ccb0d0961c7d3800006379da0a7ab4f01977420ef88700f940ccb0d0961c7d3', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1092, 33, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', '\x800006379da0a7ab5101977420ef887011a1a8c9f0aeda7ec380ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1095, 34, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x800006379da0a7ab5201977420ef88701293fb08de4c3bfb6b80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1097, 35, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', NULL, 1750000015000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1098, 36, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x800006379da0a7ab5301977420ef887013aeb4260d04975fc380ff', NULL);
 INSERT INTO stored_queue.backlog_lock VALUES (48176);
-INSERT INTO stored_queue.blob VALUES ('\x01977420dc007001a42bc6bea794262f', true, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
-INSERT INTO stored_queue.blob VALUES ('\x01977420e3d070008829ea88103b7b26', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
-INSERT INTO stored_queue.blob VALUES ('\x01977420e3d070028e6eaee199a0b6f7', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (1, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012a123536dbecb9cfb', '\x696e206261636b6f6666', 0, 1750000005000000, 'enqueued');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (2, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012a123536dbecb9cfb', '\x696e206261636b6f6666', 1, 1750000005000000, 'leased');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (3, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012a123536dbecb9cfb', '\x696e206261636b6f6666', 0, 1750000005000000, 'failed');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (4, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef8870138d4451de76c266de', '\x6a757374206c6561736564', 0, 1750000005000000, 'enqueued');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (5, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef8870138d4451de76c266de', '\x6a757374206c6561736564', 1, 1750000005000000, 'leased');
+INSERT INTO stored_queue.blob VALUES ('\x01977420dc0070019dedd76a5db40859', true, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
+INSERT INTO stored_queue.blob VALUES ('\x01977420e3d070009e4e14015bc314be', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
+INSERT INTO stored_queue.blob VALUES ('\x01977420e3d070029d6a6e1894f90301', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (1, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef88701293fb08de4c3bfb6b', '\x696e206261636b6f6666', 0, 1750000005000000, 'enqueued');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (2, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef88701293fb08de4c3bfb6b', '\x696e206261636b6f6666', 1, 1750000005000000, 'leased');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (3, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef88701293fb08de4c3bfb6b', '\x696e206261636b6f6666', 0, 1750000005000000, 'failed');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (4, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887013aeb4260d04975fc3', '\x6a757374206c6561736564', 0, 1750000005000000, 'enqueued');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (5, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887013aeb4260d04975fc3', '\x6a757374206c6561736564', 1, 1750000005000000, 'leased');
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', 2, 1, 1750000000000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', -1, 1, 1750000000000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', 2, 1, 1750000000000000);
@@ -3807,6 +4343,7 @@ INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', -1, 1, 1750000002000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', 2, -1, 0);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', 0, 1, 1750000002000002);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', 0, 1, 1750000002000003);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', 0, 1, 1750000002000004);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', 0, 1, 1750000002000005);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', 0, 1, 1750000002000006);
@@ -3862,451 +4399,450 @@ INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', -2, 1, 1750000005000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', 0, 1, 1750000005000019);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', 0, -1, 1750000005000000);
-INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', 0, 1, 1750000002000003);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', 1, 1, 1750000005000000);
 INSERT INTO stored_queue.data VALUES ('\x086163636f756e747337', '\x62616c616e6365');
-INSERT INTO stored_queue.feed VALUES (true, 1750000587659031, 1750000587659031);
-INSERT INTO stored_queue.job VALUES (4447433116471678340, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 711493879030337045, 2, false, false, false, false, '\x01977420dc0070008dfa69d6c75f5379', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x', '\x800006379da05b600001977420dc0070008dfa69d6c75f5379', NULL, '\x01dc001cc41001977420dc0070008dfa69d6c75f5379ac736d616c6c20726573756c74c400cc80cf0006379da05b6000020001c0c0c0c0c0c0dc010193cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a57374617473a13593cf0006379da05b6000a57374617473a13693cf0006379da05b6000a57374617473a13793cf0006379da05b6000a57374617473a13893cf0006379da05b6000a57374617473a13993cf0006379da05b6000a57374617473a2313093cf0006379da05b6000a57374617473a2313193cf0006379da05b6000a57374617473a2313293cf0006379da05b6000a57374617473a2313393cf0006379da05b6000a57374617473a2313493cf0006379da05b6000a57374617473a2313593cf0006379da05b6000a57374617473a2313693cf0006379da05b6000a57374617473a2313793cf0006379da05b6000a57374617473a2313893cf0006379da05b6000a57374617473a2313993cf0006379da05b6000a57374617473a2323093cf0006379da05b6000a57374617473a2323193cf0006379da05b6000a57374617473a2323293cf0006379da05b6000a57374617473a2323393cf0006379da05b6000a57374617473a2323493cf0006379da05b6000a57374617473a2323593cf0006379da05b6000a57374617473a2323693cf0006379da05b6000a57374617473a2323793cf0006379da05b6000a57374617473a2323893cf0006379da05b6000a57374617473a2323993cf0006379da05b6000a57374617473a2333093cf0006379da05b6000a57374617473a2333193cf0006379da05b6000a57374617473a2333293cf0006379da05b6000a57374617473a2333393cf0006379da05b6000a57374617473a2333493cf0006379da05b6000a57374617473a2333593cf0006379da05b6000a57374617473a2333693cf0006379da05b6000a57374617473a2333793cf0006379da05b6000a57374617473a2333893cf0006379da05b6000a57374617473a2333993cf0006379da05b6000a57374617473a2343093cf0006379da05b6000a57374617473a2343193cf0006379da05b6000a57374617473a2343293cf0006379da05b6000a57374617473a2343393cf0006379da05b6000a57374617473a2343493cf0006379da05b6000a57374617473a2343593cf0006379da05b6000a57374617473a2343693cf0006379da05b6000a57374617473a2343793cf0006379da05b6000a57374617473a2343893cf0006379da05b6000a57374617473a2343993cf0006379da05b6000a57374617473a2353093cf0006379da05b6000a57374617473a2353193cf0006379da05b6000a57374617473a2353293cf0006379da05b6000a57374617473a2353393cf0006379da05b6000a57374617473a2353493cf0006379da05b6000a57374617473a2353593cf0006379da05b6000a57374617473a2353693cf0006379da05b6000a57374617473a2353793cf0006379da05b6000a57374617473a2353893cf0006379da05b6000a57374617473a2353993cf0006379da05b6000a57374617473a2363093cf0006379da05b6000a57374617473a2363193cf0006379da05b6000a57374617473a2363293cf0006379da05b6000a57374617473a2363393cf0006379da05b6000a57374617473a2363493cf0006379da05b6000a57374617473a2363593cf0006379da05b6000a57374617473a2363693cf0006379da05b6000a57374617473a2363793cf0006379da05b6000a57374617473a2363893cf0006379da05b6000a57374617473a2363993cf0006379da05b6000a57374617473a2373093cf0006379da05b6000a57374617473a2373193cf0006379da05b6000a57374617473a2373293cf0006379da05b6000a57374617473a2373393cf0006379da05b6000a57374617473a2373493cf0006379da05b6000a57374617473a2373593cf0006379da05b6000a57374617473a2373693cf0006379da05b6000a57374617473a2373793cf0006379da05b6000a57374617473a2373893cf0006379da05b6000a57374617473a2373993cf0006379da05b6000a57374617473a2383093cf0006379da05b6000a57374617473a2383193cf0006379da05b6000a57374617473a2383293cf0006379da05b6000a57374617473a2383393cf0006379da05b6000a57374617473a2383493cf0006379da05b6000a57374617473a2383593cf0006379da05b6000a57374617473a2383693cf0006379da05b6000a57374617473a2383793cf0006379da05b6000a57374617473a2383893cf0006379da05b6000a57374617473a2383993cf0006379da05b6000a57374617473a2393093cf0006379da05b6000a57374617473a2393193cf0006379da05b6000a57374617473a2393293cf0006379da05b6000a57374617473a2393393cf0006379da05b6000a57374617473a2393493cf0006379da05b6000a57374617473a2393593cf0006379da05b6000a57374617473a2393693cf0006379da05b6000a57374617473a2393793cf0006379da05b6000a57374617473a2393893cf0006379da05b6000a57374617473a2393993cf0006379da05b6000a57374617473a331303093cf0006379da05b6000a57374617473a331303193cf0006379da05b6000a57374617473a331303293cf0006379da05b6000a57374617473a331303393cf0006379da05b6000a57374617473a331303493cf0006379da05b6000a57374617473a331303593cf0006379da05b6000a57374617473a331303693cf0006379da05b6000a57374617473a331303793cf0006379da05b6000a57374617473a331303893cf0006379da05b6000a57374617473a331303993cf0006379da05b6000a57374617473a331313093cf0006379da05b6000a57374617473a331313193cf0006379da05b6000a57374617473a331313293cf0006379da05b6000a57374617473a331313393cf0006379da05b6000a57374617473a331313493cf0006379da05b6000a57374617473a331313593cf0006379da05b6000a57374617473a331313693cf0006379da05b6000a57374617473a331313793cf0006379da05b6000a57374617473a331313893cf0006379da05b6000a57374617473a331313993cf0006379da05b6000a57374617473a331323093cf0006379da05b6000a57374617473a331323193cf0006379da05b6000a57374617473a331323293cf0006379da05b6000a57374617473a331323393cf0006379da05b6000a57374617473a331323493cf0006379da05b6000a57374617473a331323593cf0006379da05b6000a57374617473a331323693cf0006379da05b6000a57374617473a331323793cf0006379da05b6000a57374617473a331323893cf0006379da05b6000a57374617473a331323993cf0006379da05b6000a57374617473a331333093cf0006379da05b6000a57374617473a331333193cf0006379da05b6000a57374617473a331333293cf0006379da05b6000a57374617473a331333393cf0006379da05b6000a57374617473a331333493cf0006379da05b6000a57374617473a331333593cf0006379da05b6000a57374617473a331333693cf0006379da05b6000a57374617473a331333793cf0006379da05b6000a57374617473a331333893cf0006379da05b6000a57374617473a331333993cf0006379da05b6000a57374617473a331343093cf0006379da05b6000a57374617473a331343193cf0006379da05b6000a57374617473a331343293cf0006379da05b6000a57374617473a331343393cf0006379da05b6000a57374617473a331343493cf0006379da05b6000a57374617473a331343593cf0006379da05b6000a57374617473a331343693cf0006379da05b6000a57374617473a331343793cf0006379da05b6000a57374617473a331343893cf0006379da05b6000a57374617473a331343993cf0006379da05b6000a57374617473a331353093cf0006379da05b6000a57374617473a331353193cf0006379da05b6000a57374617473a331353293cf0006379da05b6000a57374617473a331353393cf0006379da05b6000a57374617473a331353493cf0006379da05b6000a57374617473a331353593cf0006379da05b6000a57374617473a331353693cf0006379da05b6000a57374617473a331353793cf0006379da05b6000a57374617473a331353893cf0006379da05b6000a57374617473a331353993cf0006379da05b6000a57374617473a331363093cf0006379da05b6000a57374617473a331363193cf0006379da05b6000a57374617473a331363293cf0006379da05b6000a57374617473a331363393cf0006379da05b6000a57374617473a331363493cf0006379da05b6000a57374617473a331363593cf0006379da05b6000a57374617473a331363693cf0006379da05b6000a57374617473a331363793cf0006379da05b6000a57374617473a331363893cf0006379da05b6000a57374617473a331363993cf0006379da05b6000a57374617473a331373093cf0006379da05b6000a57374617473a331373193cf0006379da05b6000a57374617473a331373293cf0006379da05b6000a57374617473a331373393cf0006379da05b6000a57374617473a331373493cf0006379da05b6000a57374617473a331373593cf0006379da05b6000a57374617473a331373693cf0006379da05b6000a57374617473a331373793cf0006379da05b6000a57374617473a331373893cf0006379da05b6000a57374617473a331373993cf0006379da05b6000a57374617473a331383093cf0006379da05b6000a57374617473a331383193cf0006379da05b6000a57374617473a331383293cf0006379da05b6000a57374617473a331383393cf0006379da05b6000a57374617473a331383493cf0006379da05b6000a57374617473a331383593cf0006379da05b6000a57374617473a331383693cf0006379da05b6000a57374617473a331383793cf0006379da05b6000a57374617473a331383893cf0006379da05b6000a57374617473a331383993cf0006379da05b6000a57374617473a331393093cf0006379da05b6000a57374617473a331393193cf0006379da05b6000a57374617473a331393293cf0006379da05b6000a57374617473a331393393cf0006379da05b6000a57374617473a331393493cf0006379da05b6000a57374617473a331393593cf0006379da05b6000a57374617473a331393693cf0006379da05b6000a57374617473a331393793cf0006379da05b6000a57374617473a331393893cf0006379da05b6000a57374617473a331393993cf0006379da05b6000a57374617473a332303093cf0006379da05b6000a57374617473a332303193cf0006379da05b6000a57374617473a332303293cf0006379da05b6000a57374617473a332303393cf0006379da05b6000a57374617473a332303493cf0006379da05b6000a57374617473a332303593cf0006379da05b6000a57374617473a332303693cf0006379da05b6000a57374617473a332303793cf0006379da05b6000a57374617473a332303893cf0006379da05b6000a57374617473a332303993cf0006379da05b6000a57374617473a332313093cf0006379da05b6000a57374617473a332313193cf0006379da05b6000a57374617473a332313293cf0006379da05b6000a57374617473a332313393cf0006379da05b6000a57374617473a332313493cf0006379da05b6000a57374617473a332313593cf0006379da05b6000a57374617473a332313693cf0006379da05b6000a57374617473a332313793cf0006379da05b6000a57374617473a332313893cf0006379da05b6000a57374617473a332313993cf0006379da05b6000a57374617473a332323093cf0006379da05b6000a57374617473a332323193cf0006379da05b6000a57374617473a332323293cf0006379da05b6000a57374617473a332323393cf0006379da05b6000a57374617473a332323493cf0006379da05b6000a57374617473a332323593cf0006379da05b6000a57374617473a332323693cf0006379da05b6000a57374617473a332323793cf0006379da05b6000a57374617473a332323893cf0006379da05b6000a57374617473a332323993cf0006379da05b6000a57374617473a332333093cf0006379da05b6000a57374617473a332333193cf0006379da05b6000a57374617473a332333293cf0006379da05b6000a57374617473a332333393cf0006379da05b6000a57374617473a332333493cf0006379da05b6000a57374617473a332333593cf0006379da05b6000a57374617473a332333693cf0006379da05b6000a57374617473a332333793cf0006379da05b6000a57374617473a332333893cf0006379da05b6000a57374617473a332333993cf0006379da05b6000a57374617473a332343093cf0006379da05b6000a57374617473a332343193cf0006379da05b6000a57374617473a332343293cf0006379da05b6000a57374617473a332343393cf0006379da05b6000a57374617473a332343493cf0006379da05b6000a57374617473a332343593cf0006379da05b6000a57374617473a332343693cf0006379da05b6000a57374617473a332343793cf0006379da05b6000a57374617473a332343893cf0006379da05b6000a57374617473a332343993cf0006379da05b6000a57374617473a332353093cf0006379da05b6000a57374617473a332353193cf0006379da05b6000a57374617473a332353293cf0006379da05b6000a57374617473a332353393cf0006379da05b6000a57374617473a332353493cf0006379da05b6000a57374617473a332353593cf0006379da05b6000a57374617473a332353693cf0006379da05b6000a57374617473a332353793cf0006379da05b6000a57374617473a332353893cf0006379da05b6000a57374617473a332353993cf0006379da05b6000a9636f6d706c65746564c000c0c00600c0c0c0c0c0c0c404646f6e6504');
-INSERT INTO stored_queue.job VALUES (5715275908727677567, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 2993502319098223540, 2, false, false, false, false, '\x01977420dc007001a42bc6bea794262f', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x', '\x800006379da05b600101977420dc007001a42bc6bea794262f', NULL, '\x01dc001cc41001977420dc007001a42bc6bea794262fac6c6172676520726573756c74c400cc80cf0006379da05b6001020001c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0cd1400');
-INSERT INTO stored_queue.job VALUES (8587983639316254833, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 9169194973611957077, 4, false, false, false, false, '\x01977420dc0070028d2a5af8dc1ad009', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x', '\x800006379da05b600201977420dc0070028d2a5af8dc1ad009', NULL, '\x01dc0016c41001977420dc0070028d2a5af8dc1ad009a9657868617573746564c400cc80cf0006379da05b6002040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164b0636f6e6e656374696f6e20726573657400a8617474656d707473c00000c0c0');
-INSERT INTO stored_queue.job VALUES (7761413483014911772, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -7101080113420323140, 4, false, false, false, false, '\x01977420dc007003b90574e3fd107ee2', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x', '\x800006379da05b600301977420dc007003b90574e3fd107ee2', NULL, '\x01dc0016c41001977420dc007003b90574e3fd107ee2a974696d6564206f7574c400cc80cf0006379da05b6003040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a8746f6f20736c6f7700a774696d656f7574c00000c0c0');
-INSERT INTO stored_queue.job VALUES (2186306830613504125, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 6044492343715113343, 4, false, false, false, false, '\x01977420dc0070049ef73cdf5044c1ec', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x', '\x800006379da05b600401977420dc0070049ef73cdf5044c1ec', NULL, '\x01dc0023c41001977420dc0070049ef73cdf5044c1eca872656a6563746564c400cc80cf0006379da05b6004040101c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a962616420696e70757400ad6e6f745f726574727961626c65c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c001');
-INSERT INTO stored_queue.job VALUES (9061751764449747302, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc007005a0e75024b969abc9', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c656420646570656e64656e74', '\x', '\x800006379da05b600501977420dc007005a0e75024b969abc9', NULL, '\x01dc0021c41001977420dc007005a0e75024b969abc9b363616e63656c6c656420646570656e64656e74c400cc80cf0006379da05b6005040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a464656164d934646570656e64656e63792030313937373432302d646330302d373030342d396566372d336364663530343463316563206465616400aa646570656e64656e6379c00000c0c0c0c0c0c0c0c0c0c0c41001977420dc0070049ef73cdf5044c1ec01c41001977420dc0070049ef73cdf5044c1ec');
-INSERT INTO stored_queue.job VALUES (-6095146888527544548, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc0070068c1868f866087428', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x', '\x800006379da05b600601977420dc0070068c1868f866087428', NULL, '\x01dc0016c41001977420dc0070068c1868f866087428a963616e63656c6c6564c400cc80cf0006379da05b6006040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a963616e63656c6c6564b76279206f70657261746f723a206e6f74206e656564656400a963616e63656c6c6564c00000c0c0');
-INSERT INTO stored_queue.job VALUES (7980623053297437113, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, -1722636423655474884, 4, false, false, false, false, '\x01977420dc007008b96b0852c797c6b9', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x', '\x800006379da05b600801977420dc007008b96b0852c797c6b9', NULL, '\x01dc0016c41001977420dc007008b96b0852c797c6b9a6706f69736f6ec400cc80cf0006379da05b6008040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a464656164b76c65617365206f6620776f726b6572206578706972656400a6706f69736f6ea6776f726b65720001c0c0');
-INSERT INTO stored_queue.job VALUES (7980623053297437113, 1750000002000000, 0, 1750000012000000, NULL, NULL, NULL, NULL, 1986796183887946898, 0, false, false, true, false, '\x01977420dc007009bb1cce0b8d2cacf8', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x', '\x800006379da05b600901977420dc007009bb1cce0b8d2cacf8', NULL, '\x01dc0016c41001977420dc007009bb1cce0b8d2cacf8a6726561706564c400cc80cf0006379da05b6009000101c0c0cf0006379da1127b00c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a6726561706564a6776f726b657200c0a6776f726b65720001c0c0');
-INSERT INTO stored_queue.job VALUES (-4782970105100273655, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc00700798cbda4fe8119603', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x', '\x800006379da05b600701977420dc00700798cbda4fe8119603', NULL, '\x01dc0017c41001977420dc00700798cbda4fe8119603a765787069726564c400cc80cf0006379da05b6007040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da079e480a765787069726564c000a765787069726564c00000c0c0cf0006379da06aa240');
-INSERT INTO stored_queue.job VALUES (-6675176008664820356, 1750000002000000, 5120, NULL, NULL, NULL, NULL, NULL, -6428687065212008038, 4, true, false, false, false, '\x01977420e3d070008829ea88103b7b26', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x', '\x800006379da079e48001977420e3d070008829ea88103b7b26', NULL, '\x01dc0016c41001977420e3d070008829ea88103b7b26a86172636869766564c0cc80cf0006379da079e480040101c0c0c0c0c0c09493cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a464656164a962616420696e70757493cf0006379da079e480a86172636869766564ab6279206f70657261746f72cd1400ad6e6f745f726574727961626c65c00000c0c0');
-INSERT INTO stored_queue.job VALUES (8118223156453386504, 1750000002000000, 5120, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d070028e6eaee199a0b6f7', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x', '\x800006379da079e48201977420e3d070028e6eaee199a0b6f7', NULL, '\x01dc0016c41001977420e3d070028e6eaee199a0b6f7aa6964656d706f74656e74c0cc80cf0006379da079e482000000c0c0c0a76f726465722037c0c09193cf0006379da079e480a8656e717565756564c0cd1400c0c00000c092a463697479aa53c3a36f205061756c6f');
-INSERT INTO stored_queue.job VALUES (-3905535762684376967, 1750000002000000, 0, 1750003602000000, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420e3d07003b529d3d91d36c371', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', '\x', '\x000006379da079e48301977420e3d07003b529d3d91d36c371', NULL, '\x01dc0016c41001977420e3d07003b529d3d91d36c371a764656c61796564c40000cf0006379da079e483000000c0c0cf0006379e770d8880c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-7834136517154760791, 1750000002000000, 0, NULL, 1750003602000000, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07004860182c7252d5e7e', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x', '\x800006379da079e48401977420e3d07004860182c7252d5e7e', NULL, '\x01dc0017c41001977420e3d07004860182c7252d5e7ea86578706972696e67c400cc80cf0006379da079e484000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0cf0006379e770d8880');
-INSERT INTO stored_queue.job VALUES (2474966473183004824, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07005b620093f6cbd3e08', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x', '\x800006379da079e48501977420e3d07005b620093f6cbd3e08', NULL, '\x01dc001ec41001977420e3d07005b620093f6cbd3e08ab756e6971756520646f6e65c400cc80cf0006379da079e485000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a4646f6e6502');
-INSERT INTO stored_queue.job VALUES (7755165788720508237, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07006bc168a961b4fb6ca', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x', '\x800006379da079e48601977420e3d07006bc168a961b4fb6ca', NULL, '\x01dc001ec41001977420e3d07006bc168a961b4fb6caad756e69717565206c6561736564c400cc80cf0006379da079e486000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a66c656173656401');
-INSERT INTO stored_queue.job VALUES (465024506160285296, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d070078e9a6c5b651242c1', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x', '\x800006379da079e48701977420e3d070078e9a6c5b651242c1', NULL, '\x01dc001ec41001977420e3d070078e9a6c5b651242c1ab756e697175652033363030c400cc80cf0006379da079e487000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a433363030cf0006379e770d8880');
-INSERT INTO stored_queue.job VALUES (1282665279061842112, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07008a1885abe2027a38c', '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x', '\x030006379da079e48801977420e3d07008a1885abe2027a38c', NULL, '\x01dc0016c41001977420e3d07008a1885abe2027a38caa72656c6174c3b372696fc40003cf0006379da079e488000000c0c0c0c0c0c09293cf0006379da079e480a8656e717565756564c093cf0006379da079e480ab72657363686564756c6564aa7072696f72697479203300c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (6702968050415339653, 1750000002000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d07009b466d503529fddd4', '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\x', '\xff0006379da079e48901977420e3d07009b466d503529fddd4', NULL, '\x01dc0016c41001977420e3d07009b466d503529fddd4a673797374656dc400ccffcf0006379da079e489000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (387697099376937852, 1750000002000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d0700a96b00158fdef0054', '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x', '\x800006379da079e48a01977420e3d0700a96b00158fdef0054', NULL, '\x01dc0016c41001977420e3d0700a96b00158fdef0054a6706175736564c400cc80cf0006379da079e48a000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-3440265504136489901, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, -8239382320312568205, 0, false, true, true, false, '\x01977420e3d0700b8817389cdd8a1d5d', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x', '\x800006379da079e48b01977420e3d0700b8817389cdd8a1d5d', NULL, '\x01dc0016c41001977420e3d0700b8817389cdd8a1d5da8726573746f726564c400cc80cf0006379da079e48b000001c0c0c0c0c0c09393cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a8726573746f726564a6776f726b657200c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-390690208284657150, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420ef887000b46a475a4191250f', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x646570656e64656e74', '\x', '\x800006379da0a7ab4001977420ef887000b46a475a4191250f', NULL, '\x01dc0022c41001977420ef887000b46a475a4191250fa9646570656e64656e74c400cc80cf0006379da0a7ab40000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700ca11a11c1e8ddba9900c41001977420e3d0700ca11a11c1e8ddba99cf0006379da0f3f680');
-INSERT INTO stored_queue.job VALUES (6443068321866578439, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, 4476728067792359646, 1, false, false, false, false, '\x01977420e3d0700ca11a11c1e8ddba99', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x', '\x800006379da079e48c01977420e3d0700ca11a11c1e8ddba99', NULL, '\x01dc0023c41001977420e3d0700ca11a11c1e8ddba99a772756e6e696e67c400cc80cf0006379da079e48c0100cf0006379dc3625717a6776f726b6572cf0006379dc46af140c0c0c0c4067061676520389693cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657295cf0006379da08926c0a8657874656e646564c003cf0006379da0a7ab4093cf0006379da0a7ab40aa636865636b706f696e74b064757261626c652c203620627974657393cf0006379da0a7ab40aa636865636b706f696e74a73620627974657393cf0006379da0a7ab40a8657874656e646564c000c0c00000ce23c34600c0c0ce0007a120a468616c66c406706167652037c0c0c0c0c0c0c0c001');
-INSERT INTO stored_queue.job VALUES (6443068321866578439, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420ef88700197c83ba967c1d01e', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x70726f63656564696e6720646570656e64656e74', '\x', '\x800006379da0a7ab4101977420ef88700197c83ba967c1d01e', NULL, '\x01dc0021c41001977420ef88700197c83ba967c1d01eb470726f63656564696e6720646570656e64656e74c400cc80cf0006379da0a7ab41000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700ca11a11c1e8ddba9902c41001977420e3d0700ca11a11c1e8ddba99');
-INSERT INTO stored_queue.job VALUES (1330874926720718469, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef8870078d6ed2d98222246b', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef8870078d6ed2d98222246b', NULL, '\x01dc0024c41001977420ef8870078d6ed2d98222246ba473656e64c400cc80cf0006379da0a7ab47000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
-INSERT INTO stored_queue.job VALUES (-1394102730791834473, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 4105341959374707378, 2, false, false, false, true, '\x01977420ef887002921fb6b9f998081f', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4201977420ef887002921fb6b9f998081f', NULL, '\x01dc0024c41001977420ef887002921fb6b9f998081fa473656e64c400cc80cf0006379da0a7ab420200cf0006379dc3625717c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
-INSERT INTO stored_queue.job VALUES (-1394102730791834473, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 4105341959374707378, 2, false, false, false, true, '\x01977420ef887003a8e3c35146f944d5', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4301977420ef887003a8e3c35146f944d5', NULL, '\x01dc0024c41001977420ef887003a8e3c35146f944d5a473656e64c400cc80cf0006379da0a7ab430200cf0006379dc3625717c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
-INSERT INTO stored_queue.job VALUES (-1394102730791834473, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 4105341959374707378, 2, false, false, false, true, '\x01977420ef887004b67d8280b574ae57', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4401977420ef887004b67d8280b574ae57', NULL, '\x01dc0024c41001977420ef887004b67d8280b574ae57a473656e64c400cc80cf0006379da0a7ab440200cf0006379dc3625717c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
-INSERT INTO stored_queue.job VALUES (-1394102730791834473, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 4105341959374707378, 2, false, false, false, true, '\x01977420ef887005bd0fb2d17496c043', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4501977420ef887005bd0fb2d17496c043', NULL, '\x01dc0024c41001977420ef887005bd0fb2d17496c043a473656e64c400cc80cf0006379da0a7ab450200cf0006379dc3625717c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
-INSERT INTO stored_queue.job VALUES (-1394102730791834473, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 4105341959374707378, 2, false, false, false, true, '\x01977420ef887006861701604b08a9e6', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4601977420ef887006861701604b08a9e6', NULL, '\x01dc0024c41001977420ef887006861701604b08a9e6a473656e64c400cc80cf0006379da0a7ab460200cf0006379dc3625717c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
-INSERT INTO stored_queue.job VALUES (-6628330172239513953, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef887009bdce1e109f22b96d', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef887009bdce1e109f22b96d', NULL, '\x01dc0024c41001977420ef887009bdce1e109f22b96da56f72646572c400cc80cf0006379da0a7ab49000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a67365636f6e64');
-INSERT INTO stored_queue.job VALUES (2598301401787642785, 1750000005000000, 0, 1750000125000000, NULL, NULL, NULL, NULL, 9039258291861953431, 0, false, false, true, true, '\x01977420ef88700890723b77d5a798d6', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef88700890723b77d5a798d6', NULL, '\x01dc0024c41001977420ef88700890723b77d5a798d6a56f72646572c400cc80cf0006379da0a7ab480001cf0006379dc3625717c0c0cf0006379da7ceb940c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a56669727374');
-INSERT INTO stored_queue.job VALUES (-7877625214422834473, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef88700b97a747f084e8677a', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4b01977420ef88700b97a747f084e8677a', NULL, '\x01dc0016c41001977420ef88700b97a747f084e8677aa873796e633a63726dc400cc80cf0006379da0a7ab4b000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (120369731157919268, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750000587659031, 120369731157919268, 1, false, false, false, false, '\x01977420ef88700aac08e001dc7a9325', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700aac08e001dc7a9325', '\x776f726b6572', '\x01dc0016c41001977420ef88700aac08e001dc7a9325a873796e633a63726dc400cc80cf0006379da0a7ab4a000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-7877625214422834473, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef88700c87959baaa7c85971', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4c01977420ef88700c87959baaa7c85971', NULL, '\x01dc0016c41001977420ef88700c87959baaa7c85971a873796e633a63726dc400cc80cf0006379da0a7ab4c000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (2662376482138829936, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef88700da620f6297b7e8bf2', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700da620f6297b7e8bf2', NULL, '\x01dc0024c41001977420ef88700da620f6297b7e8bf2a473656e64c400cc80cf0006379da0a7ab4d000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
-INSERT INTO stored_queue.job VALUES (-6510156695733001626, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef8870108d3c8bb3d4fed196', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab5001977420ef8870108d3c8bb3d4fed196', NULL, '\x01dc0025c41001977420ef8870108d3c8bb3d4fed196a5656d626564c400cc80cf0006379da0a7ab50000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a978');
-INSERT INTO stored_queue.job VALUES (-6510156695733001626, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, true, '\x01977420ef88700ea120f309b7c1d052', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4e01977420ef88700ea120f309b7c1d052', NULL, '\x01dc0025c41001977420ef88700ea120f309b7c1d052a5656d626564c400cc80cf0006379da0a7ab4e000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9ccc9');
-INSERT INTO stored_queue.job VALUES (5859779842840690714, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, -2221806737165600832, 1, false, false, false, true, '\x01977420ef88700fad42fdafe301ddf9', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4f01977420ef88700fad42fdafe301ddf9', NULL, '\x01dc0025c41001977420ef88700fad42fdafe301ddf9a5656d626564c400cc80cf0006379da0a7ab4f0100cf0006379dc3625718a6776f726b6572cf0006379dc46af140c0c0c0c09593cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a872656c6561736564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a57374617473a7636f737420373000c0c00000ce23c34600c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a932');
-INSERT INTO stored_queue.job VALUES (6146114681292505124, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef8870119997eaf92e8e38b6', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', '\x', '\x800006379da0a7ab5101977420ef8870119997eaf92e8e38b6', NULL, '\x01dc0025c41001977420ef8870119997eaf92e8e38b6a5696e646578c400cc80cf0006379da0a7ab51000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c000');
-INSERT INTO stored_queue.job VALUES (1480004722404292238, 1750000005000000, 0, 1750000015000000, NULL, NULL, NULL, NULL, 206715644779606601, 0, false, false, true, false, '\x01977420ef887012a123536dbecb9cfb', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x', '\x800006379da0a7ab5201977420ef887012a123536dbecb9cfb', NULL, '\x01dc0016c41001977420ef887012a123536dbecb9cfbaa696e206261636b6f6666c400cc80cf0006379da0a7ab520001cf0006379dc3625717c0c0cf0006379da14041c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-3021326252353595590, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750000587659031, -3021326252353595590, 1, false, false, false, false, '\x01977420ef8870138d4451de76c266de', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x', '\x800006379da0a7ab5301977420ef8870138d4451de76c266de', '\x776f726b6572', '\x01dc0016c41001977420ef8870138d4451de76c266deab6a757374206c6561736564c400cc80cf0006379da0a7ab53000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88700ea120f309b7c1d052', 201);
-INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88700fad42fdafe301ddf9', 50);
-INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef8870108d3c8bb3d4fed196', 120);
-INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef8870119997eaf92e8e38b6', 0);
-INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', false, '\x6f726465722037', '\x01977420e3d070028e6eaee199a0b6f7');
-INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x646f6e65', '\x01977420e3d07005b620093f6cbd3e08');
-INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x6c6561736564', '\x01977420e3d07006bc168a961b4fb6ca');
-INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x33363030', '\x01977420e3d070078e9a6c5b651242c1');
+INSERT INTO stored_queue.feed VALUES (true, 1750001389636125, 1750001389636125);
+INSERT INTO stored_queue.job VALUES (5245473897353509767, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -6962077599980748309, 2, false, false, false, false, '\x01977420dc007000845497ca4a6ed31f', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x', '\x800006379da05b600001977420dc007000845497ca4a6ed31f', NULL, '\x01dc001cc41001977420dc007000845497ca4a6ed31fac736d616c6c20726573756c74c400cc80cf0006379da05b6000020001c0c0c0c0c0c0dc010193cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a57374617473a13593cf0006379da05b6000a57374617473a13693cf0006379da05b6000a57374617473a13793cf0006379da05b6000a57374617473a13893cf0006379da05b6000a57374617473a13993cf0006379da05b6000a57374617473a2313093cf0006379da05b6000a57374617473a2313193cf0006379da05b6000a57374617473a2313293cf0006379da05b6000a57374617473a2313393cf0006379da05b6000a57374617473a2313493cf0006379da05b6000a57374617473a2313593cf0006379da05b6000a57374617473a2313693cf0006379da05b6000a57374617473a2313793cf0006379da05b6000a57374617473a2313893cf0006379da05b6000a57374617473a2313993cf0006379da05b6000a57374617473a2323093cf0006379da05b6000a57374617473a2323193cf0006379da05b6000a57374617473a2323293cf0006379da05b6000a57374617473a2323393cf0006379da05b6000a57374617473a2323493cf0006379da05b6000a57374617473a2323593cf0006379da05b6000a57374617473a2323693cf0006379da05b6000a57374617473a2323793cf0006379da05b6000a57374617473a2323893cf0006379da05b6000a57374617473a2323993cf0006379da05b6000a57374617473a2333093cf0006379da05b6000a57374617473a2333193cf0006379da05b6000a57374617473a2333293cf0006379da05b6000a57374617473a2333393cf0006379da05b6000a57374617473a2333493cf0006379da05b6000a57374617473a2333593cf0006379da05b6000a57374617473a2333693cf0006379da05b6000a57374617473a2333793cf0006379da05b6000a57374617473a2333893cf0006379da05b6000a57374617473a2333993cf0006379da05b6000a57374617473a2343093cf0006379da05b6000a57374617473a2343193cf0006379da05b6000a57374617473a2343293cf0006379da05b6000a57374617473a2343393cf0006379da05b6000a57374617473a2343493cf0006379da05b6000a57374617473a2343593cf0006379da05b6000a57374617473a2343693cf0006379da05b6000a57374617473a2343793cf0006379da05b6000a57374617473a2343893cf0006379da05b6000a57374617473a2343993cf0006379da05b6000a57374617473a2353093cf0006379da05b6000a57374617473a2353193cf0006379da05b6000a57374617473a2353293cf0006379da05b6000a57374617473a2353393cf0006379da05b6000a57374617473a2353493cf0006379da05b6000a57374617473a2353593cf0006379da05b6000a57374617473a2353693cf0006379da05b6000a57374617473a2353793cf0006379da05b6000a57374617473a2353893cf0006379da05b6000a57374617473a2353993cf0006379da05b6000a57374617473a2363093cf0006379da05b6000a57374617473a2363193cf0006379da05b6000a57374617473a2363293cf0006379da05b6000a57374617473a2363393cf0006379da05b6000a57374617473a2363493cf0006379da05b6000a57374617473a2363593cf0006379da05b6000a57374617473a2363693cf0006379da05b6000a57374617473a2363793cf0006379da05b6000a57374617473a2363893cf0006379da05b6000a57374617473a2363993cf0006379da05b6000a57374617473a2373093cf0006379da05b6000a57374617473a2373193cf0006379da05b6000a57374617473a2373293cf0006379da05b6000a57374617473a2373393cf0006379da05b6000a57374617473a2373493cf0006379da05b6000a57374617473a2373593cf0006379da05b6000a57374617473a2373693cf0006379da05b6000a57374617473a2373793cf0006379da05b6000a57374617473a2373893cf0006379da05b6000a57374617473a2373993cf0006379da05b6000a57374617473a2383093cf0006379da05b6000a57374617473a2383193cf0006379da05b6000a57374617473a2383293cf0006379da05b6000a57374617473a2383393cf0006379da05b6000a57374617473a2383493cf0006379da05b6000a57374617473a2383593cf0006379da05b6000a57374617473a2383693cf0006379da05b6000a57374617473a2383793cf0006379da05b6000a57374617473a2383893cf0006379da05b6000a57374617473a2383993cf0006379da05b6000a57374617473a2393093cf0006379da05b6000a57374617473a2393193cf0006379da05b6000a57374617473a2393293cf0006379da05b6000a57374617473a2393393cf0006379da05b6000a57374617473a2393493cf0006379da05b6000a57374617473a2393593cf0006379da05b6000a57374617473a2393693cf0006379da05b6000a57374617473a2393793cf0006379da05b6000a57374617473a2393893cf0006379da05b6000a57374617473a2393993cf0006379da05b6000a57374617473a331303093cf0006379da05b6000a57374617473a331303193cf0006379da05b6000a57374617473a331303293cf0006379da05b6000a57374617473a331303393cf0006379da05b6000a57374617473a331303493cf0006379da05b6000a57374617473a331303593cf0006379da05b6000a57374617473a331303693cf0006379da05b6000a57374617473a331303793cf0006379da05b6000a57374617473a331303893cf0006379da05b6000a57374617473a331303993cf0006379da05b6000a57374617473a331313093cf0006379da05b6000a57374617473a331313193cf0006379da05b6000a57374617473a331313293cf0006379da05b6000a57374617473a331313393cf0006379da05b6000a57374617473a331313493cf0006379da05b6000a57374617473a331313593cf0006379da05b6000a57374617473a331313693cf0006379da05b6000a57374617473a331313793cf0006379da05b6000a57374617473a331313893cf0006379da05b6000a57374617473a331313993cf0006379da05b6000a57374617473a331323093cf0006379da05b6000a57374617473a331323193cf0006379da05b6000a57374617473a331323293cf0006379da05b6000a57374617473a331323393cf0006379da05b6000a57374617473a331323493cf0006379da05b6000a57374617473a331323593cf0006379da05b6000a57374617473a331323693cf0006379da05b6000a57374617473a331323793cf0006379da05b6000a57374617473a331323893cf0006379da05b6000a57374617473a331323993cf0006379da05b6000a57374617473a331333093cf0006379da05b6000a57374617473a331333193cf0006379da05b6000a57374617473a331333293cf0006379da05b6000a57374617473a331333393cf0006379da05b6000a57374617473a331333493cf0006379da05b6000a57374617473a331333593cf0006379da05b6000a57374617473a331333693cf0006379da05b6000a57374617473a331333793cf0006379da05b6000a57374617473a331333893cf0006379da05b6000a57374617473a331333993cf0006379da05b6000a57374617473a331343093cf0006379da05b6000a57374617473a331343193cf0006379da05b6000a57374617473a331343293cf0006379da05b6000a57374617473a331343393cf0006379da05b6000a57374617473a331343493cf0006379da05b6000a57374617473a331343593cf0006379da05b6000a57374617473a331343693cf0006379da05b6000a57374617473a331343793cf0006379da05b6000a57374617473a331343893cf0006379da05b6000a57374617473a331343993cf0006379da05b6000a57374617473a331353093cf0006379da05b6000a57374617473a331353193cf0006379da05b6000a57374617473a331353293cf0006379da05b6000a57374617473a331353393cf0006379da05b6000a57374617473a331353493cf0006379da05b6000a57374617473a331353593cf0006379da05b6000a57374617473a331353693cf0006379da05b6000a57374617473a331353793cf0006379da05b6000a57374617473a331353893cf0006379da05b6000a57374617473a331353993cf0006379da05b6000a57374617473a331363093cf0006379da05b6000a57374617473a331363193cf0006379da05b6000a57374617473a331363293cf0006379da05b6000a57374617473a331363393cf0006379da05b6000a57374617473a331363493cf0006379da05b6000a57374617473a331363593cf0006379da05b6000a57374617473a331363693cf0006379da05b6000a57374617473a331363793cf0006379da05b6000a57374617473a331363893cf0006379da05b6000a57374617473a331363993cf0006379da05b6000a57374617473a331373093cf0006379da05b6000a57374617473a331373193cf0006379da05b6000a57374617473a331373293cf0006379da05b6000a57374617473a331373393cf0006379da05b6000a57374617473a331373493cf0006379da05b6000a57374617473a331373593cf0006379da05b6000a57374617473a331373693cf0006379da05b6000a57374617473a331373793cf0006379da05b6000a57374617473a331373893cf0006379da05b6000a57374617473a331373993cf0006379da05b6000a57374617473a331383093cf0006379da05b6000a57374617473a331383193cf0006379da05b6000a57374617473a331383293cf0006379da05b6000a57374617473a331383393cf0006379da05b6000a57374617473a331383493cf0006379da05b6000a57374617473a331383593cf0006379da05b6000a57374617473a331383693cf0006379da05b6000a57374617473a331383793cf0006379da05b6000a57374617473a331383893cf0006379da05b6000a57374617473a331383993cf0006379da05b6000a57374617473a331393093cf0006379da05b6000a57374617473a331393193cf0006379da05b6000a57374617473a331393293cf0006379da05b6000a57374617473a331393393cf0006379da05b6000a57374617473a331393493cf0006379da05b6000a57374617473a331393593cf0006379da05b6000a57374617473a331393693cf0006379da05b6000a57374617473a331393793cf0006379da05b6000a57374617473a331393893cf0006379da05b6000a57374617473a331393993cf0006379da05b6000a57374617473a332303093cf0006379da05b6000a57374617473a332303193cf0006379da05b6000a57374617473a332303293cf0006379da05b6000a57374617473a332303393cf0006379da05b6000a57374617473a332303493cf0006379da05b6000a57374617473a332303593cf0006379da05b6000a57374617473a332303693cf0006379da05b6000a57374617473a332303793cf0006379da05b6000a57374617473a332303893cf0006379da05b6000a57374617473a332303993cf0006379da05b6000a57374617473a332313093cf0006379da05b6000a57374617473a332313193cf0006379da05b6000a57374617473a332313293cf0006379da05b6000a57374617473a332313393cf0006379da05b6000a57374617473a332313493cf0006379da05b6000a57374617473a332313593cf0006379da05b6000a57374617473a332313693cf0006379da05b6000a57374617473a332313793cf0006379da05b6000a57374617473a332313893cf0006379da05b6000a57374617473a332313993cf0006379da05b6000a57374617473a332323093cf0006379da05b6000a57374617473a332323193cf0006379da05b6000a57374617473a332323293cf0006379da05b6000a57374617473a332323393cf0006379da05b6000a57374617473a332323493cf0006379da05b6000a57374617473a332323593cf0006379da05b6000a57374617473a332323693cf0006379da05b6000a57374617473a332323793cf0006379da05b6000a57374617473a332323893cf0006379da05b6000a57374617473a332323993cf0006379da05b6000a57374617473a332333093cf0006379da05b6000a57374617473a332333193cf0006379da05b6000a57374617473a332333293cf0006379da05b6000a57374617473a332333393cf0006379da05b6000a57374617473a332333493cf0006379da05b6000a57374617473a332333593cf0006379da05b6000a57374617473a332333693cf0006379da05b6000a57374617473a332333793cf0006379da05b6000a57374617473a332333893cf0006379da05b6000a57374617473a332333993cf0006379da05b6000a57374617473a332343093cf0006379da05b6000a57374617473a332343193cf0006379da05b6000a57374617473a332343293cf0006379da05b6000a57374617473a332343393cf0006379da05b6000a57374617473a332343493cf0006379da05b6000a57374617473a332343593cf0006379da05b6000a57374617473a332343693cf0006379da05b6000a57374617473a332343793cf0006379da05b6000a57374617473a332343893cf0006379da05b6000a57374617473a332343993cf0006379da05b6000a57374617473a332353093cf0006379da05b6000a57374617473a332353193cf0006379da05b6000a57374617473a332353293cf0006379da05b6000a57374617473a332353393cf0006379da05b6000a57374617473a332353493cf0006379da05b6000a57374617473a332353593cf0006379da05b6000a57374617473a332353693cf0006379da05b6000a57374617473a332353793cf0006379da05b6000a57374617473a332353893cf0006379da05b6000a57374617473a332353993cf0006379da05b6000a9636f6d706c65746564c000c0c00600c0c0c0c0c0c0c404646f6e6504');
+INSERT INTO stored_queue.job VALUES (-3675826679823574521, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -2236575467016302193, 2, false, false, false, false, '\x01977420dc0070019dedd76a5db40859', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x', '\x800006379da05b600101977420dc0070019dedd76a5db40859', NULL, '\x01dc001cc41001977420dc0070019dedd76a5db40859ac6c6172676520726573756c74c400cc80cf0006379da05b6001020001c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0cd1400');
+INSERT INTO stored_queue.job VALUES (-2038158009187804835, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 5834359972315820226, 4, false, false, false, false, '\x01977420dc0070028adcac905f2a33e3', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x', '\x800006379da05b600201977420dc0070028adcac905f2a33e3', NULL, '\x01dc0016c41001977420dc0070028adcac905f2a33e3a9657868617573746564c400cc80cf0006379da05b6002040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164b0636f6e6e656374696f6e20726573657400a8617474656d707473c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-3733131894641151630, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -260227767544099544, 4, false, false, false, false, '\x01977420dc00700399cecf9bae907134', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x', '\x800006379da05b600301977420dc00700399cecf9bae907134', NULL, '\x01dc0016c41001977420dc00700399cecf9bae907134a974696d6564206f7574c400cc80cf0006379da05b6003040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a8746f6f20736c6f7700a774696d656f7574c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-7920936581711506052, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -6587137441698860364, 4, false, false, false, false, '\x01977420dc00700491ad44b2eccbb192', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x', '\x800006379da05b600401977420dc00700491ad44b2eccbb192', NULL, '\x01dc0023c41001977420dc00700491ad44b2eccbb192a872656a6563746564c400cc80cf0006379da05b6004040101c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a962616420696e70757400ad6e6f745f726574727961626c65c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c001');
+INSERT INTO stored_queue.job VALUES (-6729401818164009199, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc00700592d2494e26b67833', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c656420646570656e64656e74', '\x', '\x800006379da05b600501977420dc00700592d2494e26b67833', NULL, '\x01dc0021c41001977420dc00700592d2494e26b67833b363616e63656c6c656420646570656e64656e74c400cc80cf0006379da05b6005040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a464656164d934646570656e64656e63792030313937373432302d646330302d373030342d393161642d343462326563636262313932206465616400aa646570656e64656e6379c00000c0c0c0c0c0c0c0c0c0c0c41001977420dc00700491ad44b2eccbb19201c41001977420dc00700491ad44b2eccbb192');
+INSERT INTO stored_queue.job VALUES (-2105419021592585420, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc007006b22791a6f3157002', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x', '\x800006379da05b600601977420dc007006b22791a6f3157002', NULL, '\x01dc0016c41001977420dc007006b22791a6f3157002a963616e63656c6c6564c400cc80cf0006379da05b6006040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a963616e63656c6c6564b76279206f70657261746f723a206e6f74206e656564656400a963616e63656c6c6564c00000c0c0');
+INSERT INTO stored_queue.job VALUES (5049774768433401687, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, -1683784964779474933, 4, false, false, false, false, '\x01977420dc007008b7178de18a8f5e05', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x', '\x800006379da05b600801977420dc007008b7178de18a8f5e05', NULL, '\x01dc0016c41001977420dc007008b7178de18a8f5e05a6706f69736f6ec400cc80cf0006379da05b6008040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a464656164b76c65617365206f6620776f726b6572206578706972656400a6706f69736f6ea6776f726b65720001c0c0');
+INSERT INTO stored_queue.job VALUES (5049774768433401687, 1750000002000000, 0, 1750000012000000, NULL, NULL, NULL, NULL, -6290591408937787691, 0, false, false, true, false, '\x01977420dc007009af5e457c12cd1d51', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x', '\x800006379da05b600901977420dc007009af5e457c12cd1d51', NULL, '\x01dc0016c41001977420dc007009af5e457c12cd1d51a6726561706564c400cc80cf0006379da05b6009000101c0c0cf0006379da1127b00c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a6726561706564a6776f726b657200c0a6776f726b65720001c0c0');
+INSERT INTO stored_queue.job VALUES (-862276549252630220, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc0070078689b7f274485bdb', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x', '\x800006379da05b600701977420dc0070078689b7f274485bdb', NULL, '\x01dc0017c41001977420dc0070078689b7f274485bdba765787069726564c400cc80cf0006379da05b6007040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da079e480a765787069726564c000a765787069726564c00000c0c0cf0006379da06aa240');
+INSERT INTO stored_queue.job VALUES (-2184377222251982681, 1750000002000000, 5120, NULL, NULL, NULL, NULL, NULL, -9133899096508898075, 4, true, false, false, false, '\x01977420e3d070009e4e14015bc314be', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x', '\x800006379da079e48001977420e3d070009e4e14015bc314be', NULL, '\x01dc0016c41001977420e3d070009e4e14015bc314bea86172636869766564c0cc80cf0006379da079e480040101c0c0c0c0c0c09493cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a464656164a962616420696e70757493cf0006379da079e480a86172636869766564ab6279206f70657261746f72cd1400ad6e6f745f726574727961626c65c00000c0c0');
+INSERT INTO stored_queue.job VALUES (7750969652258743617, 1750000002000000, 5120, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d070029d6a6e1894f90301', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x', '\x800006379da079e48201977420e3d070029d6a6e1894f90301', NULL, '\x01dc0016c41001977420e3d070029d6a6e1894f90301aa6964656d706f74656e74c0cc80cf0006379da079e482000000c0c0c0a76f726465722037c0c09193cf0006379da079e480a8656e717565756564c0cd1400c0c00000c092a463697479aa53c3a36f205061756c6f');
+INSERT INTO stored_queue.job VALUES (8824252222881096853, 1750000002000000, 0, 1750003602000000, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420e3d07003a5794603f8c13c46', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', '\x', '\x000006379da079e48301977420e3d07003a5794603f8c13c46', NULL, '\x01dc0016c41001977420e3d07003a5794603f8c13c46a764656c61796564c40000cf0006379da079e483000000c0c0cf0006379e770d8880c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-4346166319838165510, 1750000002000000, 0, NULL, 1750003602000000, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d070048f3f4fc90a8f6fb8', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x', '\x800006379da079e48401977420e3d070048f3f4fc90a8f6fb8', NULL, '\x01dc0017c41001977420e3d070048f3f4fc90a8f6fb8a86578706972696e67c400cc80cf0006379da079e484000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0cf0006379e770d8880');
+INSERT INTO stored_queue.job VALUES (984698511725000139, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d0700580390630eb03fb24', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x', '\x800006379da079e48501977420e3d0700580390630eb03fb24', NULL, '\x01dc001ec41001977420e3d0700580390630eb03fb24ab756e6971756520646f6e65c400cc80cf0006379da079e485000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a4646f6e6502');
+INSERT INTO stored_queue.job VALUES (4064500248008303327, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07006b99c67b02c856f41', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x', '\x800006379da079e48601977420e3d07006b99c67b02c856f41', NULL, '\x01dc001ec41001977420e3d07006b99c67b02c856f41ad756e69717565206c6561736564c400cc80cf0006379da079e486000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a66c656173656401');
+INSERT INTO stored_queue.job VALUES (-6819813284231376655, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d070078a9de5de461fc880', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x', '\x800006379da079e48701977420e3d070078a9de5de461fc880', NULL, '\x01dc001ec41001977420e3d070078a9de5de461fc880ab756e697175652033363030c400cc80cf0006379da079e487000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a433363030cf0006379e770d8880');
+INSERT INTO stored_queue.job VALUES (-356500479014805240, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d070088f36e9bb5e10d390', '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x', '\x030006379da079e48801977420e3d070088f36e9bb5e10d390', NULL, '\x01dc0016c41001977420e3d070088f36e9bb5e10d390aa72656c6174c3b372696fc40003cf0006379da079e488000000c0c0c0c0c0c09293cf0006379da079e480a8656e717565756564c093cf0006379da079e480ab72657363686564756c6564aa7072696f72697479203300c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (7820522705181392980, 1750000002000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d07009aa04fdc26f06e97d', '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\x', '\xff0006379da079e48901977420e3d07009aa04fdc26f06e97d', NULL, '\x01dc0016c41001977420e3d07009aa04fdc26f06e97da673797374656dc400ccffcf0006379da079e489000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (2626721376319900061, 1750000002000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d0700a9336fc283c338def', '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x', '\x800006379da079e48a01977420e3d0700a9336fc283c338def', NULL, '\x01dc0016c41001977420e3d0700a9336fc283c338defa6706175736564c400cc80cf0006379da079e48a000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (6813630321697571824, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, 7321574426867746980, 0, false, true, true, false, '\x01977420e3d0700b904f534df0c06b7a', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x', '\x800006379da079e48b01977420e3d0700b904f534df0c06b7a', NULL, '\x01dc0016c41001977420e3d0700b904f534df0c06b7aa8726573746f726564c400cc80cf0006379da079e48b000001c0c0c0c0c0c09393cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a8726573746f726564a6776f726b657200c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-4564725096914304745, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420ef88700096e22a297b9b9745', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x646570656e64656e74', '\x', '\x800006379da0a7ab4001977420ef88700096e22a297b9b9745', NULL, '\x01dc0022c41001977420ef88700096e22a297b9b9745a9646570656e64656e74c400cc80cf0006379da0a7ab40000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700c9dfeac209b446a9600c41001977420e3d0700c9dfeac209b446a96cf0006379da0f3f680');
+INSERT INTO stored_queue.job VALUES (3718816084607872810, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, -5096813797103997905, 1, false, false, false, false, '\x01977420e3d0700c9dfeac209b446a96', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x', '\x800006379da079e48c01977420e3d0700c9dfeac209b446a96', NULL, '\x01dc0023c41001977420e3d0700c9dfeac209b446a96a772756e6e696e67c400cc80cf0006379da079e48c0100cf0006379df32f8a1da6776f726b6572cf0006379dc46af140c0c0c0c4067061676520389693cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657295cf0006379da08926c0a8657874656e646564c003cf0006379da0a7ab4093cf0006379da0a7ab40aa636865636b706f696e74b064757261626c652c203620627974657393cf0006379da0a7ab40aa636865636b706f696e74a73620627974657393cf0006379da0a7ab40a8657874656e646564c000c0c00000ce23c34600c0c0ce0007a120a468616c66c406706167652037c0c0c0c0c0c0c0c001');
+INSERT INTO stored_queue.job VALUES (3718816084607872810, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420ef887001bb2da58919df1618', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x70726f63656564696e6720646570656e64656e74', '\x', '\x800006379da0a7ab4101977420ef887001bb2da58919df1618', NULL, '\x01dc0021c41001977420ef887001bb2da58919df1618b470726f63656564696e6720646570656e64656e74c400cc80cf0006379da0a7ab41000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700c9dfeac209b446a9602c41001977420e3d0700c9dfeac209b446a96');
+INSERT INTO stored_queue.job VALUES (-7845918080176665419, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef8870078c25ade858d33237', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef8870078c25ade858d33237', NULL, '\x01dc0024c41001977420ef8870078c25ade858d33237a473656e64c400cc80cf0006379da0a7ab47000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
+INSERT INTO stored_queue.job VALUES (2466000408222892276, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 1092341986278537854, 2, false, false, false, true, '\x01977420ef88700283287f49936c62f8', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4201977420ef88700283287f49936c62f8', NULL, '\x01dc0024c41001977420ef88700283287f49936c62f8a473656e64c400cc80cf0006379da0a7ab420200cf0006379df32f8a1dc0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
+INSERT INTO stored_queue.job VALUES (2466000408222892276, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 1092341986278537854, 2, false, false, false, true, '\x01977420ef8870038670c8450d3825c9', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4301977420ef8870038670c8450d3825c9', NULL, '\x01dc0024c41001977420ef8870038670c8450d3825c9a473656e64c400cc80cf0006379da0a7ab430200cf0006379df32f8a1dc0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
+INSERT INTO stored_queue.job VALUES (2466000408222892276, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 1092341986278537854, 2, false, false, false, true, '\x01977420ef887004b5164c2b760110c8', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4401977420ef887004b5164c2b760110c8', NULL, '\x01dc0024c41001977420ef887004b5164c2b760110c8a473656e64c400cc80cf0006379da0a7ab440200cf0006379df32f8a1dc0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
+INSERT INTO stored_queue.job VALUES (2466000408222892276, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 1092341986278537854, 2, false, false, false, true, '\x01977420ef887005af9dccbabd18c5ef', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4501977420ef887005af9dccbabd18c5ef', NULL, '\x01dc0024c41001977420ef887005af9dccbabd18c5efa473656e64c400cc80cf0006379da0a7ab450200cf0006379df32f8a1dc0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
+INSERT INTO stored_queue.job VALUES (2466000408222892276, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 1092341986278537854, 2, false, false, false, true, '\x01977420ef887006b8369f0f4a0e7ee5', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4601977420ef887006b8369f0f4a0e7ee5', NULL, '\x01dc0024c41001977420ef887006b8369f0f4a0e7ee5a473656e64c400cc80cf0006379da0a7ab460200cf0006379df32f8a1dc0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
+INSERT INTO stored_queue.job VALUES (554954932484743689, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef887009b667ac3ebc60e89c', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef887009b667ac3ebc60e89c', NULL, '\x01dc0024c41001977420ef887009b667ac3ebc60e89ca56f72646572c400cc80cf0006379da0a7ab49000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a67365636f6e64');
+INSERT INTO stored_queue.job VALUES (-6348064628192346653, 1750000005000000, 0, 1750000125000000, NULL, NULL, NULL, NULL, 8261936791616836931, 0, false, false, true, true, '\x01977420ef887008a0912d0992776f46', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef887008a0912d0992776f46', NULL, '\x01dc0024c41001977420ef887008a0912d0992776f46a56f72646572c400cc80cf0006379da0a7ab480001cf0006379df32f8a1dc0c0cf0006379da7ceb940c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a56669727374');
+INSERT INTO stored_queue.job VALUES (-8217064434302461016, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef88700bbfc5daeae3072050', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4b01977420ef88700bbfc5daeae3072050', NULL, '\x01dc0016c41001977420ef88700bbfc5daeae3072050a873796e633a63726dc400cc80cf0006379da0a7ab4b000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (218845831016799583, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750001389636125, 218845831016799583, 1, false, false, false, false, '\x01977420ef88700a808690577747c5b0', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700a808690577747c5b0', '\x776f726b6572', '\x01dc0016c41001977420ef88700a808690577747c5b0a873796e633a63726dc400cc80cf0006379da0a7ab4a000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-8217064434302461016, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef88700c94c159dd4b8d5606', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4c01977420ef88700c94c159dd4b8d5606', NULL, '\x01dc0016c41001977420ef88700c94c159dd4b8d5606a873796e633a63726dc400cc80cf0006379da0a7ab4c000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (3893220282110916272, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef88700db1f0c312b9263e9e', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700db1f0c312b9263e9e', NULL, '\x01dc0024c41001977420ef88700db1f0c312b9263e9ea473656e64c400cc80cf0006379da0a7ab4d000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
+INSERT INTO stored_queue.job VALUES (6297401792041614935, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef887010ab5dc05c444261c5', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab5001977420ef887010ab5dc05c444261c5', NULL, '\x01dc0025c41001977420ef887010ab5dc05c444261c5a5656d626564c400cc80cf0006379da0a7ab50000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a978');
+INSERT INTO stored_queue.job VALUES (6297401792041614935, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, true, '\x01977420ef88700eac2833b49d1c537d', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4e01977420ef88700eac2833b49d1c537d', NULL, '\x01dc0025c41001977420ef88700eac2833b49d1c537da5656d626564c400cc80cf0006379da0a7ab4e000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9ccc9');
+INSERT INTO stored_queue.job VALUES (-7399481132839508414, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, -4459291577954220282, 1, false, false, false, true, '\x01977420ef88700f940ccb0d0961c7d3', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4f01977420ef88700f940ccb0d0961c7d3', NULL, '\x01dc0025c41001977420ef88700f940ccb0d0961c7d3a5656d626564c400cc80cf0006379da0a7ab4f0100cf0006379df32f8a1ea6776f726b6572cf0006379dc46af140c0c0c0c09593cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a872656c6561736564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a57374617473a7636f737420373000c0c00000ce23c34600c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a932');
+INSERT INTO stored_queue.job VALUES (-6981170756915974467, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef887011a1a8c9f0aeda7ec3', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', '\x', '\x800006379da0a7ab5101977420ef887011a1a8c9f0aeda7ec3', NULL, '\x01dc0025c41001977420ef887011a1a8c9f0aeda7ec3a5696e646578c400cc80cf0006379da0a7ab51000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c000');
+INSERT INTO stored_queue.job VALUES (3495932791427167788, 1750000005000000, 0, 1750000015000000, NULL, NULL, NULL, NULL, 6242204973630309387, 0, false, false, true, false, '\x01977420ef88701293fb08de4c3bfb6b', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x', '\x800006379da0a7ab5201977420ef88701293fb08de4c3bfb6b', NULL, '\x01dc0016c41001977420ef88701293fb08de4c3bfb6baa696e206261636b6f6666c400cc80cf0006379da0a7ab520001cf0006379df32f8a1dc0c0cf0006379da14041c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-2191581112874646534, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750001389636125, -2191581112874646534, 1, false, false, false, false, '\x01977420ef887013aeb4260d04975fc3', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x', '\x800006379da0a7ab5301977420ef887013aeb4260d04975fc3', '\x776f726b6572', '\x01dc0016c41001977420ef887013aeb4260d04975fc3ab6a757374206c6561736564c400cc80cf0006379da0a7ab53000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88700eac2833b49d1c537d', 201);
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88700f940ccb0d0961c7d3', 50);
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef887010ab5dc05c444261c5', 120);
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef887011a1a8c9f0aeda7ec3', 0);
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', false, '\x6f726465722037', '\x01977420e3d070029d6a6e1894f90301');
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x646f6e65', '\x01977420e3d0700580390630eb03fb24');
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x6c6561736564', '\x01977420e3d07006b99c67b02c856f41');
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x33363030', '\x01977420e3d070078a9de5de461fc880');
 INSERT INTO stored_queue.job_limit VALUES ('\x6261636b6c6f67', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', NULL, 'scope', NULL, NULL, NULL, false, 6, '{"\\x00","\\xff"}');
 INSERT INTO stored_queue.job_limit VALUES ('\x656e76c3ad6f', NULL, '{"\\x3d73656e64"}', 'group', NULL, 2, 60000000, false, NULL, '{"\\x73656e64","\\x73656e6400"}');
 INSERT INTO stored_queue.job_limit VALUES ('\x6c696d69743a73796e63', NULL, '{"\\x3d63c3b3706961","\\x5e73796e633a"}', 'kind', 1, NULL, NULL, false, NULL, '{"\\x63c3b3706961","\\x63c3b370696100","\\x73796e633a","\\x73796e633aff"}');
 INSERT INTO stored_queue.job_limit VALUES ('\x6f7264657273', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '{"\\x5e6f72646572"}', 'all', 1, NULL, NULL, true, NULL, '{"\\x6f72646572","\\x6f72646572ff"}');
 INSERT INTO stored_queue.job_limit VALUES ('\x746f6b656e73', NULL, '{"\\x3d656d626564"}', 'group', NULL, NULL, NULL, false, NULL, '{"\\x656d626564","\\x656d62656400"}');
 INSERT INTO stored_queue.key_setting VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 'group', NULL, NULL, NULL, 200, 30000000, NULL, NULL);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef88700890723b77d5a798d6', NULL);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef887009bdce1e109f22b96d', NULL);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700aac08e001dc7a9325', NULL);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef8870078d6ed2d98222246b', NULL);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700da620f6297b7e8bf2', NULL);
-INSERT INTO stored_queue.lane VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4f01977420ef88700fad42fdafe301ddf9', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef887008a0912d0992776f46', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef887009b667ac3ebc60e89c', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700a808690577747c5b0', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef8870078c25ade858d33237', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700db1f0c312b9263e9e', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4e01977420ef88700eac2833b49d1c537d', NULL);
 INSERT INTO stored_queue.lane_update VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', NULL);
 INSERT INTO stored_queue.limit_budget VALUES ('\x746f6b656e73', NULL, 'group', '{"\\x656d626564","\\x656d62656400"}', 100, 60000000);
-INSERT INTO stored_queue.limit_spend OVERRIDING SYSTEM VALUE VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1750000005000000, 1, 50, '\x01977420ef88700fad42fdafe301ddf9', NULL);
-INSERT INTO stored_queue.limit_spend OVERRIDING SYSTEM VALUE VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1750000005000000, 2, 70, '\x01977420ef88700fad42fdafe301ddf9', NULL);
+INSERT INTO stored_queue.limit_spend OVERRIDING SYSTEM VALUE VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1750000005000000, 1, 50, '\x01977420ef88700f940ccb0d0961c7d3', NULL);
+INSERT INTO stored_queue.limit_spend OVERRIDING SYSTEM VALUE VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1750000005000000, 2, 70, '\x01977420ef88700f940ccb0d0961c7d3', NULL);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000c3a9', 1750000005000000, 0);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da0000000000000000000000000000000061', 1750000005000000, 0);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da0000000000000000000000000000000062', 1750000005000000, 0);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000c3a9', 1750000005000000, 1);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da0000000000000000000000000000000061', 1750000005000000, 1);
 INSERT INTO stored_queue.limit_total VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1749999975000000, 120);
-INSERT INTO stored_queue.link VALUES ('\x01977420dc0070049ef73cdf5044c1ec', '\x01977420dc007005a0e75024b969abc9');
-INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700ca11a11c1e8ddba99', '\x01977420ef887000b46a475a4191250f');
-INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700ca11a11c1e8ddba99', '\x01977420ef88700197c83ba967c1d01e');
-INSERT INTO stored_queue.meta VALUES (true, 1750000587659031, 1000000, '{"\\x63c3b3706961","\\x63c3b370696100","\\x656d626564","\\x656d62656400","\\x6f72646572","\\x6f72646572ff","\\x73656e64","\\x73656e6400","\\x73796e633a","\\x73796e633aff"}', true);
-INSERT INTO stored_queue.migration VALUES (1, '2026-12-30 09:14:30.361217+00');
-INSERT INTO stored_queue.migration VALUES (2, '2026-12-30 09:14:30.361217+00');
-INSERT INTO stored_queue.parked_job VALUES ('\x01977420ef88700ea120f309b7c1d052', -6510156695733001626, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', NULL, 201);
+INSERT INTO stored_queue.link VALUES ('\x01977420dc00700491ad44b2eccbb192', '\x01977420dc00700592d2494e26b67833');
+INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700c9dfeac209b446a96', '\x01977420ef88700096e22a297b9b9745');
+INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700c9dfeac209b446a96', '\x01977420ef887001bb2da58919df1618');
+INSERT INTO stored_queue.meta VALUES (true, 1750001389636125, 1000000, '{"\\x63c3b3706961","\\x63c3b370696100","\\x656d626564","\\x656d62656400","\\x6f72646572","\\x6f72646572ff","\\x73656e64","\\x73656e6400","\\x73796e633a","\\x73796e633aff"}', true);
+INSERT INTO stored_queue.migration VALUES (1, '2026-12-30 12:13:07.157295+00');
+INSERT INTO stored_queue.migration VALUES (2, '2026-12-30 12:13:07.157295+00');
+INSERT INTO stored_queue.parked_job VALUES ('\x01977420ef88700eac2833b49d1c537d', 6297401792041614935, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', NULL, 201);
 INSERT INTO stored_queue.pause VALUES ('\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x', 1750000002000000, '\x6f70657261746f72');
 INSERT INTO stored_queue.pause VALUES ('\x', '\x6d61696c', 1750000002000000, '\x');
 INSERT INTO stored_queue.pause VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706f7274', 1750000002000000, '\x');
 INSERT INTO stored_queue.pause VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', 1750000005000000, '\x6f70657261746f72');
 INSERT INTO stored_queue.pause_end VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', 1750000005000000, 1750000050000000);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2821c020b4de253dbd90648179509f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b282c68d917e2c0e8475b4916d14603', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b28c1c8d508544cf7786de571e967b0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b28d808cfbc354f81433f70b21dcd1c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b28da69d8a6bb6b6e111b37cf7fd052', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b28dcbb5bfa86eda7b79113529924c8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b28df19d2c1749fb7f1b47bdb9b08ed', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b28e34f3b0dc8f7322ecba7dd75ea9a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b28e61a420d38ab18b182b1dc348cfe', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b28e793c7de6bed04d4c1bdfad01278', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b28e8d9db85d3c5524173fc22e6780e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b28eb9b2a6ed150d82696213ed4e930', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b28efce0a41a2f2a9729d4f5b588c57', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b28f843308c3f7d3ee63294fd37c504', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b28f9db5f6ea947b97cdafedc80304d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b28fbb167b50a44a7e6e2f79b759ed1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b291630ef8a897ee09a2ec872331502', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2917cfee104afe294b4496d8aa0517', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b292c17eedaddea0180c6eaae144659', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b292e7ff3c1ca7ad70970be445037b8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29301c67536651316987627d6fb2fc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29317cf786a04d79a7d08df337cf61', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2932cb0d24f7c78347ad512391580b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b293ca86e0d2e6e267366342b6eaf85', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b293e051218ab55266286c168659050', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b293f450f682d37c095502280310983', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2940b5c9f8ffe0f14276f71d22dff5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2941eb75a1c7c1ccdeb517be077f2e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29431a146ad0a5fcb5d2badbced18a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29445b8a0c25d63343426caa6188d2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29457de05cc419bf86e56cd0b6bffd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b294719496ea101e66461a45b53d5fe', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29485c1486c96852b80ac9aa669ea7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2949a0bff7ccb0beb45c220f41ac7e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b294abd2e086da7ecc57e5639ce83c2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2958fa95de17e92a936c0f487198e7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b296ab464af8401c59b55adc982e448', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b296c8daba168505f5c296871a224a6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b296e3f83cc82a39482d3e5620244eb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b296fd0bea6aade7c5787b8b29eba3d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2971214a8f3ca686bb195afeea9fd2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2972804cf3275fc705546a52d5ce63', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2973bd26d695838c064052f1291c05', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2974e6123480c18f8d69a5c475fd01', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b297606f00fcc97f2000dab2c60eabf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29774e7f3624144a66fdb0f0f52d14', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b297891c428e44805ada1c6bcca0039', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2979c1630884de7283f7ba30064232', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b297b19153b3c064ef8b5d3b1f4dbeb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b297cc623b35a2eb1656a100ff9ee8e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b297df1d1ced5aa84ddc298d18436f7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b297f356956c3cd3678b7449e0a1408', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b298047039b1f16c1ecb40e1494e3f2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b298153fe8ff9ac92418ebd87303dba', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29827baf36f44296ead378334c8b54', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2983867f65b92cb3d09a2303e30993', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b298494d799040613134377d89f8add', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2985aa1dbd4f88620ef3f781cb5669', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b298808d6544b52d317c1eb9d3d162b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29a060ffbf79b02423c3184418a379', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29a26adb26bba5da7322b3bf487a01', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29a3d858803b07394ffd25dab4d141', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29a54336dfe51dd4e0f68cbee08200', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29a697cd3dc26a12a78ebf09a23bd1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29a7d26fa5f0bc0a0ac50818cd3845', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29a9197bc006728e33920645c4b1d7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29aa40193c4096f612c93ba0b7eefd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29ab5eb477748719dbc289a3a755c5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29ac883869cafc493c2116830b13be', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29adc3abf09bc81fd887ec37d4271e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29aed5eaa77b05bc25a7ef9d4d1601', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29b0146ef5f6f8d8376c0fd18c9346', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29b7dc151882c8c479e7f491da669b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29b92d791e7d5c1febf44f77927938', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29ba4dc50edab0f5793de308c74b3f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29bb82ba050c2295b4c9f495b939c6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29bcc39072638599de8672b205a68d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29bdebb4304ee5b07928dc510fbbfc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29bf0ff49ad7594583743c651934f1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29c03db30d3c272511bd9478a7eb81', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29c180530101cdc8029882da601bf9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29c2a03cd6ba8ddec9a814df3026f2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29c3bff593c4f70eaa2542aabc3e1f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29c4f8866e38640f7b048ab2bd089c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29c636277b6c2f0be8f1c06689d3dd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29d7b0d063b8d9a10de1d576b454bb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29d9a28a4683761cb6c5ac015a4827', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29db37403b1f9b2356b7a363cf0d90', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29de9d0e272d7d0b42038027d78763', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29e1dc578645a3a2e9d7654e6a4275', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29e31265cff22eb6fd02fe8b3a4422', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29e45c06fc3175defc95a75b03db84', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29e5a20bf916d1790b08cb4010425c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29e6d5c15c4af209e4783055030c78', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29e878c73d938a272a3efb67a33d2d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29e9b4fa18f85888428f4fe30ece15', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29eaf4bc7d6a7d687fcf6b9a0d2c4e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29ec5a9467b88c0adddb24d419043d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29ed889c6ac36ac7baaa888461a6c4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29eeb62a49f983b371807c454c4e3c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29f008a87d50932b36e6e30d3a379a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29f129ea295236db88548d41cddb69', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29f2473e1a47585bfee20e921e5d48', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29f382776c111cd845d9c47fa9925e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29f5d98e56449f8a132f0595630c31', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29f73731fcf5c6278a7cafc7d32e1f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29f8968222e954d633b9964c9a1ae2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29f9c2f3536b5795d4df553d6e8b05', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29faddf00f61143db1b56d34a24d4c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29fc1850230e0d5e254b13d3c682a6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b29fd329c3c2a09be4a01c96a25c953', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a04a40c8c2b1f0323f8cc1a410af9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a06034249b44c4ac75c72352c90b7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a08a63b83181f5ee0adb848c23123', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a0a224ce5cd4bb295cd0b87385b56', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a0be9305037c0cac984e7d4bcd396', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a0d141892641d85c4df9bae88b8fb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a0e3f8e9c3008612782d2b863294d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a0f7afe0c346bafc0f2c27370f4a9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a10a36c134c4be46719111017a7f4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a11c5ef5bb398c61dab5dc456bfcb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a12fdf8a786f8ad919f3f7693def6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a143326f26b07dbe8257e097815cf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a157e1236fce389ecc53bfd8c69ec', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a16df30e8bf47145a37ee46e6a226', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a1805614121a166432daf1d24d07f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a19231e68c07c405e2078dfe7ceee', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a1a5f846c53230b7306fe8443af97', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a1b8d1d0a432d150a6a1abbf5df84', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a1cb3437b21cf5627f0ebee5d264f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a1dd0dc538b3700f10472899081f5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a1f09b1a02457bea6f1506d5af4fc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a20260101d81fc6786bbbc36075a0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a2142635f9808c4930dfab2141d87', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a22811e5aa20f1fa585cee97f89e2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a23b004954bcf34854e81d9113d3d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a24d665d175448a77e13fc3646a2f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a25f1b5dfde28b3db6406542ba605', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a272c57ec066fc9ae8428d488496b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a28443590a0813adbbdc91055db90', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a296071cf62d5ae94e8bca62c5109', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a2aa58dc2c3ed9304e1b3fb081e4c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a2bbd8e1d41f8b953f8c5d7cd5489', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a2cd7f8c7ae6aa6f566a380fcd17e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a2e1dc5553bf3a68a0cc07a31f46c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a2f412bc69f80134f059ab83b963a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a305e04c0d2e9966317624837dbcf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a317e40f5e7b7141c066e89b8255f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a32bb1539f0fe14ac2621d990fa89', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a33f702b37bfff6a509c9f564ef04', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a351b14b2a53f075a4901a1889709', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a36567eaacae17052c8a18909dbf0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a3778cf25737dadf8f7e2792d862e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a38957867c9f750881f3b8b4319a1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a39cdf4f3770275d77105a215c1e0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a3b2aecd0b424e1ee0d64a0db9c62', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a3c52f5a49534f86d1b10b3535d97', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a3e8a1155cae14fa54b265eb46e0a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a3fbd6f4ebf0b147acd4efbbb5c17', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a40df46afae9524ce7b608bdacdf7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a421a7e21e8c1757b6f78dab068e6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a4358b109de53b98b72c3977ef718', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a447fcdf97e50ae050116f3366b60', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a45bce581f5d0a37579a88b16265d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a46da769c027f963a4032650e879b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a47f65a6c861349cced826fa7066b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a4913eea3a581c042f0b2897e0b89', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a4a49244e1fcf18964d456784d5c1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a4baf19f5b5f722865dd727fd5173', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a4cd6f12d983a1d6e55f5c877d61f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a4e1922751426002c7a23def78a6d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a4f3c0642244644d5ac84375d3d76', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a5061627444bf4aaa4158ef2bac06', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a51aabd52ccc50a02de8e683eb649', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a63cdff22ee5930b1d63c84f8ece5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a65c78a164c251d5a59f3a5a88adb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a677c10b60295f378eccf6582b60f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a68fe506f0bc0b9cc6ac9b79b6628', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a6a47f2a0504b56b857a770512fcc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a6b9d466c2cfe30197b236dab41e2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a6cf4e15395149ca0f6a338dc93b2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a6e254ece8e9cd2f9bee3ac8de5f7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a6f5349340800db9fd1cfea652a08', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a709409d114fb66937a033392678b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2a73f26788f720664c361881b047d2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2aa1004d2012db05975bad52e512d4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2aa34096b6a98330db2f5e71cdd46c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2aa518c24767c35426c82da12aef41', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2aa6c20f7935bb19e047430dbc49ca', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2aa86a9a0b4c03541487169bca4149', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2aa9bf20d85559a13c0b5470b5bad4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2aab2e59c5cf6a038573e9fa908279', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2aac7b28ec3819dc0cd7867144a41e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2aadbb54f9ae6b0e2ec47d75ad0862', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2aaf09dd2f39d95cb830c2aa49166f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2ab04e43296c15a8db0d4e1cb54df7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2ab2c742786d15e60701bacf0739f2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2ab45cc47ef657145a77585f0389f8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2ab59b9f5e15f17f07c33e480fbcc0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2ab8157dc10756367bc29cd6b8ba00', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2ab977d132b73d5f885d2e48abfb53', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2abac98468c0ffc3ce18a42d5ff730', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2abbf9fc4281b55aec090112a485f0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2abd26615b8ea94f3d740dfb210315', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2abe6eec4466a911e43b282a4f2a16', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2abfb258a2871721f34ce1b17332e2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2ace3afe18fb6eb39349db9727f3fd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2acfd59e5417e03c79cbbf491e51bb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2ad1190c01753b63e169380adc817d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2ad2766570daebcb7fa6b1a99a234d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2ad3b7056112def4c797666c5f7086', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2ad4f0132310f98cca1ac24f754b4b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2ad63a92b0844c9fceb2d3d5cba280', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2ad763762a451fe447349109b0d340', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2ad889740f866b6059a04b3589e0be', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2ad9c75adf1e603b6e0dd4d0068ee4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2adaecdb93a10f1f95ef716e1f8115', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2adc0b049a5b50a5549a49d4b0c8c2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2add43ff8826df828e21ca9829088f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2adf18884d7a2edd0ab00d0dcc0c6a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2ae06358583711219cbbd2b7d00257', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2ae1bb884f396949f15b68d1f8b018', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2ae2e50c13f706f1aeff1ff030c124', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2ae40d97f911e426659dd41cf72ea5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2ae533aa514d06a218f4ee8c63ab88', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2ae676571eafc01f267b9fc0beb9db', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2ae798ef7b05f8ec1cb497199154eb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2ae966124fafba70ca07282d3f6a0f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2aea9e737a2139cbd02daa790eefec', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2aebd126baeec334788af072f74efd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2aecfeacf05daf075bb73267cefe5a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2aee4a6f17336f4478ea633180ae53', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2af01847a7d577f7ade7bdb0c0ef51', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2af1697ee6113c4e4e350ea9bd2909', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2af35276361dd36a7a0ac05b700290', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2af48f275fda7f0e57e49111ee3aa7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2af5ed32b23017d5a2d710b510681f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b000874fe09c7fa5dea2b70c516a3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b0194a81316810c4947ec17c24f79', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b02d5c5428e24a6f52984fbab5654', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b0404d0ce0c2588259524dbe2294e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b054c68d9ee0f7d59367821cd3d68', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b067d345401775ab8929f8f5af779', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b07a78a87fb163acda072a2f9db6b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b08ec7134988727318a01fd6b3830', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b0a17204df443ffa338fe64bbcab2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b0b3efe80817e872e480263c2c246', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b0c9bb0ddd7b64eefe9b6ba35fe57', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b0dde5cdc7c3f8b63e56176956a80', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b13e1c9647228d206d0bde5f94b87', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b154a7354eb2a0444be63922dc0c6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b197b8911e0e4b050e21a86cc9291', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b1ab81adadda33b250f17d10130af', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b2dfe9838b13434c43bc4068127dd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b30bb600cfcbce2b0b955ffb2b3c5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b32a0fa9d9fda9e45018a38c84f68', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b3444c0b50b64b41b745e13c28345', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b35a6b0cd515be2cf3f4cc623f33c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b36f6b0fd9f8a3c6364cbf03e4e42', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b385d58fc6095b42727058bcfb7fc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b3998dd7842f7e32cf1b3bb985917', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b3aca1b7fb3ceeda43208403153fc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b3c2183f1c9bd371a600af07dfddb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b3ebeae6aaa5787fbaa7658f04c4c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b41f2aa90dcd530f101796aeb408d', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b654caaf8b16953961009f195d895', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b6c645626cbe425f5cc086f1ccd72', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b6fbf31c8bb15379bd8ea440870f7', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b72e0bff5c4f98e79bfc20f16c84c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b759bb179b66956054e4c7c0a5baf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b77f9129946a8a754fb572caa3eff', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b7ad64af32153a108e1d9c17bc8ee', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b7cb52bf47607b7444d4c1e8ecfa3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b7ec1433f2fa12f1e9003645e9613', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b88953f1cf24d9a99cc3adf4fb702', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2b9b8107c7c96795cd20cc5350199a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2bb2f8f403e2c5680cbd61961aea73', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2bb9617b2d362175b3964ed7b2b492', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2bbe4d5f6778198da077f837c83ab2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2bc07e89b026d877c4280e4ba49cda', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2bc21fa5615e59b7d68b5f5ef20559', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2bca9f2cd52420b010246eb994ab35', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2bcd41f530df729aec615b2649ce8c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2bce71a2e1dedd3276d2294b418412', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2bd8a8d9c7ac61fd4fe26030acb39e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2bebf26a123f5e3b5b07e681c8266c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2c29e34d1ebe7c58b112e3b51e9e53', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2c397f37a1882489725e8bbc3db1cd', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2c3d498ad7629d9ce987587d616fc9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2c4149bf7f112ce3cd60d1f7dcdcad', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2c4328a8205abc37ce1bf3a7c8877c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2c446f6dcf579c81a72e9da5ca29e0', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2c4a3f5fe9368ea912ca004a054ad0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2c4d7a007e8f715358b2509ba947f5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2c6f8b40bbd2fbd16ede3ca004138f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2c8c085eab42898d2677f30d0477c2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2c9af8d344e6b22d070f2231a6d545', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2ca630fc7012444a103e6ff88d3dba', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2cb1cfab60ede84591536615d07ce4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2cb91c5bdc4ab7132bff20e540e3c3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2cbf0c7b7f2b97191c29f405a5962b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2cc21d7671989e368da73182986356', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2ccd9d662485ed4b0f056bdc0e80de', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2cecde52fdc5f1575796f9f5c325e0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2cf148a4897e47cbfa1f512f3139e8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2cf43f05009075e2d4b80759eef91c', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2d114889ccaf33c9f2c8c712046708', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2d17149032664e5a0b7f368a5e9de4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2d1982f504c2e3f505a8aad66d4bab', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2d1db50cebea6fd93a19331c20ceaf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2d201339f31e6ac73ca811d0b2d005', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2c77a022421ba2e80dd10c7a50db46', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2d2254461595f3743d41dc0b62573b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2d24b63fc5a3495f23a9d0901c33b4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2d26a567f12419dcc023d81cdf69e7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2d28740750bd92a2f761e57612d0e2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2d2cc4ffbf9f3ae61327f3b4ac582e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2d341c9f468e8f2fecb5088c62aff4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2dd40110f54efba81193eac4be97f0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2de8a11f3790126699591220b7a90c', 5);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2ea15e65d2f9682b8728336695432d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2ea61351b7cbe67acdb64dc26204b3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2eafc8f4c4d349b74a51615bd1fac9', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2ecf6ed2789dc7e7ed09991a6ab0eb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2ed6b9ed637d1be3c36f582543c6a3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2edb8b3b81a464be04dd6d01f3c49f', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2eeb112a94c18971e2391daa8f9775', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2f41cf91919306e8173e5b313b19dc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2f4eea6d163019290d7105a508b301', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2f90f74a42dfe6da81bb93af54f5a8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2f973f13a1488432e931817bd77934', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2fa6020821ca0946a8d19b767b8d4c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2fb82963936faf525c3836b085f524', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2fdf9fabe4ea005a95fd806b8dec97', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2fe9376c83508c3b93d5b9ac873569', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2ff1273d7a9491ea1697f85cb9f12a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2ff6e8f7a879ef7e2d8bf76da718cf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d67b2ff9f9a71f959d42ec086850c51e37', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eaa72d0d813a43ea7d6586e3a4eb9e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eab2d7df0610cea727e74ee30309c7', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eaf0694692c38dacc7eaefb4ddd9d8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eafbb4629e29bd6f4292d404818c79', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eafdcdb457e116951a1df6301c8ba8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eaffc4c164d20692b61263285ce848', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb0181b3ce2c7c17b476094ccc4649', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb032464386c4eb50de9d9763f9144', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb054754cb8418987e06e5f52c5b1b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb06d4f045ce4bb4fdcb9727499ca6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb08501f428c0e7ae4baf935ac4b21', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb09d6167fd0dcc044ee656afffa7a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb0b4b6a725820f21fd2b00b5ec7e1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb0cba02344c8a5ba72c03fb725de1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb0e1a54e1e54773d2841c62259705', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb0fa1ab23e6260d7e5b153a45b621', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb110ae4ec475c34ad090d0ec49341', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb1275d4d8447fb9e0a075937a9df9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb141f559951055eee84cc0139455f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb1590bf1af76191eaa68559159e87', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb17154a100d0d9c5a968d83330d45', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb1881952a749bfd0228911b63b8f3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb19e4fa1cbd10f87e51f217b30f01', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb1b5e12ff6df74c9a4405d41980ed', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb1cbe81b28fcb13b2c20ca5e4b231', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb1e20ea711bac54381a713a21a6d5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb1f9e301ba2b08ffd22ff7e626bf2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb21029dd8942091192f50264df195', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb225f9d020a4d02b19d9d2de43d58', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb23f3b5f7216aa25a459477c976fb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb25532133b44dff36674c997166b6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb26c10d4b5b9726aca61dcc8c2b05', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb28211538bfa2f1b7097359bd4425', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb298283436dbeef4594765007cae2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb2afc68c0fc203e5c9fc2410c92d3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb2c5b700ff946b773e0c89133de3d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb2db9113c818029f1f24a89dd6c35', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb2f31fee04976f39f0d10d4766b1a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb30fbc0692736e72f3ee8a772134b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb32abd1dba8f7acf04a1fa6e7556f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb340fe6425176bf2aa50461e95da0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb35715bbec9870649274c389a678b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb36e47027c5284862ab6af6894cb4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb383d6972081b8eedba049a94dfc3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb3996483c34ef5819bde9768c4246', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb3b086b125c9bde29d5faa58f2354', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb3c658ecd0409076c7cfade0722fd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb3dc14940b90f4815340fc5a8be72', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb3f3334744f90aa3e0fed4da3b453', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb408d96bcbd35bc408b6c2c6eeb4b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb4218c577fb233c3e149f32ffa4ae', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb4386f3f050c917c7ba7828ac1b86', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb44e3e9797ef343c0cc9f85993bf4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb466ed415e5f82b66d879f46f8ec4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb47cab491a5b459297091d393bfba', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb49268f7d5d701034400a3af42256', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb4a9c9f02cbf523f2c5b7f2f65137', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb4bfaa1243d287238b551f602b277', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb4d598f4f1aad72c6b9544ebaa014', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb4edc11f8e6cdf95ef78848f11347', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb503f43c63886cfee62d30a30052e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb51cfb32035e0b2e867e07cc0fb62', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb533e026473e8f43959d123cf0ddf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb549c8b17cec4f5f5bb75dd2b2d2c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb561bfa4e4a18bff8f7409c827e45', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb577c61cc54107957e3e0471ba641', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb58dd8d5685f41c0bee2b0c1f4a86', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb5a584f618ca77078eba8e794d19a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb5bbbecaa096189533d6e549bd900', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb5d38641e29b9f3c833b224db83a6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb5e9e8ed8a7df9246e6ca8bead8be', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb5ffd70b022be2356d928a8f6c035', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb61887c52fd17a0f73f9743d5a40d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb62f35ec78879a529346d0ade650c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb64546c08a855869df70e10969245', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb65d173ca1123cafb294967b76c59', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb67554f992858eb55011bac5a41f2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb68baa13f2fa4027aa80425f8034b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb6a317fae9d361c2e438d0ad5ed96', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb6b91369368c7431c23328993ff62', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb6d0b41b4d3ce682b69d00559d939', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb6e6f78357a23c9b85391769cca9a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb6fcea394aa0e7dd5c48bcc9519de', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb7168f1b2086a07e37520aaacd4be', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb72d0aff8a5224baae4f9e464f9aa', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb74324a99227bf66cf90a5df8f626', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb75a80e594a8133e28cabb8cf0e17', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb770c3796ea19ecec045a6faf857a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb79c93404023ad48f3118f6930e41', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb7b8fbdd1a3749b585c14dbb4c6b6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb7d117d07b5e6927e2806bc4ed21a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb7e5468eee2e3804ea89060d56413', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb7f753fa8b8bfb88ff87584fbce68', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb80d5c1cc36ee21686e0e29da9a9c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb82ba0c452c3196d2f5631a741be3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb8400692c9a03ff8ea2ba8261b9f4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb854b8646cb3f58c2849c621d34f6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb867d3e262a2639037380cf9628de', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb87b1adce3d95a1e8d70577029f49', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb8902d9085638abfa76c101398496', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb8a3087d9b3fac83b0deee8f6f989', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb8b5dd347b34c1359a8a4a09b84d9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb8caa05a9774bdefc32e828ec113e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb8dc3ba838f12a94194210ab39828', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb8ed8311a0b3a7b8ab2c2bbd36b67', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb9017af42b55dff82aa4d845ae161', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb914294cf9626a8607bc1f4606521', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb925edde031d21154d8614e863e8e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb93742ed8c193e46c9f929d29a7ec', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb94ab37b77affe007642b287fe22b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb95c500ceedbe0e4afcdacc97a239', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb96dad5c149573b488747e0dd77de', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb980a311b33792a96564364a1e896', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb9926d353269265fd1c3efcbe304e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb9a5312db06d1a82dc28473ae8a26', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb9b8c71515dfd230cb5f8789eeba7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb9ce2fe3e9cb0a7f2716660a9111c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb9e10b3796af5b03737be4d7e60c3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb9f44ca55f9d66e3bc864a2037ca5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eba0a5b4b36a7847db3f537fee8461', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eba1c87dce1b6c65fffc2f7ed4ebf8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eba2ebc80df92688bfa0a10a3216c9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eba42a99e468c82ac67ae214133e32', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eba546492e9643bbfa90d652baa6ad', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eba65c2e9ae228455aaeeb9aa48961', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eba78fd798a398d162506a80f47bff', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eba8b0465e796f09eea493d3f7a65e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eba9d88db396569ec3be8c18f230b9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebaafa76033cd7e7af12cc8eb7ee1c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebac2a41878958e9e6e79fb84ed041', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebad4b40e388d26c4ec4e65a34056f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebae632cea377603cca6ac4d7d1172', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebafc7c5443d256db44b80e127d1b2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebb10743f017950f87fb0796d8667a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebb2360cd2984cb06ccb1197353e6e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebb37f1e33334ef4bc4c6420c10ee0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebb4b9d91a5cf48865721451151a2f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebb5d9486f1cd048fb5b922c5cad9c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebb71508a4f6f9db9ca7199039626c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebb839149fdb8cc4788ea9c6d346d3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebb95b24b2fb12c172c2ba7b7fde5e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebba7aca2bc098e6fb9eb827b4feb1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebbbb32ac649dc9ac1c4f9d8e19fbf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebbcd0a22956a22312a12d323afd27', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebbded1ab29a58664ee8f446dffe65', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebbf3858b6724db34e00a0a67750c8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebc0750171a769670961cc12fc0a86', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebc1a596bfd65a12ed5d6d4bea649d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebc2e7d060462d4dcdbc3cfbf80eb8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebc41705ea90d1f8d982ac89dc89cd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebc53fceb82052dc2c963e76e8470e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebc6664d0c4eec5263a2dd70c676f2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebc7acad6d2358adcd8d1db4e78061', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebc8c9692499c1f84916ed5985369b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebc9e56a4763e8bc351634cf4945ff', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebcb1fc4abdf42acbfa39c69b060bc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebcc3f9178da0f8b54ea9b109b23ca', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebcf1a91b629b2007d8ebf84bf0777', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebd06c69cf6957b2602aafd4fbfb5e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebd18f09e148f80c8198477f3f8d43', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebd2cdaee6df0a52098d71f2aa79bf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebd3f0e3f5ab25c43e333f431e93d4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebd534eb342221496efee6cfb306fa', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebd66f4f0e943d8ee61fd9d8a913f3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebd79e1a0bfefd048d18ef46ab5a02', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebd8d3f1ee64b3c566eee47cb5b1d3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebda080c1bf80f54ef23640554c511', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebdb5eb6e5f2d0dd3a7119db63182e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebdc92ef79408abe568ce14e40df51', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebddc122f037057bbe472692eea8d3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebdf237c51a8ba97b574ae59d963cd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebe04bc82c0cae4f969f0c25a6d0a9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebe1682dacaf6ccf4e82c5846246b3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebe2ad6c84bed00eb9a4235d5b817c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebe3e30a7056cf6d9bc818bad789ef', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebe513d3791cf294411fe7fe88702a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebe6e1d18c68c4fd74e4959a53e1b0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebe81f882862446a887e350de8f57e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebe9438ac5b4ac2592f0406007b544', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebea8dbdfdd3d4e14021e736719453', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebebbd49d6db3b5a26a11525ec121a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebeceacc1b3582468e120b74ebef9e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebee4ee226d55092061b1b919b7e80', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebef5ec7e484cc5327677d365f7e6f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebf06a16507e6a497a887f0760b3ac', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebf1716042355e38bc28e167c4590d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebf28c191790f9624e526f80ab2208', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebf38f441a35ca107d9af05fbbc962', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebf48d7058f5db7fb14d888429813f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebf5927b1339db919a671f1295dab3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebf68e0612eb770330a15e3f4878e0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebf7842df5a4c204084acb1b0ed387', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebf880e8e23d7275c5f4c496f4cc6f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebf98e62f2bb67b306d9075169fd61', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebfacbca251a2d9d938406374e2106', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebfc2fdf5f1118cb3641de246ae13b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebfe085d0964cbcc5f1a32886e1d8c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebff3d32365265b2d07027a0cc1fe5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec00657329d9c1a6f680220700a01c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec019eb05224f6619fc86d2d356e1d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec02bc9b43c2563f645c4a36072b4e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec03b4c61cee3aea1012157c81dba6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec04af8b3c044798148f57d6a45d50', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec05e3d73afe62ea4f682fcfaf9a64', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec06e4093977cba15c269969251bb7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec07e7e9797ee5223e1ef12878eeac', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec08ec616f703cfd83be63ff9bbde3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec0a0c825db63fc24816584dee9770', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec0b0fc99c868d93e4e13fe35b30e4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec0c0e3d5e9732a8f439b453958891', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec0d389a1bc27b819c2f72c3962539', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec0e5d921765a1568ff6ac34474bfa', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec0f5f68c4cf638a667b3f54493594', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec1055de355d2325e43f5075e5fdb1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec11662b67b056963b019594dc43ec', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec125b2f930de0a9f72e851dcb3d21', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec134c0ca9c6f0a626258138580e8c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec14449a6e5daa8f73df677bb71420', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec155c313dc670ee0a151377fee224', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec1660bc221f3bc3e2f4844b048034', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec1767933d20771199442008050707', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec1869f296ff49116eba0d5cd3a079', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec1987173cca4f05fa96b3228989c1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec1a8908522649881f3ce7c19e5d37', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec1b7a36575c8b5694ac3b703385ff', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec1c6ef87a4c22b65404687c14f79c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec1da3528c6bb6f63ec70530ffa309', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec1f831ad7785c5062442470049d18', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec20b0f6552103af5439b0f41fddf9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec21b35a7c04ac0d59863333cc3c18', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec22af027bd6262fef964a21071ef4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec2397bc4538e9ea1edc4608029f6e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec248e71abf6637f92ace222dce3ad', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec257733c9f37ea1c3a036205626dd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec265efa775da9133604ac29cfdc5e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec274526c11f8191fe8b4ba4d59268', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec282bdba9d864496983df27198838', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec2929fb4fedb4ebb809c20adc2bc5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec2a0dc6121f80b10fac3df71c8e0a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec2b06666aa075a18ccb0c6322aac4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec2becb786295cd65a61988e07e42e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec2d00d46073bd1c2675653396dc81', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec2de9e7886fa410101cae37cb8ead', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec2ecf28719b29443cef341effa755', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec2fb68e2882acafe4e8c322b119da', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec30b7e885269daed55130ff944be5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec31a04b18860da0a6fc85be115370', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec328765e1092d66b1c7462fcb7b80', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec337016c83b890206402d487cc572', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec34709c5c08a37e9e2f20df0d9627', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec35591bbd07af920a8845aff0e06a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec3641c49dabf645c739ec011ae02b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec372b25e9bbe2cd7338baca3d392f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec3826ff1f76f21b66dc99b2b36d49', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec391346f3718a0443222a72ae7db7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec39fd1dda15b2affa0e3417ce798a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec3ae8d66d7f7ecc2da3b01fbdc1ad', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec3bf5e2af748125914cd7b4ec6f64', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec3cf17541243424b3d17e136cda46', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec3de1517f5c3254b860b6c3c41207', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec3ee46d52f7a938ff5a87c41e552b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec3fe0ecc2f28160907333a6463fa6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec40d751bc1a0df2247f87ea3cce04', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec4337e9028aceb7a88a73778a3eb8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec463c1eb51283a76775490984f742', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec59394474a4ec7947babde7d0ac5b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec5e5dbe03634ef4d5ca7b05246e0d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec6159dd44fdc58caf35427092466b', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec63ff19ec90904691661c7aca1705', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec6587241250015191e79e2e110844', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec678004ddc25c1c5ce96b2e19b48e', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec69d75f207272fd6459e47cb58e08', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec6ba2628dd070c86ac01f50bf3465', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec6d9d38fd1f0f6b3c1ee038f157d9', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec76fdadc106e53079ef0ee5f11e11', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec81b27b7650e5731b5f5174799775', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec8a71a95a6189093d76afef3efac1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec8e67dca5d1a01e282547f94e3d8e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec92a41d3f6461eddf5b0a8ef8b1f0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec9457ab40398fd72b44c4e344718e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec9608a910ee256e91b09c027cc4fd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec9737dacd4438b77f32b72f83642d', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec99fdd2dc135ac3ef3f630444cbf0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec9b2abd6b7c6ad61a4a1fba14d702', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eca4e758167cdd51f3607fc76c706d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ecae0847807eb2f8d7fcf4c82e9ae0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eccd4625b35af7004c8210a954c1e6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ecd25274c0f578528a20c34d7000cc', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ecd53d8c6ccbfddc15e7f4e64303ec', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ecd8bad5edd7b4bb74c008ae073f38', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ecda8a2673df04e420a911d960ec4f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ecdbf908e01bc8307f85c3e170ad16', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ecde41def831ed267c218c35eef8fd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ece13f020305ecd2237c052f9db067', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ecea33f6a34f01d9be16aba1607f92', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ecef1726bdffe04afa6346151168f2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ecf08b5c328ba6a13300788216a583', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ecf34d69b13fafd223a141db6afb7e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ecf67bcdf74754598c57805f67b3c8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ecf9f504d07ad2c1f51e0385b50a47', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ecfbde90cd06e8afe3fff9b4de368e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ecfed0824a45850db40f5c611a1d29', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed008f37aae81a8153e7fb15839838', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed06273680c2726ae9fb49e22786e7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed1ab5019bad567b96483724e665ea', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed1d64ebb5d52e25df36399ea08e36', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed1ec3e51af41962a92438e903e345', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed2fb72b8225abdfc8f8cb2b3f6b93', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed32f764586755072e883d6f41e802', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed3417afc6276aa8ed836d94f097c6', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed36ff511fa264d4389a3be7ee281f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed384ec5cb8bbb69d4984996bbb45d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed39efa7e607ec5ccaf286804f65ff', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed3b4f8819dd816f044088dcb77129', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed3ca70bb681e4d996460ad5431496', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed3deb234418233c3d67468ea5383b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed40ba5139bff985fdbfb3f5867783', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed44b6494245099db90c27033bc72f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed85b58b14eeb31c231f2dac8030d7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed9545883916f0e2df7c08072e3f00', 5);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9edde5686c89324b5b93bc006bfee8e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ede16c5691fa3360ec479a626c5f38', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ede486d7ecdad9b9b559a930c07033', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9edfaa57d5aa5fd2fdb86561ab906ab', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9edfdf4508afd393ce2401c3a40071b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ee013777b33458dde09f182a64a614', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ee0d2bfd82b3f251c1db83bb76ecf5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ee289415550562bfb0211ae2996873', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ee2e232430015cdd0dab9a6cd15937', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ee4fb117fdd15279e0bb6c688adfe7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ee51d398626c3c7d6ed8f60a37d251', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ee5acacad9a9ccd4dc0e0ac5ec53dd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ee5ff0d68407c96bb305551ec2aee9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ee6d21366e16eb0d81dc1848857607', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ee71473bbc9b29877bc2f6bd05a628', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ee7593103009323ea86e0841bc9bae', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ee777f34836a31e06939f4605ee21e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ee796c5b56228667ae4fea3fe5b878', 1);
 INSERT INTO stored_queue.scope VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x61636d65');
 INSERT INTO stored_queue.scope VALUES ('\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564');
 INSERT INTO stored_queue.scope VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6c696d69746564');
 INSERT INTO stored_queue.scope VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x6d657465726564');
-INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700aac08e001dc7a9325', NULL);
-INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef88700890723b77d5a798d6', NULL);
-INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4701977420ef8870078d6ed2d98222246b', NULL);
-INSERT INTO stored_queue.scope_head VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4f01977420ef88700fad42fdafe301ddf9', NULL);
-INSERT INTO stored_queue.setting_request VALUES ('\x617263686976655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798622130682817);
-INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f73656373', '\x4a44dc15364204a80fe80e9039455cc1608281820fe2b24f1e5233ade6af1dd5', '\x3130', 1798622130682817);
-INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f736563735f62795f6b696e64', '\x44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a', '\x7b7d', 1798622130682817);
-INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f6361705f73656373', '\x8b34042b7a96b3ba94b27ad723ca8f57787eefbab2083b3098173c444aefbfdf', '\x33363030', 1798622130682817);
-INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f666163746f72', '\x4b227777d4dd1fc61c6f884f48641d02b4d121d3fd328cb08b5531fcacdabf8a', '\x34', 1798622130682817);
-INSERT INTO stored_queue.setting_request VALUES ('\x666169726e657373', '\x360c05205088fe390b52b275662ac6ba2fe1be3f77a7a17abf7299c23309fb3a', '\x227072696f7269747922', 1798622130682817);
-INSERT INTO stored_queue.setting_request VALUES ('\x6964656d706f74656e63795f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798622130682817);
-INSERT INTO stored_queue.setting_request VALUES ('\x6c656173655f67726163655f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798622837682817);
-INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f617474656d707473', '\xef2d127de37b942baad06145e54b0c619a1f22327b2ebbcfbec78f5564afe39d', '\x35', 1798622837682817);
-INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f63726173686573', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798622837682817);
-INSERT INTO stored_queue.setting_request VALUES ('\x70757267655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798622130682817);
+INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700a808690577747c5b0', NULL);
+INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef887008a0912d0992776f46', NULL);
+INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4701977420ef8870078c25ade858d33237', NULL);
+INSERT INTO stored_queue.scope_head VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4e01977420ef88700eac2833b49d1c537d', NULL);
+INSERT INTO stored_queue.setting_request VALUES ('\x617263686976655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798632847272509);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f73656373', '\x4a44dc15364204a80fe80e9039455cc1608281820fe2b24f1e5233ade6af1dd5', '\x3130', 1798632847272509);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f736563735f62795f6b696e64', '\x44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a', '\x7b7d', 1798632847272509);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f6361705f73656373', '\x8b34042b7a96b3ba94b27ad723ca8f57787eefbab2083b3098173c444aefbfdf', '\x33363030', 1798632847272509);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f666163746f72', '\x4b227777d4dd1fc61c6f884f48641d02b4d121d3fd328cb08b5531fcacdabf8a', '\x34', 1798632847272509);
+INSERT INTO stored_queue.setting_request VALUES ('\x666169726e657373', '\x360c05205088fe390b52b275662ac6ba2fe1be3f77a7a17abf7299c23309fb3a', '\x227072696f7269747922', 1798632847272509);
+INSERT INTO stored_queue.setting_request VALUES ('\x6964656d706f74656e63795f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798632847272509);
+INSERT INTO stored_queue.setting_request VALUES ('\x6c656173655f67726163655f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798633554272509);
+INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f617474656d707473', '\xef2d127de37b942baad06145e54b0c619a1f22327b2ebbcfbec78f5564afe39d', '\x35', 1798633554272509);
+INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f63726173686573', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798633554272509);
+INSERT INTO stored_queue.setting_request VALUES ('\x70757267655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798632847272509);
 INSERT INTO stored_queue.weight VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', 300);
 INSERT INTO stored_queue.worker VALUES ('\x776f726b6572', 1750000000000000, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', 1750000005000000, '\x7b2273636f7065223a205b2230386130343763323564623135313136613533303138306630643836393939653030303030303030303030303030303030303030303030303030303030303030222c202261636d65225d2c20226b696e6473223a205b5b2272656c61745c753030663372696f222c20747275655d2c205b2273796e633a222c2066616c73655d5d2c2022636f6e63757272656e6379223a20342c202272756e6e696e67223a20312c20227363686564756c6573223a205b5b2272656c61745c753030663372696f222c205b2230386130343763323564623135313136613533303138306630643836393939653030303030303030303030303030303030303030303030303030303030303030222c202261636d65225d2c2022302033202a202a202a20555443222c205b313735303030303030303030303030305d5d5d7d');
 SELECT pg_catalog.setval('stored_queue.arrival_number_seq', 36, true);
@@ -4336,6 +4872,8 @@ ALTER TABLE ONLY stored_queue.key_setting
     ADD CONSTRAINT key_setting_pkey PRIMARY KEY (name, key);
 ALTER TABLE ONLY stored_queue.lane
     ADD CONSTRAINT lane_pkey PRIMARY KEY (scope, job_group, kind);
+ALTER TABLE ONLY stored_queue.lease_list
+    ADD CONSTRAINT lease_list_pkey PRIMARY KEY (name, key, number);
 ALTER TABLE ONLY stored_queue.limit_budget
     ADD CONSTRAINT limit_budget_pkey PRIMARY KEY (name);
 ALTER TABLE ONLY stored_queue.limit_spend
