@@ -9,7 +9,7 @@ from contextlib import ExitStack
 
 import pytest
 
-from telha_queue import JobState, Scope, connect
+from telha_queue import Scope, connect
 from telha_queue.worker import Worker, task
 from tests.polling import wait_until
 from tests.postgres.activity import wait_until_blocked
@@ -26,7 +26,10 @@ TASKS = """
 import threading
 from telha_queue.worker import task
 
-hangs = task("hangs")(lambda job: threading.Event().wait())
+@task("hangs")
+def hangs(job):
+    open(f"{job.job_id}.started", "w").close()
+    threading.Event().wait()
 """
 SETTINGS = """
 import os
@@ -69,7 +72,7 @@ def test_command_exits_soon_after_its_grace_period(tmp_path, command, fault):
             stack.enter_context(process)
             stack.callback(process.kill)
             wait_until(lambda: len(queue.workers()) == workers)
-            wait_until(lambda: all(queue.find(job.job_id).state == JobState.LEASED for job in jobs))
+            wait_until(lambda: all((tmp_path / f"{job.job_id}.started").exists() for job in jobs))
         fault(server, stack)
         process.send_signal(signal.SIGTERM)
         assert process.wait(BOUND_SECS) == (6 if running else 0)
