@@ -5,6 +5,7 @@ from __future__ import annotations
 from contextlib import suppress
 from zlib import crc32
 
+from telha_queue._internal.skip_locked import skipping_locked
 from telha_queue.config import SIGNAL_KIND, WAKE_KIND
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import JobError, JobNotFound
@@ -55,7 +56,7 @@ def _purge_page(job: Job, excess: dict[str, int], *, archived: bool) -> bool:
     if has_more := len(page) == _PAGE_JOBS and page[-1].priority == 0 and max(excess.values()) > 0:
         _cursors[job.scope.key, archived] = page[-1].key
     if old:
-        queue.purge(job.scope, [each.job_id for each in old])
+        skipping_locked(queue.purge, job.scope, [each.job_id for each in old])
     return has_more and sum(each.kind in excess for each in page) < _PAGE_JOBS / 2
 
 

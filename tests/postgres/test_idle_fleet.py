@@ -142,3 +142,16 @@ def test_reaper_leaves_retention_to_the_process_that_is_purging(postgres, postgr
         assert queue.reap_expired().purged == 0
         other.commit()
         assert queue.reap_expired().purged == 300
+
+
+def test_offer_does_not_hide_a_concurrent_event():
+    topic = notifications.Topic()
+
+    class Interrupted(dict):
+        def __setitem__(self, ticket, offer):
+            super().__setitem__(ticket, offer)
+            topic.fire()
+
+    topic._offers = Interrupted()
+    topic.fire_for(Offer("s", "k", "1"))
+    assert topic.has_event(0, topic.ticket, lambda offer: False)

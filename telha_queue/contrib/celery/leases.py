@@ -8,9 +8,10 @@ from contextlib import suppress
 from itertools import count, islice
 
 from telha_queue import JobRecord, JobState, Queue, Scope
+from telha_queue._internal.skip_locked import skipping_locked
 from telha_queue.config import MAX_BATCH_JOBS, MAX_SECS
 from telha_queue.contrib.celery.outcomes import ACKNOWLEDGED, Outcome
-from telha_queue.errors import JobNotFound, LeaseConflict, StorageError, TooBusy
+from telha_queue.errors import JobLocked, JobNotFound, LeaseConflict, StorageError, TooBusy
 from telha_queue.facade.framework_tasks import STARTED
 from telha_queue.keeper import Held
 
@@ -99,7 +100,8 @@ class Leases:
         """Keep the deadlines of STARTED jobs distant."""
         jobs = [job for tag in tags if (job := self.job(tag))]
         for first in range(0, len(jobs), MAX_BATCH_JOBS):
-            self._queue.extend_many(jobs[first : first + MAX_BATCH_JOBS], lease_ttl_secs=self._started_ttl_secs)
+            batch = jobs[first : first + MAX_BATCH_JOBS]
+            skipping_locked(self._queue.extend_many, batch, lease_ttl_secs=self._started_ttl_secs)
 
     def flush(self) -> None:
         """Write the starts and ends so far, in batches. Waits for another thread's flush, or repeats its writes."""
@@ -112,7 +114,7 @@ class Leases:
             while batch := dict(islice(writes, MAX_BATCH_JOBS)):
                 is_settled = True
                 try:
-                    self._write(batch)
+                    self._write_locked_last(batch)
                 except (StorageError, TooBusy):
                     is_settled = not self._repeats_writes
                     raise
@@ -125,13 +127,24 @@ class Leases:
 
     def close(self) -> None:
         """Flush, and let the remaining leases expire."""
+        self._repeats_writes = False  # this is the last flush
         try:
             self.flush()
         finally:
             self._held.clear()
             self._keeper.close()
 
-    def _write(self, batch: dict[int, Outcome | None]) -> None:
+    def _write_locked_last(self, batch: dict[int, Outcome | None]) -> None:
+        """Write the unlocked jobs first. A locked end that the next `flush` can repeat is removed from `batch`."""
+        locked: list[int] = []
+        skipping_locked(self._write, batch, locked)
+        for tag in locked:
+            if self._repeats_writes and batch[tag] is not None:
+                del batch[tag]
+            else:  # a start must be stored before its task runs
+                self._write({tag: batch[tag]}, [])
+
+    def _write(self, batch: dict[int, Outcome | None], locked: list[int]) -> None:
         logged = set()
         try:
             with self._queue.transaction() as tx:
@@ -149,13 +162,15 @@ class Leases:
                         tx.release(job)
                     else:
                         tx.complete(job, result=outcome.result, late="accept_if_unclaimed")
-        except (LeaseConflict, JobNotFound) as error:
-            if len(batch) == 1:
+        except (LeaseConflict, JobNotFound, JobLocked) as error:
+            if len(batch) > 1:  # one job rejects the whole transaction
+                for tag, outcome in batch.items():
+                    self._write({tag: outcome}, locked)
+            elif isinstance(error, JobLocked):
+                locked.extend(batch)
+            else:
                 log.warning("ignored the start or end of a delivery: %s", error)
                 self._drop(list(batch))
-            else:  # one lost lease rejects the whole transaction
-                for tag, outcome in batch.items():
-                    self._write({tag: outcome})
         else:
             for job in tx.jobs:
                 if job.job_id not in logged:

@@ -55,6 +55,7 @@ class Topic:
     def __init__(self) -> None:
         self.ticket = 0
         self._tickets = itertools.count(1)
+        self._fired_ticket = 0
         self.waiters: set[Callable[[], object]] = set()
         self._poll_at: float | None = None
         self._offers: dict[int, Offer] = {}
@@ -62,7 +63,8 @@ class Topic:
 
     def fire(self) -> None:
         """Change the ticket and wake all waiters."""
-        self.ticket, self._poll_at = next(self._tickets), None
+        self._fired_ticket = self.ticket = next(self._tickets)
+        self._poll_at = None
         for wake in self.waiters.copy():
             wake()
 
@@ -73,6 +75,8 @@ class Topic:
         if len(self._offers) > _KEPT_OFFERS:
             del self._offers[next(iter(self._offers))]
         self.ticket = ticket
+        if self._fired_ticket > ticket:  # the assignment may have hidden another thread's event
+            self.fire()
         for wake in self.waiters.copy():
             wake()
 

@@ -111,15 +111,15 @@ class Operations(EngineBase):
 
     def operate_many(self, jobs: JobRecords, operation: int, detail: str | None, now_us: int) -> JobRecords:
         command = Command(Operation(operation), detail=detail)
-        return self._run(lambda rows: updates.operate_many(rows, jobs, command, now_us), now_us, _ids_of(jobs))
+        return self._run(lambda rows: updates.operate_many(rows, jobs, command, now_us), now_us, ids_of(jobs))
 
     def archive_many(
         self, scope: bytes | None, jobs: Sequence[bytes | JobRecord], detail: str | None, now_us: int
     ) -> Outcomes:
-        return self._run(lambda rows: retention.archive_many(rows, scope, jobs, detail, now_us), now_us, _ids_of(jobs))
+        return self._run(lambda rows: retention.archive_many(rows, scope, jobs, detail, now_us), now_us, ids_of(jobs))
 
     def purge_many(self, scope: bytes | None, jobs: Sequence[bytes | JobRecord]) -> Outcomes:
-        return self._run(lambda rows: retention.purge_many(rows, scope, jobs), 0, _ids_of(jobs))
+        return self._run(lambda rows: retention.purge_many(rows, scope, jobs), 0, ids_of(jobs))
 
     def release_dependents(self, job_ids: Iterable[bytes]) -> None:
         """Update the dependents of jobs whose end has been committed.
@@ -298,5 +298,6 @@ def _referenced_by(groups: Sequence[JobGroup]) -> tuple[list[bytes], list[JobKey
     return job_ids, keys
 
 
-def _ids_of(jobs: Sequence[bytes | JobRecord]) -> list[bytes]:
+def ids_of(jobs: Sequence[bytes | JobRecord]) -> list[bytes]:
+    """Return the ids of jobs that are given by id or by record."""
     return [job if isinstance(job, bytes) else job.job_id.bytes for job in jobs]

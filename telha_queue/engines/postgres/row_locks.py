@@ -55,6 +55,8 @@ class RowLocks:
         """Make an atomic write of these jobs, or raise JobLocked."""
         if self._knows_any(job_ids) and self.locked_among(job_ids):
             raise JobLocked
+        if self._database.in_transaction:  # without a savepoint, the timeout would abort it
+            write = partial(self._database.transaction, write)
         try:
             result = self._database.without_waiting(write)
         except TooBusy as error:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from functools import partial
 
@@ -22,6 +22,7 @@ from telha_queue.engines.interface import (
 )
 from telha_queue.engines.postgres.database import with_unknown_outcome
 from telha_queue.engines.postgres.hot_paths import HotPaths
+from telha_queue.engines.postgres.operations import ids_of
 from telha_queue.engines.rules.updates import endings
 from telha_queue.errors import JobError, JobLocked
 from telha_queue.job import JobRecord
@@ -74,10 +75,16 @@ class Skipping(HotPaths):
         if not skips_locked():
             return operate(jobs, operation, detail, now_us)
         groups = self.row_locks.write_each(
-            [job.job_id.bytes for job in jobs],
+            ids_of(jobs),
             lambda group: operate([jobs[index] for index in group], operation, detail, now_us),
         )
         return [job for _, changed in groups for job in changed]
+
+    def purge_many(self, scope: bytes | None, jobs: Sequence[bytes | JobRecord]) -> Outcomes:
+        purge = super().purge_many
+        if not skips_locked():
+            return purge(scope, jobs)
+        return self._write_unlocked(ids_of(jobs), lambda group: purge(scope, [jobs[index] for index in group]))
 
     def _update_unlocked(
         self, tokens: Sequence[LeaseToken], commands: Sequence[Command], results: Results, now_us: int
@@ -87,12 +94,16 @@ class Skipping(HotPaths):
             own_commands = [commands[index] for index in group]
             return self._fenced_many([tokens[index] for index in group], own_commands, False, now_us, own_results)
 
+        return self._write_unlocked([token.job_id for token in tokens], write)
+
+    def _write_unlocked(self, job_ids: Sequence[bytes], write: Callable[[list[int]], Outcomes]) -> Outcomes:
+        """Like `RowLocks.write_each`, but return one outcome for each job."""
         written: dict[int, JobRecord | JobError] = {}
         try:
-            for group, outcomes in self.row_locks.write_each([token.job_id for token in tokens], write):
+            for group, outcomes in self.row_locks.write_each(job_ids, write):
                 written.update(zip(group, outcomes, strict=True))
         except JobError as error:
             if written:
                 raise with_unknown_outcome(error) from None
             raise
-        return [written[index] if index in written else JobLocked() for index in range(len(tokens))]
+        return [written[index] if index in written else JobLocked() for index in range(len(job_ids))]

@@ -6,6 +6,7 @@ Streaming keeps round trips from limiting throughput. Credit keeps jobs from pil
 from __future__ import annotations
 
 import threading
+import time
 from collections import deque
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
@@ -15,8 +16,9 @@ import grpc
 
 from telha_queue._internal._facade import LeaseToken, tokens
 from telha_queue._internal._wire import pack_tokens, unpack_tokens
+from telha_queue._internal.skip_locked import LOCKED_RETRY_SECS, skipping_locked
 from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS
-from telha_queue.errors import InvalidArgument, JobError
+from telha_queue.errors import InvalidArgument, JobError, JobLocked
 from telha_queue.facade.wakeup_queue import Waiter
 from telha_queue.job import JobRecord
 from telha_queue.server.grpc.caller import DISCONNECT_POLL_SECS, SHUTDOWN_POLL_SECS, Caller
@@ -140,17 +142,27 @@ class LeaseSupplier:
             self._unacked.popleft()
 
     def _release(self, leases: Sequence[JobRecord | LeaseToken]) -> None:
-        session = self._caller.session
+        while leases := skipping_locked(self._release_unlocked, leases):
+            time.sleep(LOCKED_RETRY_SECS)
+
+    def _release_unlocked(self, leases: Sequence[JobRecord | LeaseToken]) -> list[JobRecord | LeaseToken]:
+        """Return the leases that remain because another transaction has locked their jobs."""
+        session, locked = self._caller.session, []
         for first in range(0, len(leases), MAX_BATCH_JOBS):
             batch: Any = leases[first : first + MAX_BATCH_JOBS]
             try:
                 with session.transaction() as transaction:
                     for lease in batch:
                         transaction.release(lease)
-            except JobError:  # one lost lease fails the whole transaction
+            except JobError:  # one lost lease, or locked job, fails the whole transaction
                 for lease in batch:
-                    with suppress(JobError):
+                    try:
                         session.release(lease)
+                    except JobLocked:
+                        locked.append(lease)
+                    except JobError:
+                        pass
+        return locked
 
 
 def lease_stream(caller: Caller, requests: Iterator[Any], reauthenticate: Callable[[], object]) -> Iterator[Any]:
