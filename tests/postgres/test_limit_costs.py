@@ -4,7 +4,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from telha_queue import Exact, JobSpec
+from telha_queue import Exact, JobSpec, Scope
 from telha_queue.engines.postgres import migration, migration_script, scan_bounds
 from telha_queue.errors import TooBusy
 from tests.postgres.activity import wait_until_blocked
@@ -15,6 +15,9 @@ from tests.postgres.test_plans import rows_read
 
 ENTRIES = """
 SELECT sum(pg_stat_get_xact_tuples_returned(oid))::bigint FROM pg_class WHERE relnamespace = $1::text::regnamespace
+"""
+LANE_WRITES = """
+SELECT sum(n_tup_upd)::bigint FROM pg_stat_xact_user_tables WHERE schemaname = $1 AND relname IN ('lane', 'scope_head')
 """
 
 
@@ -96,10 +99,41 @@ def test_a_lease_does_not_read_what_earlier_ones_left(postgres_url, old_snapshot
         assert len(leased) == 10
 
 
+@pytest.mark.parametrize("by", ["group", "scope"])
+def test_passing_full_keys_rarely_rewrites_their_lanes(queue, old_snapshot, by):
+    queue.set_limit("one", kinds="mail", by=by, running=1, ordered=True)
+    backlogs = [add(queue, key * 30, scope=Scope.named(key) if by == "scope" else ACME) for key in "abcdefghijklmnop"]
+    writes, leased = [], []
+    for firsts in zip(*backlogs, strict=True):
+        uncovered = add(queue, "a", "other")
+        leased.clear()
+        writes.append(rows_read(queue._engine, lambda: leased.extend(lease(queue, 20, None)), LANE_WRITES))
+        assert ids_of(leased) == ids_of([*firsts, *uncovered])
+        queue.complete_many(leased)
+    assert sum(writes[-8:]) <= 16
+
+
+def test_an_ordered_key_that_is_freed_during_a_lease_keeps_its_order(postgres, queue):
+    queue.set_limit("one", by="group", running=1, ordered=True)
+    queue.set_limit("rate", kinds="slow", rate=(100, 60))
+    _, second = add(queue, "aa")
+    [running] = lease(queue)
+    between = add(queue, "b", "slow")
+    add(queue, "a", "crm")
+    with ThreadPoolExecutor(1) as pool, postgres.connect(autocommit=False) as connection:
+        connection.execute(queue._engine.database.sql("LOCK TABLE {schema}.limit_start IN SHARE MODE"))
+        leased = pool.submit(lease, queue)
+        wait_until_blocked(postgres)
+        queue.complete(running)
+    assert ids_of(leased.result() + lease(queue)) == ids_of([*between, second])
+
+
 def test_leases_from_the_front_leave_few_lanes(queue):
     queue.set_limit("one", by="group", running=1)
-    add(queue, map(str, range(101)))
-    assert len(lease(queue, 100)) == 100
+    add(queue, map(str, range(65)))
+    assert len(lease(queue, 63)) == 63
+    assert rows_in(queue, "lane") + rows_in(queue, "lane_update") == 65
+    assert len(lease(queue, 1)) == 1
     assert rows_in(queue, "lane") + rows_in(queue, "lane_update") == 1
 
 

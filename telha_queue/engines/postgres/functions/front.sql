@@ -18,13 +18,15 @@ BEGIN
 END $$;
 
 -- Checks a job against the limits from a level on; see check_limits_v1. `closed_level` is NULL unless a limit stops it.
--- Requires the scheduler lock.
+-- `awaits_write` is true if only a write can open its lane. Requires the scheduler lock.
 CREATE OR REPLACE FUNCTION {schema}.check_job_v1(
-    s {schema}.search_v1, p_place bytea, p_level integer, OUT is_open boolean, OUT closed_level integer, OUT kind bytea
+    s {schema}.search_v1, p_place bytea, p_level integer,
+    OUT is_open boolean, OUT closed_level integer, OUT awaits_write boolean, OUT kind bytea
 ) LANGUAGE plpgsql AS $$
 DECLARE
     v_scope bytea;
     v_group bytea;
+    v_check record;
 BEGIN
     SELECT j.scope, j.kind, j.job_group INTO v_scope, kind, v_group FROM {schema}.job j
     WHERE id = substr(p_place, 10)
@@ -32,7 +34,9 @@ BEGIN
     is_open := FOUND AND p_place <> ALL (s.skipped_places);
     FOR v_level IN p_level..2 LOOP
         EXIT WHEN NOT is_open;
-        is_open := ({schema}.check_limits_v1(s, v_level, v_scope, kind, v_group)).is_open;
+        v_check := {schema}.check_limits_v1(s, v_level, v_scope, kind, v_group);
+        is_open := v_check.is_open;
+        awaits_write := v_check.closed_until = 9223372036854775807;
         closed_level := CASE WHEN NOT is_open THEN v_level END;
     END LOOP;
 END $$;
@@ -62,6 +66,58 @@ BEGIN
     RETURN CASE WHEN ({schema}.check_job_v1(s, v_place, 1)).is_open THEN v_place END;
 END $$;
 
+-- The entries of an index that this session has read without finding a visible row.
+CREATE OR REPLACE FUNCTION {schema}.dead_reads_v1(p_index regclass) RETURNS bigint LANGUAGE sql
+RETURN pg_stat_get_xact_tuples_returned(p_index) - pg_stat_get_xact_tuples_fetched(p_index);
+
+-- Returns the first place of each open, unpaused lane, so that a lease can merge the lanes instead of searching them.
+-- A merge visits every lane but rarely writes, so this returns NULL unless the lanes are few and an old snapshot keeps
+-- many of their versions. Requires the scheduler lock and updated lanes.
+CREATE OR REPLACE FUNCTION {schema}.lane_fronts_v1(s {schema}.search_v1, p_scope bytea, p_kinds bytea[])
+RETURNS bytea[] LANGUAGE plpgsql AS $$
+DECLARE
+    v_max_lanes CONSTANT integer := 64;
+    v_min_versions CONSTANT integer := 256;
+    v_max_lag CONSTANT integer := 32;  -- the dead entries between a lane's stored place and its first job
+    v_dead bigint := {schema}.dead_reads_v1('{schema}.lane_open');
+    v_rows tid[];
+    v_lane record;
+    v_index regclass;
+    v_place bytea;
+    v_places bytea[] := '{}';
+BEGIN
+    v_rows := ARRAY(
+        SELECT l.ctid FROM unnest(p_kinds) k (kind), LATERAL (
+            SELECT scope FROM {schema}.scope_head WHERE closed_until IS NULL AND kind = k.kind
+                AND scope BETWEEN coalesce(p_scope, '') AND coalesce(p_scope, decode(repeat('ff', 33), 'hex'))
+            ORDER BY scope DESC, place DESC
+        ) h LEFT JOIN LATERAL (  -- a head without lanes also counts, because only a search deletes it
+            SELECT ctid FROM {schema}.lane WHERE closed_until IS NULL AND scope = h.scope AND kind = k.kind
+            ORDER BY place DESC
+        ) l ON true
+        LIMIT v_max_lanes + 1
+    );
+    IF cardinality(v_rows) > v_max_lanes OR {schema}.dead_reads_v1('{schema}.lane_open') - v_dead < v_min_versions THEN
+        RETURN NULL;
+    END IF;
+    FOR v_lane IN SELECT ctid, * FROM {schema}.lane WHERE ctid = ANY (v_rows) LOOP
+        CONTINUE WHEN s.has_pauses AND {schema}.is_paused_v1(v_lane.scope, v_lane.kind);
+        v_index := CASE v_lane.job_group
+            WHEN '' THEN '{schema}.job_ready_in_scope'::regclass ELSE '{schema}.job_in_group'::regclass END;
+        v_dead := {schema}.dead_reads_v1(v_index);
+        SELECT place INTO v_place
+        FROM {schema}.lane_jobs_v1(v_lane.scope, v_lane.kind, v_lane.job_group, v_lane.place, s.now) LIMIT 1;
+        IF NOT FOUND THEN
+            DELETE FROM {schema}.lane WHERE ctid = v_lane.ctid;
+            CONTINUE;
+        ELSIF v_place > v_lane.place AND {schema}.dead_reads_v1(v_index) - v_dead > v_max_lag THEN
+            UPDATE {schema}.lane SET place = v_place WHERE ctid = v_lane.ctid;
+        END IF;
+        v_places := v_places || v_place;
+    END LOOP;
+    RETURN v_places;
+END $$;
+
 -- Whether the lanes must be updated before a lease lists its kinds, even if it then reads only the front. An ordered
 -- limit treats the remaining updates as concurrent arrivals, and they would open the lanes that a budget closes.
 CREATE OR REPLACE FUNCTION {schema}.needs_lanes_v1() RETURNS boolean LANGUAGE plpgsql STABLE AS $$
@@ -69,9 +125,21 @@ BEGIN
     RETURN EXISTS (SELECT FROM {schema}.job_limit WHERE ordered) OR EXISTS (SELECT FROM {schema}.limit_budget);
 END $$;
 
--- True about once in 64 jobs. A counter would be one more row that every lease rewrites.
-CREATE OR REPLACE FUNCTION {schema}.is_sweep_due_v1(p_jobs integer) RETURNS boolean LANGUAGE sql
-RETURN random() * 64 < p_jobs;
+-- Counts leased jobs, and returns true once in 64.
+CREATE OR REPLACE FUNCTION {schema}.is_sweep_due_v1(p_jobs integer) RETURNS boolean LANGUAGE plpgsql AS $$
+DECLARE
+    v_is_due boolean := false;
+BEGIN
+    IF NOT has_sequence_privilege('{schema}.sweep_counter'::regclass, 'USAGE') THEN  -- nothing else in a lease needs it
+        RETURN random() * 64 < p_jobs;
+    END IF;
+    FOR i IN 1..p_jobs LOOP
+        IF nextval('{schema}.sweep_counter') % 64 = 0 THEN
+            v_is_due := true;
+        END IF;
+    END LOOP;
+    RETURN v_is_due;
+END $$;
 
 -- Moves or deletes the lanes that leases from the front have left behind. Requires the scheduler lock.
 CREATE OR REPLACE FUNCTION {schema}.sweep_lanes_v1(s {schema}.search_v1, p_scope bytea, p_kinds bytea[])

@@ -147,8 +147,9 @@ CREATE OR REPLACE FUNCTION {schema}.lower_bound_v2(b {schema}.scan_bound_v2) RET
 LANGUAGE plpgsql STABLE SET stats_fetch_consistency = none AS $$
 DECLARE
     v_kept_from bigint;
-    v_kinds bytea[];
-    v_first bytea[];
+    s {schema}.span_v1;
+    v_near {schema}.span_v1;
+    v_added {schema}.span_v1[];
     v_spans {schema}.span_v1[];
     v_not_before bigint;
 BEGIN
@@ -163,17 +164,16 @@ BEGIN
         END IF;
     END IF;
     SELECT greatest(max(xid), b.next_xid - 1) - {schema}.kept_arrivals_v1(), min(not_before),
-        min(ARRAY[place]) FILTER (WHERE is_wanted), array_agg(kind) FILTER (WHERE is_wanted AND kind <> ALL (b.kinds)),
         array_agg((
             kind, substr(place, 1, 25), coalesce(nullif(substr(place, 26), ''), decode('ffff', 'hex'))
-        )::{schema}.span_v1) FILTER (WHERE is_wanted)
-    INTO v_kept_from, v_not_before, v_first, v_kinds, v_spans
+        )::{schema}.span_v1) FILTER (
+            WHERE place IS NOT NULL AND scope = coalesce(b.scope, scope) AND width_bucket(kind, b.kind_bounds) % 2 = 1
+        )
+    INTO v_kept_from, v_not_before, v_spans
     FROM (
         SELECT * FROM {schema}.arrival WHERE xid >= b.next_xid
         UNION ALL SELECT * FROM {schema}.arrival WHERE xid = ANY (b.running_xids)
-    ) unseen, LATERAL (
-        SELECT place IS NOT NULL AND scope = coalesce(b.scope, scope) AND width_bucket(kind, b.kind_bounds) % 2 = 1
-    ) wanted (is_wanted);
+    ) unseen;
     IF least(b.next_xid, b.running_xids[1]) < v_kept_from THEN
         IF b.next_xid < v_kept_from OR EXISTS (
             SELECT FROM unnest(b.running_xids) xid
@@ -182,14 +182,24 @@ BEGIN
             RETURN NULL;
         END IF;
     END IF;
-    IF cardinality(v_kinds) > 1 THEN
-        v_kinds := ARRAY(SELECT DISTINCT unnest(v_kinds));
+    FOREACH s IN ARRAY coalesce(v_spans, '{}') LOOP
+        -- Most arrivals lie within the same span as the previous one, or within another that the bound has.
+        CONTINUE WHEN s.kind = v_near.kind AND s.low >= v_near.low AND s.high <= v_near.high;
+        v_near := b.spans[width_bucket(s, b.spans)];
+        CONTINUE WHEN s.kind = v_near.kind AND s.high <= v_near.high;
+        v_near := s;
+        v_added := array_append(v_added, s);
+        b.after := least(b.after, substr(s.low, 1, 24));  -- a prefix sorts before the place
+        IF s.kind <> ALL (b.kinds) THEN
+            b.kinds := b.kinds || s.kind;
+        END IF;
+    END LOOP;
+    IF v_added IS NOT NULL THEN
+        b.spans := b.spans || v_added;
+        IF cardinality(b.spans) > 1 THEN
+            b.spans := {schema}.merge_spans_v1(b.spans);
+        END IF;
     END IF;
-    IF v_spans IS NOT NULL THEN
-        b.spans := {schema}.merge_spans_v1(b.spans || v_spans);
-    END IF;
-    b.kinds := b.kinds || v_kinds;
-    b.after := least(b.after, substr(v_first[1], 1, 24));  -- a prefix sorts before the place
     b.not_before := least(b.not_before, v_not_before);
     RETURN b;
 END $$;

@@ -6,6 +6,7 @@
 --
 -- It takes the first ready jobs, the *front*, for as long as they may be leased, and only then searches the lanes.
 -- That search rewrites rows for each job, and an old snapshot makes every later search read all their versions.
+-- A few such lanes are therefore merged into a second front; see lane_fronts_v1.
 
 CREATE OR REPLACE FUNCTION {schema}.is_due_v1(p_not_before bigint, p_expires_at bigint, p_moved_at bigint, p_now bigint)
 RETURNS boolean LANGUAGE sql IMMUTABLE
@@ -262,20 +263,39 @@ BEGIN
     RETURN v_place;
 END $$;
 
--- Whether an earlier job with the same ordered key has arrived since the lanes were updated.
+-- Whether an earlier job with the same ordered key has arrived since the lanes were updated, or may have been passed
+-- because the key was freed only since then.
 CREATE OR REPLACE FUNCTION {schema}.would_overtake_v1(
     s {schema}.search_v1, p_scope bytea, p_kind bytea, p_group bytea, p_place bytea
 ) RETURNS boolean LANGUAGE plpgsql STABLE AS $$
 DECLARE
     l {schema}.job_limit;
+    v_key bytea;
+    v_has_arrived boolean;
+    v_may_be_freed boolean;
 BEGIN
     FOREACH l IN ARRAY s.limits LOOP
         CONTINUE WHEN NOT l.ordered OR NOT {schema}.limit_matches_v1(l, p_scope, p_kind, p_group <> '');
-        PERFORM FROM {schema}.lane_update
+        v_key := {schema}.limit_key_v1(l.per, p_scope, p_kind, p_group);
+        SELECT bool_or(place < p_place), count(*) > 0 INTO v_has_arrived, v_may_be_freed FROM (
+            SELECT place FROM {schema}.lane_update
+            WHERE {schema}.limit_matches_v1(l, scope, kind, job_group <> '')
+                AND {schema}.limit_key_v1(l.per, scope, kind, job_group) = v_key
+            ORDER BY scope
+        ) updates;
+        IF v_has_arrived THEN
+            RETURN true;
+        END IF;
+        CONTINUE WHEN NOT v_may_be_freed;
+        PERFORM FROM (
+            SELECT * FROM {schema}.lane WHERE l.per = 'group' AND scope = p_scope AND job_group = p_group
+            UNION ALL SELECT * FROM {schema}.lane WHERE l.per <> 'group'
+                AND scope BETWEEN {schema}.key_low_v1(l, v_key) AND {schema}.key_high_v1(l, v_key)
+        ) other
         WHERE place < p_place AND {schema}.limit_matches_v1(l, scope, kind, job_group <> '')
-            AND {schema}.limit_key_v1(l.per, scope, kind, job_group)
-                = {schema}.limit_key_v1(l.per, p_scope, p_kind, p_group)
-        ORDER BY scope LIMIT 1;
+            AND {schema}.limit_key_v1(l.per, scope, kind, job_group) = v_key
+            AND p_place > (SELECT j.place FROM {schema}.lane_jobs_v1(scope, kind, job_group, other.place, 0) j LIMIT 1)
+        LIMIT 1;
         IF FOUND THEN
             RETURN true;
         END IF;
@@ -303,6 +323,7 @@ DECLARE
     v_turn {schema}.turn;
     v_stays boolean;
     v_front bytea[];  -- NULL once the lanes are searched instead
+    v_merges boolean;  -- whether v_front was rebuilt with one job per lane; NULL until that is tried
     v_full bytea[] := '{}';  -- the kinds that have left v_limited, because a limit admits none of their jobs
     v_place bytea;
     v_job record;
@@ -345,8 +366,10 @@ BEGIN
             v_place := v_front[1];
             EXIT WHEN v_place IS NULL;
             v_check := {schema}.check_job_v1(s, v_place, 0);
+            IF v_merges AND v_check.awaits_write THEN
+                v_front := v_front[2:];
             -- An ordered key could be freed meanwhile, and a job of another kind would then overtake this one.
-            IF v_check.closed_level = 0 AND NOT p_has_lanes THEN
+            ELSIF v_check.closed_level = 0 AND NOT p_has_lanes THEN
                 v_full := v_full || v_check.kind;
                 v_limited := array_remove(v_limited, v_check.kind);
                 v_front := {schema}.front_v1(
@@ -360,6 +383,15 @@ BEGIN
             p_has_lanes := {schema}.update_lanes_v1(p_now);
             CONTINUE WHEN p_has_lanes;
             v_place := '';
+        ELSIF p_filter IS NULL AND v_merges IS NULL AND NOT v_has_budgets THEN
+            v_front := {schema}.lane_fronts_v1(s, p_scope, v_limited);
+            v_merges := v_front IS NOT NULL;
+            IF v_merges THEN
+                v_front := v_front
+                    || {schema}.front_v1(p_scope, v_free, p_bound, '', least(p_n, v_max_jobs), p_now, p_has_pauses);
+                v_front := ARRAY(SELECT unnest(v_front) ORDER BY 1);
+            END IF;
+            CONTINUE;
         ELSIF p_filter IS NULL THEN
             v_place := {schema}.first_eligible_v2(s, p_scope, v_limited, v_free, p_bound);
         ELSE
@@ -424,6 +456,14 @@ BEGIN
         INTO v_claimed;
         RETURN NEXT v_claimed;
         v_front := v_front[2:];
+        IF v_merges AND v_front IS NOT NULL AND v_job.kind = ANY (v_limited) THEN
+            v_front := ARRAY(
+                SELECT unnest(v_front) UNION ALL (
+                    SELECT place FROM {schema}.lane_jobs_v1(v_job.scope, v_job.kind, v_job.job_group, v_place, p_now)
+                    LIMIT 1
+                ) ORDER BY 1
+            );
+        END IF;
         v_leased := v_leased || (v_job.scope, v_job.kind, v_job.job_group)::{schema}.lane_v1;
         v_turn.used := CASE WHEN v_stays AND v_job.scope = v_turn.scope THEN v_turn.used + 1 ELSE 1 END;
         v_turn.scope := v_job.scope;
@@ -462,10 +502,12 @@ BEGIN
         PERFORM {schema}.record_spends_v1(v_spends);
     END IF;
     -- A caller that a limit has stopped goes on to next_opening_v1, which samples the first lanes.
-    IF cardinality(v_limited || v_full) > 0 AND ({schema}.is_sweep_due_v1(cardinality(v_leased)) OR (
-        cardinality(v_leased) < p_n AND (v_front IS NULL OR cardinality(v_full) > 0)
-        AND (v_has_budgets OR EXISTS (SELECT FROM {schema}.key_setting))
-    )) THEN
+    IF cardinality(v_limited || v_full) > 0 AND (
+        (v_merges IS NOT TRUE AND {schema}.is_sweep_due_v1(cardinality(v_leased))) OR (
+            cardinality(v_leased) < p_n AND (v_front IS NULL OR cardinality(v_full) > 0)
+            AND (v_has_budgets OR EXISTS (SELECT FROM {schema}.key_setting))
+        )
+    ) THEN
         PERFORM {schema}.sweep_lanes_v1(s, p_scope, v_limited || v_full);
     END IF;
     IF cardinality(v_leased) > 0 THEN
