@@ -555,12 +555,13 @@ BEGIN
     END IF;
     RETURN v;
 END $$;
-CREATE FUNCTION stored_queue.check_job_v1(s stored_queue.search_v1, p_place bytea, p_level integer, OUT is_open boolean, OUT closed_level integer, OUT kind bytea) RETURNS record
+CREATE FUNCTION stored_queue.check_job_v1(s stored_queue.search_v1, p_place bytea, p_level integer, OUT is_open boolean, OUT closed_level integer, OUT awaits_write boolean, OUT kind bytea) RETURNS record
     LANGUAGE plpgsql
     AS $$
 DECLARE
     v_scope bytea;
     v_group bytea;
+    v_check record;
 BEGIN
     SELECT j.scope, j.kind, j.job_group INTO v_scope, kind, v_group FROM "stored_queue".job j
     WHERE id = substr(p_place, 10)
@@ -568,7 +569,9 @@ BEGIN
     is_open := FOUND AND p_place <> ALL (s.skipped_places);
     FOR v_level IN p_level..2 LOOP
         EXIT WHEN NOT is_open;
-        is_open := ("stored_queue".check_limits_v1(s, v_level, v_scope, kind, v_group)).is_open;
+        v_check := "stored_queue".check_limits_v1(s, v_level, v_scope, kind, v_group);
+        is_open := v_check.is_open;
+        awaits_write := v_check.closed_until = 9223372036854775807;
         closed_level := CASE WHEN NOT is_open THEN v_level END;
     END LOOP;
 END $$;
@@ -901,6 +904,9 @@ CREATE FUNCTION stored_queue.created_at_v1(place bytea) RETURNS bigint
     AS $$
     SELECT ('x' || encode(substr(place, 2, 8), 'hex'))::bit(64)::bigint
 $$;
+CREATE FUNCTION stored_queue.dead_reads_v1(p_index regclass) RETURNS bigint
+    LANGUAGE sql
+    RETURN (pg_stat_get_xact_tuples_returned((p_index)::oid) - pg_stat_get_xact_tuples_fetched((p_index)::oid));
 CREATE FUNCTION stored_queue.drop_spends_v1(p_name bytea) RETURNS void
     LANGUAGE plpgsql
     AS $$
@@ -1255,8 +1261,21 @@ CREATE FUNCTION stored_queue.is_skipped_v1(s stored_queue.search_v1, p_name byte
     LANGUAGE sql IMMUTABLE
     RETURN ((cardinality((s).skipped_keys) > 0) AND ((s).skipped_keys && ARRAY[(sha256(p_name) || p_key), ((sha256(p_name) || p_key) || sha256(p_kind))]));
 CREATE FUNCTION stored_queue.is_sweep_due_v1(p_jobs integer) RETURNS boolean
-    LANGUAGE sql
-    RETURN ((random() * (64)::double precision) < (p_jobs)::double precision);
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_is_due boolean := false;
+BEGIN
+    IF NOT has_sequence_privilege('"stored_queue".sweep_counter'::regclass, 'USAGE') THEN  -- nothing else in a lease needs it
+        RETURN random() * 64 < p_jobs;
+    END IF;
+    FOR i IN 1..p_jobs LOOP
+        IF nextval('"stored_queue".sweep_counter') % 64 = 0 THEN
+            v_is_due := true;
+        END IF;
+    END LOOP;
+    RETURN v_is_due;
+END $$;
 CREATE FUNCTION stored_queue.is_wanted_v1(p_kind bytea, p_kinds bytea[]) RETURNS boolean
     LANGUAGE plpgsql STABLE
     AS $$
@@ -1556,6 +1575,51 @@ BEGIN
         SELECT place FROM "stored_queue".lane_jobs_v1(p_lane.scope, p_lane.kind, p_lane.job_group, p_lane.place, p_now)
         WHERE CASE WHEN is_due THEN NOT EXISTS (SELECT FROM "stored_queue".cost_above_v1(place, v_max_cost)) END LIMIT 1
     );
+END $$;
+CREATE FUNCTION stored_queue.lane_fronts_v1(s stored_queue.search_v1, p_scope bytea, p_kinds bytea[]) RETURNS bytea[]
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_max_lanes CONSTANT integer := 64;
+    v_min_versions CONSTANT integer := 256;
+    v_max_lag CONSTANT integer := 32;  -- the dead entries between a lane's stored place and its first job
+    v_dead bigint := "stored_queue".dead_reads_v1('"stored_queue".lane_open');
+    v_rows tid[];
+    v_lane record;
+    v_index regclass;
+    v_place bytea;
+    v_places bytea[] := '{}';
+BEGIN
+    v_rows := ARRAY(
+        SELECT l.ctid FROM unnest(p_kinds) k (kind), LATERAL (
+            SELECT scope FROM "stored_queue".scope_head WHERE closed_until IS NULL AND kind = k.kind
+                AND scope BETWEEN coalesce(p_scope, '') AND coalesce(p_scope, decode(repeat('ff', 33), 'hex'))
+            ORDER BY scope DESC, place DESC
+        ) h LEFT JOIN LATERAL (  -- a head without lanes also counts, because only a search deletes it
+            SELECT ctid FROM "stored_queue".lane WHERE closed_until IS NULL AND scope = h.scope AND kind = k.kind
+            ORDER BY place DESC
+        ) l ON true
+        LIMIT v_max_lanes + 1
+    );
+    IF cardinality(v_rows) > v_max_lanes OR "stored_queue".dead_reads_v1('"stored_queue".lane_open') - v_dead < v_min_versions THEN
+        RETURN NULL;
+    END IF;
+    FOR v_lane IN SELECT ctid, * FROM "stored_queue".lane WHERE ctid = ANY (v_rows) LOOP
+        CONTINUE WHEN s.has_pauses AND "stored_queue".is_paused_v1(v_lane.scope, v_lane.kind);
+        v_index := CASE v_lane.job_group
+            WHEN '' THEN '"stored_queue".job_ready_in_scope'::regclass ELSE '"stored_queue".job_in_group'::regclass END;
+        v_dead := "stored_queue".dead_reads_v1(v_index);
+        SELECT place INTO v_place
+        FROM "stored_queue".lane_jobs_v1(v_lane.scope, v_lane.kind, v_lane.job_group, v_lane.place, s.now) LIMIT 1;
+        IF NOT FOUND THEN
+            DELETE FROM "stored_queue".lane WHERE ctid = v_lane.ctid;
+            CONTINUE;
+        ELSIF v_place > v_lane.place AND "stored_queue".dead_reads_v1(v_index) - v_dead > v_max_lag THEN
+            UPDATE "stored_queue".lane SET place = v_place WHERE ctid = v_lane.ctid;
+        END IF;
+        v_places := v_places || v_place;
+    END LOOP;
+    RETURN v_places;
 END $$;
 CREATE FUNCTION stored_queue.lane_jobs_v1(p_scope bytea, p_kind bytea, p_group bytea, p_from bytea, p_now bigint) RETURNS TABLE(place bytea, is_due boolean)
     LANGUAGE sql STABLE
@@ -2029,8 +2093,9 @@ CREATE FUNCTION stored_queue.lower_bound_v2(b stored_queue.scan_bound_v2) RETURN
     AS $$
 DECLARE
     v_kept_from bigint;
-    v_kinds bytea[];
-    v_first bytea[];
+    s "stored_queue".span_v1;
+    v_near "stored_queue".span_v1;
+    v_added "stored_queue".span_v1[];
     v_spans "stored_queue".span_v1[];
     v_not_before bigint;
 BEGIN
@@ -2045,17 +2110,16 @@ BEGIN
         END IF;
     END IF;
     SELECT greatest(max(xid), b.next_xid - 1) - "stored_queue".kept_arrivals_v1(), min(not_before),
-        min(ARRAY[place]) FILTER (WHERE is_wanted), array_agg(kind) FILTER (WHERE is_wanted AND kind <> ALL (b.kinds)),
         array_agg((
             kind, substr(place, 1, 25), coalesce(nullif(substr(place, 26), ''), decode('ffff', 'hex'))
-        )::"stored_queue".span_v1) FILTER (WHERE is_wanted)
-    INTO v_kept_from, v_not_before, v_first, v_kinds, v_spans
+        )::"stored_queue".span_v1) FILTER (
+            WHERE place IS NOT NULL AND scope = coalesce(b.scope, scope) AND width_bucket(kind, b.kind_bounds) % 2 = 1
+        )
+    INTO v_kept_from, v_not_before, v_spans
     FROM (
         SELECT * FROM "stored_queue".arrival WHERE xid >= b.next_xid
         UNION ALL SELECT * FROM "stored_queue".arrival WHERE xid = ANY (b.running_xids)
-    ) unseen, LATERAL (
-        SELECT place IS NOT NULL AND scope = coalesce(b.scope, scope) AND width_bucket(kind, b.kind_bounds) % 2 = 1
-    ) wanted (is_wanted);
+    ) unseen;
     IF least(b.next_xid, b.running_xids[1]) < v_kept_from THEN
         IF b.next_xid < v_kept_from OR EXISTS (
             SELECT FROM unnest(b.running_xids) xid
@@ -2064,14 +2128,24 @@ BEGIN
             RETURN NULL;
         END IF;
     END IF;
-    IF cardinality(v_kinds) > 1 THEN
-        v_kinds := ARRAY(SELECT DISTINCT unnest(v_kinds));
+    FOREACH s IN ARRAY coalesce(v_spans, '{}') LOOP
+        -- Most arrivals lie within the same span as the previous one, or within another that the bound has.
+        CONTINUE WHEN s.kind = v_near.kind AND s.low >= v_near.low AND s.high <= v_near.high;
+        v_near := b.spans[width_bucket(s, b.spans)];
+        CONTINUE WHEN s.kind = v_near.kind AND s.high <= v_near.high;
+        v_near := s;
+        v_added := array_append(v_added, s);
+        b.after := least(b.after, substr(s.low, 1, 24));  -- a prefix sorts before the place
+        IF s.kind <> ALL (b.kinds) THEN
+            b.kinds := b.kinds || s.kind;
+        END IF;
+    END LOOP;
+    IF v_added IS NOT NULL THEN
+        b.spans := b.spans || v_added;
+        IF cardinality(b.spans) > 1 THEN
+            b.spans := "stored_queue".merge_spans_v1(b.spans);
+        END IF;
     END IF;
-    IF v_spans IS NOT NULL THEN
-        b.spans := "stored_queue".merge_spans_v1(b.spans || v_spans);
-    END IF;
-    b.kinds := b.kinds || v_kinds;
-    b.after := least(b.after, substr(v_first[1], 1, 24));  -- a prefix sorts before the place
     b.not_before := least(b.not_before, v_not_before);
     RETURN b;
 END $$;
@@ -3087,6 +3161,7 @@ DECLARE
     v_turn "stored_queue".turn;
     v_stays boolean;
     v_front bytea[];  -- NULL once the lanes are searched instead
+    v_merges boolean;  -- whether v_front was rebuilt with one job per lane; NULL until that is tried
     v_full bytea[] := '{}';  -- the kinds that have left v_limited, because a limit admits none of their jobs
     v_place bytea;
     v_job record;
@@ -3128,8 +3203,10 @@ BEGIN
             v_place := v_front[1];
             EXIT WHEN v_place IS NULL;
             v_check := "stored_queue".check_job_v1(s, v_place, 0);
+            IF v_merges AND v_check.awaits_write THEN
+                v_front := v_front[2:];
             -- An ordered key could be freed meanwhile, and a job of another kind would then overtake this one.
-            IF v_check.closed_level = 0 AND NOT p_has_lanes THEN
+            ELSIF v_check.closed_level = 0 AND NOT p_has_lanes THEN
                 v_full := v_full || v_check.kind;
                 v_limited := array_remove(v_limited, v_check.kind);
                 v_front := "stored_queue".front_v1(
@@ -3143,6 +3220,15 @@ BEGIN
             p_has_lanes := "stored_queue".update_lanes_v1(p_now);
             CONTINUE WHEN p_has_lanes;
             v_place := '';
+        ELSIF p_filter IS NULL AND v_merges IS NULL AND NOT v_has_budgets THEN
+            v_front := "stored_queue".lane_fronts_v1(s, p_scope, v_limited);
+            v_merges := v_front IS NOT NULL;
+            IF v_merges THEN
+                v_front := v_front
+                    || "stored_queue".front_v1(p_scope, v_free, p_bound, '', least(p_n, v_max_jobs), p_now, p_has_pauses);
+                v_front := ARRAY(SELECT unnest(v_front) ORDER BY 1);
+            END IF;
+            CONTINUE;
         ELSIF p_filter IS NULL THEN
             v_place := "stored_queue".first_eligible_v2(s, p_scope, v_limited, v_free, p_bound);
         ELSE
@@ -3206,6 +3292,14 @@ BEGIN
         INTO v_claimed;
         RETURN NEXT v_claimed;
         v_front := v_front[2:];
+        IF v_merges AND v_front IS NOT NULL AND v_job.kind = ANY (v_limited) THEN
+            v_front := ARRAY(
+                SELECT unnest(v_front) UNION ALL (
+                    SELECT place FROM "stored_queue".lane_jobs_v1(v_job.scope, v_job.kind, v_job.job_group, v_place, p_now)
+                    LIMIT 1
+                ) ORDER BY 1
+            );
+        END IF;
         v_leased := v_leased || (v_job.scope, v_job.kind, v_job.job_group)::"stored_queue".lane_v1;
         v_turn.used := CASE WHEN v_stays AND v_job.scope = v_turn.scope THEN v_turn.used + 1 ELSE 1 END;
         v_turn.scope := v_job.scope;
@@ -3243,10 +3337,12 @@ BEGIN
         PERFORM "stored_queue".record_spends_v1(v_spends);
     END IF;
     -- A caller that a limit has stopped goes on to next_opening_v1, which samples the first lanes.
-    IF cardinality(v_limited || v_full) > 0 AND ("stored_queue".is_sweep_due_v1(cardinality(v_leased)) OR (
-        cardinality(v_leased) < p_n AND (v_front IS NULL OR cardinality(v_full) > 0)
-        AND (v_has_budgets OR EXISTS (SELECT FROM "stored_queue".key_setting))
-    )) THEN
+    IF cardinality(v_limited || v_full) > 0 AND (
+        (v_merges IS NOT TRUE AND "stored_queue".is_sweep_due_v1(cardinality(v_leased))) OR (
+            cardinality(v_leased) < p_n AND (v_front IS NULL OR cardinality(v_full) > 0)
+            AND (v_has_budgets OR EXISTS (SELECT FROM "stored_queue".key_setting))
+        )
+    ) THEN
         PERFORM "stored_queue".sweep_lanes_v1(s, p_scope, v_limited || v_full);
     END IF;
     IF cardinality(v_leased) > 0 THEN
@@ -3886,14 +3982,32 @@ CREATE FUNCTION stored_queue.would_overtake_v1(s stored_queue.search_v1, p_scope
     AS $$
 DECLARE
     l "stored_queue".job_limit;
+    v_key bytea;
+    v_has_arrived boolean;
+    v_may_be_freed boolean;
 BEGIN
     FOREACH l IN ARRAY s.limits LOOP
         CONTINUE WHEN NOT l.ordered OR NOT "stored_queue".limit_matches_v1(l, p_scope, p_kind, p_group <> '');
-        PERFORM FROM "stored_queue".lane_update
+        v_key := "stored_queue".limit_key_v1(l.per, p_scope, p_kind, p_group);
+        SELECT bool_or(place < p_place), count(*) > 0 INTO v_has_arrived, v_may_be_freed FROM (
+            SELECT place FROM "stored_queue".lane_update
+            WHERE "stored_queue".limit_matches_v1(l, scope, kind, job_group <> '')
+                AND "stored_queue".limit_key_v1(l.per, scope, kind, job_group) = v_key
+            ORDER BY scope
+        ) updates;
+        IF v_has_arrived THEN
+            RETURN true;
+        END IF;
+        CONTINUE WHEN NOT v_may_be_freed;
+        PERFORM FROM (
+            SELECT * FROM "stored_queue".lane WHERE l.per = 'group' AND scope = p_scope AND job_group = p_group
+            UNION ALL SELECT * FROM "stored_queue".lane WHERE l.per <> 'group'
+                AND scope BETWEEN "stored_queue".key_low_v1(l, v_key) AND "stored_queue".key_high_v1(l, v_key)
+        ) other
         WHERE place < p_place AND "stored_queue".limit_matches_v1(l, scope, kind, job_group <> '')
-            AND "stored_queue".limit_key_v1(l.per, scope, kind, job_group)
-                = "stored_queue".limit_key_v1(l.per, p_scope, p_kind, p_group)
-        ORDER BY scope LIMIT 1;
+            AND "stored_queue".limit_key_v1(l.per, scope, kind, job_group) = v_key
+            AND p_place > (SELECT j.place FROM "stored_queue".lane_jobs_v1(scope, kind, job_group, other.place, 0) j LIMIT 1)
+        LIMIT 1;
         IF FOUND THEN
             RETURN true;
         END IF;
@@ -4241,6 +4355,13 @@ CREATE TABLE stored_queue.setting_request (
     value bytea NOT NULL,
     expires_at bigint NOT NULL
 );
+CREATE SEQUENCE stored_queue.sweep_counter
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1;
+ALTER SEQUENCE stored_queue.sweep_counter OWNED BY stored_queue.lease_list.number;
 CREATE TABLE stored_queue.turn (
     filter bytea NOT NULL,
     scope bytea NOT NULL,
@@ -4264,52 +4385,52 @@ CREATE TABLE stored_queue.worker (
     details bytea NOT NULL
 )
 WITH (fillfactor='50', vacuum_truncate='false');
-INSERT INTO stored_queue.access_tokens VALUES (true, '\x7b0a202276657273696f6e223a20312c0a2022746f6b656e73223a205b0a20207b0a20202022746f6b656e5f6964223a20226232313562353237222c0a202020226e616d65223a2022726561646572222c0a20202022736861323536223a202261303232323331373366393865343138376163303261323766393137633166643330366637643762303632653539373333333736623965633162653763653961222c0a2020202273636f706573223a205b0a202020202261636d65220a2020205d2c0a202020227065726d697373696f6e73223a205b0a2020202022726561643a776f726b5f6974656d220a2020205d2c0a20202022637265617465645f6174223a20313739383633323738373530373534392c0a20202022657870697265735f6174223a206e756c6c0a20207d0a205d0a7d', '\xb6b74bd35f4f4757b93a89de1ca12b4f', '\x0000000000000000000000000000000000000000000000000000000000000000');
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (727, 1, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x800006379da05b600001977420dc007000845497ca4a6ed31f80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (993, 2, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x800006379da05b600101977420dc0070019dedd76a5db4085980ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (996, 3, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x800006379da05b600201977420dc0070028adcac905f2a33e380ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (999, 4, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x800006379da05b600301977420dc00700399cecf9bae90713480ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1002, 5, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x800006379da05b600401977420dc00700491ad44b2eccbb19280ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1008, 6, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x800006379da05b600601977420dc007006b22791a6f315700280ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1010, 7, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x800006379da05b600701977420dc0070078689b7f274485bdb80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1011, 8, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x800006379da05b600801977420dc007008b7178de18a8f5e0580ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1013, 9, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x800006379da05b600901977420dc007009af5e457c12cd1d5180ff', NULL);
+INSERT INTO stored_queue.access_tokens VALUES (true, '\x7b0a202276657273696f6e223a20312c0a2022746f6b656e73223a205b0a20207b0a20202022746f6b656e5f6964223a20226630373730633662222c0a202020226e616d65223a2022726561646572222c0a20202022736861323536223a202266383931316366653438393438653466653131386239663964646562623437303837363939653734643134333566356533643539343435396235393931363766222c0a2020202273636f706573223a205b0a202020202261636d65220a2020205d2c0a202020227065726d697373696f6e73223a205b0a2020202022726561643a776f726b5f6974656d220a2020205d2c0a20202022637265617465645f6174223a20313739383633333436353636313532332c0a20202022657870697265735f6174223a206e756c6c0a20207d0a205d0a7d', '\xd03b285d54c948f58854ab0caea57f19', '\x0000000000000000000000000000000000000000000000000000000000000000');
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (727, 1, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x800006379da05b600001977420dc007000ab48462b8914aab880ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (993, 2, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x800006379da05b600101977420dc00700194b9b0b126b16c1b80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (996, 3, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x800006379da05b600201977420dc007002bc9b727287d3fff780ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (999, 4, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x800006379da05b600301977420dc00700385d0ecc0df8c25e180ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1002, 5, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x800006379da05b600401977420dc007004bfe0156891c7097380ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1008, 6, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x800006379da05b600601977420dc007006b67cc9fa0e6348a680ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1010, 7, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x800006379da05b600701977420dc007007a125575d97e3065880ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1011, 8, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x800006379da05b600801977420dc00700886f05ba73939051480ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1013, 9, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x800006379da05b600901977420dc00700981bfc26f27cb031b80ff', NULL);
 INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1016, 10, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', NULL, 1750000012000000);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1022, 11, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x800006379da079e48001977420e3d070009e4e14015bc314be80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1026, 12, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', '\x800006379da079e48101977420e3d07001ad539ddda9e55fbb80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1030, 13, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x800006379da079e48201977420e3d070029d6a6e1894f9030180ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1032, 14, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', NULL, 1750003602000000);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1033, 15, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x800006379da079e48401977420e3d070048f3f4fc90a8f6fb880ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1034, 16, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x800006379da079e48501977420e3d0700580390630eb03fb2480ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1036, 17, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x800006379da079e48601977420e3d07006b99c67b02c856f4180ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1038, 18, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x800006379da079e48701977420e3d070078a9de5de461fc88080ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1040, 19, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x800006379da079e48801977420e3d070088f36e9bb5e10d39080ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1041, 20, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x030006379da079e48801977420e3d070088f36e9bb5e10d390030006379da079e48801977420e3d070088f36e9bb5e10d390', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1042, 21, '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\xff0006379da079e48901977420e3d07009aa04fdc26f06e97dffff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1044, 22, '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x800006379da079e48a01977420e3d0700a9336fc283c338def80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1050, 23, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700b904f534df0c06b7a80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1053, 24, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700b904f534df0c06b7a800006379da079e48b01977420e3d0700b904f534df0c06b7a', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1054, 25, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x800006379da079e48c01977420e3d0700c9dfeac209b446a9680ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1071, 26, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4201977420ef88700283287f49936c62f880ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1076, 27, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef887008a0912d0992776f4680ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1078, 28, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', NULL, 1750000125000000);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1080, 29, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700a808690577747c5b080ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1082, 30, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4d01977420ef88700db1f0c312b9263e9e80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1086, 31, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4e01977420ef88700eac2833b49d1c537d80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1089, 32, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4f01977420ef88700f940ccb0d0961c7d3800006379da0a7ab4f01977420ef88700f940ccb0d0961c7d3', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1092, 33, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', '\x800006379da0a7ab5101977420ef887011a1a8c9f0aeda7ec380ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1095, 34, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x800006379da0a7ab5201977420ef88701293fb08de4c3bfb6b80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1097, 35, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', NULL, 1750000015000000);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1098, 36, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x800006379da0a7ab5301977420ef887013aeb4260d04975fc380ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1022, 11, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x800006379da079e48001977420e3d0700082fe7a0f7070481d80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1027, 12, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', '\x800006379da079e48101977420e3d07001b1a786ba35c9917480ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1031, 13, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x800006379da079e48201977420e3d07002865059c326e1950180ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1033, 14, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', NULL, 1750003602000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1034, 15, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x800006379da079e48401977420e3d07004b4f836cedd29a7dc80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1036, 16, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x800006379da079e48501977420e3d070058e91fdb3761470ae80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1038, 17, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x800006379da079e48601977420e3d07006861a0284f0a2136880ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1040, 18, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x800006379da079e48701977420e3d070079a2b6406a353ef7380ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1042, 19, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x800006379da079e48801977420e3d07008b1643b2ed49d5c4580ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1043, 20, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x030006379da079e48801977420e3d07008b1643b2ed49d5c45030006379da079e48801977420e3d07008b1643b2ed49d5c45', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1044, 21, '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\xff0006379da079e48901977420e3d0700987aa38667cedebcdffff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1046, 22, '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x800006379da079e48a01977420e3d0700aa96c66f0aae3e7c380ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1052, 23, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700b84f2ae289576809c80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1056, 24, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700b84f2ae289576809c800006379da079e48b01977420e3d0700b84f2ae289576809c', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1057, 25, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x800006379da079e48c01977420e3d0700cb1b1c7446ff74eb080ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1076, 26, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4201977420ef887002b3ee65a1a778d91f80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1081, 27, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef887008a60e79758b758db180ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1085, 28, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', NULL, 1750000125000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1086, 29, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700aabd6b7b75025cf7780ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1089, 30, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4d01977420ef88700db8ca9fb66e0a247980ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1093, 31, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4e01977420ef88700eae43d87b9e1a3fa180ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1096, 32, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4f01977420ef88700f9f83f493acb6091f800006379da0a7ab4f01977420ef88700f9f83f493acb6091f', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1100, 33, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', '\x800006379da0a7ab5101977420ef887011b2a53251d0d7218880ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1103, 34, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x800006379da0a7ab5201977420ef887012b3142c13ff8784e380ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1106, 35, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', NULL, 1750000015000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1107, 36, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x800006379da0a7ab5301977420ef8870138b8573c8ad414cfd80ff', NULL);
 INSERT INTO stored_queue.backlog_lock VALUES (48176);
-INSERT INTO stored_queue.blob VALUES ('\x01977420dc0070019dedd76a5db40859', true, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
-INSERT INTO stored_queue.blob VALUES ('\x01977420e3d070009e4e14015bc314be', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
-INSERT INTO stored_queue.blob VALUES ('\x01977420e3d070029d6a6e1894f90301', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (1, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef88701293fb08de4c3bfb6b', '\x696e206261636b6f6666', 0, 1750000005000000, 'enqueued');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (2, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef88701293fb08de4c3bfb6b', '\x696e206261636b6f6666', 1, 1750000005000000, 'leased');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (3, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef88701293fb08de4c3bfb6b', '\x696e206261636b6f6666', 0, 1750000005000000, 'failed');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (4, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887013aeb4260d04975fc3', '\x6a757374206c6561736564', 0, 1750000005000000, 'enqueued');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (5, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887013aeb4260d04975fc3', '\x6a757374206c6561736564', 1, 1750000005000000, 'leased');
+INSERT INTO stored_queue.blob VALUES ('\x01977420dc00700194b9b0b126b16c1b', true, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
+INSERT INTO stored_queue.blob VALUES ('\x01977420e3d0700082fe7a0f7070481d', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
+INSERT INTO stored_queue.blob VALUES ('\x01977420e3d07002865059c326e19501', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (1, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012b3142c13ff8784e3', '\x696e206261636b6f6666', 0, 1750000005000000, 'enqueued');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (2, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012b3142c13ff8784e3', '\x696e206261636b6f6666', 1, 1750000005000000, 'leased');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (3, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012b3142c13ff8784e3', '\x696e206261636b6f6666', 0, 1750000005000000, 'failed');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (4, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef8870138b8573c8ad414cfd', '\x6a757374206c6561736564', 0, 1750000005000000, 'enqueued');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (5, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef8870138b8573c8ad414cfd', '\x6a757374206c6561736564', 1, 1750000005000000, 'leased');
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', 2, 1, 1750000000000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', -1, 1, 1750000000000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', 2, 1, 1750000000000000);
@@ -4401,453 +4522,454 @@ INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', 0, -1, 1750000005000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', 1, 1, 1750000005000000);
 INSERT INTO stored_queue.data VALUES ('\x086163636f756e747337', '\x62616c616e6365');
-INSERT INTO stored_queue.feed VALUES (true, 1750001389636125, 1750001389636125);
-INSERT INTO stored_queue.job VALUES (5245473897353509767, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -6962077599980748309, 2, false, false, false, false, '\x01977420dc007000845497ca4a6ed31f', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x', '\x800006379da05b600001977420dc007000845497ca4a6ed31f', NULL, '\x01dc001cc41001977420dc007000845497ca4a6ed31fac736d616c6c20726573756c74c400cc80cf0006379da05b6000020001c0c0c0c0c0c0dc010193cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a57374617473a13593cf0006379da05b6000a57374617473a13693cf0006379da05b6000a57374617473a13793cf0006379da05b6000a57374617473a13893cf0006379da05b6000a57374617473a13993cf0006379da05b6000a57374617473a2313093cf0006379da05b6000a57374617473a2313193cf0006379da05b6000a57374617473a2313293cf0006379da05b6000a57374617473a2313393cf0006379da05b6000a57374617473a2313493cf0006379da05b6000a57374617473a2313593cf0006379da05b6000a57374617473a2313693cf0006379da05b6000a57374617473a2313793cf0006379da05b6000a57374617473a2313893cf0006379da05b6000a57374617473a2313993cf0006379da05b6000a57374617473a2323093cf0006379da05b6000a57374617473a2323193cf0006379da05b6000a57374617473a2323293cf0006379da05b6000a57374617473a2323393cf0006379da05b6000a57374617473a2323493cf0006379da05b6000a57374617473a2323593cf0006379da05b6000a57374617473a2323693cf0006379da05b6000a57374617473a2323793cf0006379da05b6000a57374617473a2323893cf0006379da05b6000a57374617473a2323993cf0006379da05b6000a57374617473a2333093cf0006379da05b6000a57374617473a2333193cf0006379da05b6000a57374617473a2333293cf0006379da05b6000a57374617473a2333393cf0006379da05b6000a57374617473a2333493cf0006379da05b6000a57374617473a2333593cf0006379da05b6000a57374617473a2333693cf0006379da05b6000a57374617473a2333793cf0006379da05b6000a57374617473a2333893cf0006379da05b6000a57374617473a2333993cf0006379da05b6000a57374617473a2343093cf0006379da05b6000a57374617473a2343193cf0006379da05b6000a57374617473a2343293cf0006379da05b6000a57374617473a2343393cf0006379da05b6000a57374617473a2343493cf0006379da05b6000a57374617473a2343593cf0006379da05b6000a57374617473a2343693cf0006379da05b6000a57374617473a2343793cf0006379da05b6000a57374617473a2343893cf0006379da05b6000a57374617473a2343993cf0006379da05b6000a57374617473a2353093cf0006379da05b6000a57374617473a2353193cf0006379da05b6000a57374617473a2353293cf0006379da05b6000a57374617473a2353393cf0006379da05b6000a57374617473a2353493cf0006379da05b6000a57374617473a2353593cf0006379da05b6000a57374617473a2353693cf0006379da05b6000a57374617473a2353793cf0006379da05b6000a57374617473a2353893cf0006379da05b6000a57374617473a2353993cf0006379da05b6000a57374617473a2363093cf0006379da05b6000a57374617473a2363193cf0006379da05b6000a57374617473a2363293cf0006379da05b6000a57374617473a2363393cf0006379da05b6000a57374617473a2363493cf0006379da05b6000a57374617473a2363593cf0006379da05b6000a57374617473a2363693cf0006379da05b6000a57374617473a2363793cf0006379da05b6000a57374617473a2363893cf0006379da05b6000a57374617473a2363993cf0006379da05b6000a57374617473a2373093cf0006379da05b6000a57374617473a2373193cf0006379da05b6000a57374617473a2373293cf0006379da05b6000a57374617473a2373393cf0006379da05b6000a57374617473a2373493cf0006379da05b6000a57374617473a2373593cf0006379da05b6000a57374617473a2373693cf0006379da05b6000a57374617473a2373793cf0006379da05b6000a57374617473a2373893cf0006379da05b6000a57374617473a2373993cf0006379da05b6000a57374617473a2383093cf0006379da05b6000a57374617473a2383193cf0006379da05b6000a57374617473a2383293cf0006379da05b6000a57374617473a2383393cf0006379da05b6000a57374617473a2383493cf0006379da05b6000a57374617473a2383593cf0006379da05b6000a57374617473a2383693cf0006379da05b6000a57374617473a2383793cf0006379da05b6000a57374617473a2383893cf0006379da05b6000a57374617473a2383993cf0006379da05b6000a57374617473a2393093cf0006379da05b6000a57374617473a2393193cf0006379da05b6000a57374617473a2393293cf0006379da05b6000a57374617473a2393393cf0006379da05b6000a57374617473a2393493cf0006379da05b6000a57374617473a2393593cf0006379da05b6000a57374617473a2393693cf0006379da05b6000a57374617473a2393793cf0006379da05b6000a57374617473a2393893cf0006379da05b6000a57374617473a2393993cf0006379da05b6000a57374617473a331303093cf0006379da05b6000a57374617473a331303193cf0006379da05b6000a57374617473a331303293cf0006379da05b6000a57374617473a331303393cf0006379da05b6000a57374617473a331303493cf0006379da05b6000a57374617473a331303593cf0006379da05b6000a57374617473a331303693cf0006379da05b6000a57374617473a331303793cf0006379da05b6000a57374617473a331303893cf0006379da05b6000a57374617473a331303993cf0006379da05b6000a57374617473a331313093cf0006379da05b6000a57374617473a331313193cf0006379da05b6000a57374617473a331313293cf0006379da05b6000a57374617473a331313393cf0006379da05b6000a57374617473a331313493cf0006379da05b6000a57374617473a331313593cf0006379da05b6000a57374617473a331313693cf0006379da05b6000a57374617473a331313793cf0006379da05b6000a57374617473a331313893cf0006379da05b6000a57374617473a331313993cf0006379da05b6000a57374617473a331323093cf0006379da05b6000a57374617473a331323193cf0006379da05b6000a57374617473a331323293cf0006379da05b6000a57374617473a331323393cf0006379da05b6000a57374617473a331323493cf0006379da05b6000a57374617473a331323593cf0006379da05b6000a57374617473a331323693cf0006379da05b6000a57374617473a331323793cf0006379da05b6000a57374617473a331323893cf0006379da05b6000a57374617473a331323993cf0006379da05b6000a57374617473a331333093cf0006379da05b6000a57374617473a331333193cf0006379da05b6000a57374617473a331333293cf0006379da05b6000a57374617473a331333393cf0006379da05b6000a57374617473a331333493cf0006379da05b6000a57374617473a331333593cf0006379da05b6000a57374617473a331333693cf0006379da05b6000a57374617473a331333793cf0006379da05b6000a57374617473a331333893cf0006379da05b6000a57374617473a331333993cf0006379da05b6000a57374617473a331343093cf0006379da05b6000a57374617473a331343193cf0006379da05b6000a57374617473a331343293cf0006379da05b6000a57374617473a331343393cf0006379da05b6000a57374617473a331343493cf0006379da05b6000a57374617473a331343593cf0006379da05b6000a57374617473a331343693cf0006379da05b6000a57374617473a331343793cf0006379da05b6000a57374617473a331343893cf0006379da05b6000a57374617473a331343993cf0006379da05b6000a57374617473a331353093cf0006379da05b6000a57374617473a331353193cf0006379da05b6000a57374617473a331353293cf0006379da05b6000a57374617473a331353393cf0006379da05b6000a57374617473a331353493cf0006379da05b6000a57374617473a331353593cf0006379da05b6000a57374617473a331353693cf0006379da05b6000a57374617473a331353793cf0006379da05b6000a57374617473a331353893cf0006379da05b6000a57374617473a331353993cf0006379da05b6000a57374617473a331363093cf0006379da05b6000a57374617473a331363193cf0006379da05b6000a57374617473a331363293cf0006379da05b6000a57374617473a331363393cf0006379da05b6000a57374617473a331363493cf0006379da05b6000a57374617473a331363593cf0006379da05b6000a57374617473a331363693cf0006379da05b6000a57374617473a331363793cf0006379da05b6000a57374617473a331363893cf0006379da05b6000a57374617473a331363993cf0006379da05b6000a57374617473a331373093cf0006379da05b6000a57374617473a331373193cf0006379da05b6000a57374617473a331373293cf0006379da05b6000a57374617473a331373393cf0006379da05b6000a57374617473a331373493cf0006379da05b6000a57374617473a331373593cf0006379da05b6000a57374617473a331373693cf0006379da05b6000a57374617473a331373793cf0006379da05b6000a57374617473a331373893cf0006379da05b6000a57374617473a331373993cf0006379da05b6000a57374617473a331383093cf0006379da05b6000a57374617473a331383193cf0006379da05b6000a57374617473a331383293cf0006379da05b6000a57374617473a331383393cf0006379da05b6000a57374617473a331383493cf0006379da05b6000a57374617473a331383593cf0006379da05b6000a57374617473a331383693cf0006379da05b6000a57374617473a331383793cf0006379da05b6000a57374617473a331383893cf0006379da05b6000a57374617473a331383993cf0006379da05b6000a57374617473a331393093cf0006379da05b6000a57374617473a331393193cf0006379da05b6000a57374617473a331393293cf0006379da05b6000a57374617473a331393393cf0006379da05b6000a57374617473a331393493cf0006379da05b6000a57374617473a331393593cf0006379da05b6000a57374617473a331393693cf0006379da05b6000a57374617473a331393793cf0006379da05b6000a57374617473a331393893cf0006379da05b6000a57374617473a331393993cf0006379da05b6000a57374617473a332303093cf0006379da05b6000a57374617473a332303193cf0006379da05b6000a57374617473a332303293cf0006379da05b6000a57374617473a332303393cf0006379da05b6000a57374617473a332303493cf0006379da05b6000a57374617473a332303593cf0006379da05b6000a57374617473a332303693cf0006379da05b6000a57374617473a332303793cf0006379da05b6000a57374617473a332303893cf0006379da05b6000a57374617473a332303993cf0006379da05b6000a57374617473a332313093cf0006379da05b6000a57374617473a332313193cf0006379da05b6000a57374617473a332313293cf0006379da05b6000a57374617473a332313393cf0006379da05b6000a57374617473a332313493cf0006379da05b6000a57374617473a332313593cf0006379da05b6000a57374617473a332313693cf0006379da05b6000a57374617473a332313793cf0006379da05b6000a57374617473a332313893cf0006379da05b6000a57374617473a332313993cf0006379da05b6000a57374617473a332323093cf0006379da05b6000a57374617473a332323193cf0006379da05b6000a57374617473a332323293cf0006379da05b6000a57374617473a332323393cf0006379da05b6000a57374617473a332323493cf0006379da05b6000a57374617473a332323593cf0006379da05b6000a57374617473a332323693cf0006379da05b6000a57374617473a332323793cf0006379da05b6000a57374617473a332323893cf0006379da05b6000a57374617473a332323993cf0006379da05b6000a57374617473a332333093cf0006379da05b6000a57374617473a332333193cf0006379da05b6000a57374617473a332333293cf0006379da05b6000a57374617473a332333393cf0006379da05b6000a57374617473a332333493cf0006379da05b6000a57374617473a332333593cf0006379da05b6000a57374617473a332333693cf0006379da05b6000a57374617473a332333793cf0006379da05b6000a57374617473a332333893cf0006379da05b6000a57374617473a332333993cf0006379da05b6000a57374617473a332343093cf0006379da05b6000a57374617473a332343193cf0006379da05b6000a57374617473a332343293cf0006379da05b6000a57374617473a332343393cf0006379da05b6000a57374617473a332343493cf0006379da05b6000a57374617473a332343593cf0006379da05b6000a57374617473a332343693cf0006379da05b6000a57374617473a332343793cf0006379da05b6000a57374617473a332343893cf0006379da05b6000a57374617473a332343993cf0006379da05b6000a57374617473a332353093cf0006379da05b6000a57374617473a332353193cf0006379da05b6000a57374617473a332353293cf0006379da05b6000a57374617473a332353393cf0006379da05b6000a57374617473a332353493cf0006379da05b6000a57374617473a332353593cf0006379da05b6000a57374617473a332353693cf0006379da05b6000a57374617473a332353793cf0006379da05b6000a57374617473a332353893cf0006379da05b6000a57374617473a332353993cf0006379da05b6000a9636f6d706c65746564c000c0c00600c0c0c0c0c0c0c404646f6e6504');
-INSERT INTO stored_queue.job VALUES (-3675826679823574521, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -2236575467016302193, 2, false, false, false, false, '\x01977420dc0070019dedd76a5db40859', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x', '\x800006379da05b600101977420dc0070019dedd76a5db40859', NULL, '\x01dc001cc41001977420dc0070019dedd76a5db40859ac6c6172676520726573756c74c400cc80cf0006379da05b6001020001c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0cd1400');
-INSERT INTO stored_queue.job VALUES (-2038158009187804835, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 5834359972315820226, 4, false, false, false, false, '\x01977420dc0070028adcac905f2a33e3', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x', '\x800006379da05b600201977420dc0070028adcac905f2a33e3', NULL, '\x01dc0016c41001977420dc0070028adcac905f2a33e3a9657868617573746564c400cc80cf0006379da05b6002040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164b0636f6e6e656374696f6e20726573657400a8617474656d707473c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-3733131894641151630, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -260227767544099544, 4, false, false, false, false, '\x01977420dc00700399cecf9bae907134', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x', '\x800006379da05b600301977420dc00700399cecf9bae907134', NULL, '\x01dc0016c41001977420dc00700399cecf9bae907134a974696d6564206f7574c400cc80cf0006379da05b6003040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a8746f6f20736c6f7700a774696d656f7574c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-7920936581711506052, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -6587137441698860364, 4, false, false, false, false, '\x01977420dc00700491ad44b2eccbb192', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x', '\x800006379da05b600401977420dc00700491ad44b2eccbb192', NULL, '\x01dc0023c41001977420dc00700491ad44b2eccbb192a872656a6563746564c400cc80cf0006379da05b6004040101c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a962616420696e70757400ad6e6f745f726574727961626c65c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c001');
-INSERT INTO stored_queue.job VALUES (-6729401818164009199, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc00700592d2494e26b67833', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c656420646570656e64656e74', '\x', '\x800006379da05b600501977420dc00700592d2494e26b67833', NULL, '\x01dc0021c41001977420dc00700592d2494e26b67833b363616e63656c6c656420646570656e64656e74c400cc80cf0006379da05b6005040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a464656164d934646570656e64656e63792030313937373432302d646330302d373030342d393161642d343462326563636262313932206465616400aa646570656e64656e6379c00000c0c0c0c0c0c0c0c0c0c0c41001977420dc00700491ad44b2eccbb19201c41001977420dc00700491ad44b2eccbb192');
-INSERT INTO stored_queue.job VALUES (-2105419021592585420, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc007006b22791a6f3157002', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x', '\x800006379da05b600601977420dc007006b22791a6f3157002', NULL, '\x01dc0016c41001977420dc007006b22791a6f3157002a963616e63656c6c6564c400cc80cf0006379da05b6006040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a963616e63656c6c6564b76279206f70657261746f723a206e6f74206e656564656400a963616e63656c6c6564c00000c0c0');
-INSERT INTO stored_queue.job VALUES (5049774768433401687, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, -1683784964779474933, 4, false, false, false, false, '\x01977420dc007008b7178de18a8f5e05', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x', '\x800006379da05b600801977420dc007008b7178de18a8f5e05', NULL, '\x01dc0016c41001977420dc007008b7178de18a8f5e05a6706f69736f6ec400cc80cf0006379da05b6008040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a464656164b76c65617365206f6620776f726b6572206578706972656400a6706f69736f6ea6776f726b65720001c0c0');
-INSERT INTO stored_queue.job VALUES (5049774768433401687, 1750000002000000, 0, 1750000012000000, NULL, NULL, NULL, NULL, -6290591408937787691, 0, false, false, true, false, '\x01977420dc007009af5e457c12cd1d51', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x', '\x800006379da05b600901977420dc007009af5e457c12cd1d51', NULL, '\x01dc0016c41001977420dc007009af5e457c12cd1d51a6726561706564c400cc80cf0006379da05b6009000101c0c0cf0006379da1127b00c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a6726561706564a6776f726b657200c0a6776f726b65720001c0c0');
-INSERT INTO stored_queue.job VALUES (-862276549252630220, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc0070078689b7f274485bdb', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x', '\x800006379da05b600701977420dc0070078689b7f274485bdb', NULL, '\x01dc0017c41001977420dc0070078689b7f274485bdba765787069726564c400cc80cf0006379da05b6007040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da079e480a765787069726564c000a765787069726564c00000c0c0cf0006379da06aa240');
-INSERT INTO stored_queue.job VALUES (-2184377222251982681, 1750000002000000, 5120, NULL, NULL, NULL, NULL, NULL, -9133899096508898075, 4, true, false, false, false, '\x01977420e3d070009e4e14015bc314be', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x', '\x800006379da079e48001977420e3d070009e4e14015bc314be', NULL, '\x01dc0016c41001977420e3d070009e4e14015bc314bea86172636869766564c0cc80cf0006379da079e480040101c0c0c0c0c0c09493cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a464656164a962616420696e70757493cf0006379da079e480a86172636869766564ab6279206f70657261746f72cd1400ad6e6f745f726574727961626c65c00000c0c0');
-INSERT INTO stored_queue.job VALUES (7750969652258743617, 1750000002000000, 5120, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d070029d6a6e1894f90301', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x', '\x800006379da079e48201977420e3d070029d6a6e1894f90301', NULL, '\x01dc0016c41001977420e3d070029d6a6e1894f90301aa6964656d706f74656e74c0cc80cf0006379da079e482000000c0c0c0a76f726465722037c0c09193cf0006379da079e480a8656e717565756564c0cd1400c0c00000c092a463697479aa53c3a36f205061756c6f');
-INSERT INTO stored_queue.job VALUES (8824252222881096853, 1750000002000000, 0, 1750003602000000, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420e3d07003a5794603f8c13c46', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', '\x', '\x000006379da079e48301977420e3d07003a5794603f8c13c46', NULL, '\x01dc0016c41001977420e3d07003a5794603f8c13c46a764656c61796564c40000cf0006379da079e483000000c0c0cf0006379e770d8880c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-4346166319838165510, 1750000002000000, 0, NULL, 1750003602000000, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d070048f3f4fc90a8f6fb8', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x', '\x800006379da079e48401977420e3d070048f3f4fc90a8f6fb8', NULL, '\x01dc0017c41001977420e3d070048f3f4fc90a8f6fb8a86578706972696e67c400cc80cf0006379da079e484000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0cf0006379e770d8880');
-INSERT INTO stored_queue.job VALUES (984698511725000139, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d0700580390630eb03fb24', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x', '\x800006379da079e48501977420e3d0700580390630eb03fb24', NULL, '\x01dc001ec41001977420e3d0700580390630eb03fb24ab756e6971756520646f6e65c400cc80cf0006379da079e485000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a4646f6e6502');
-INSERT INTO stored_queue.job VALUES (4064500248008303327, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07006b99c67b02c856f41', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x', '\x800006379da079e48601977420e3d07006b99c67b02c856f41', NULL, '\x01dc001ec41001977420e3d07006b99c67b02c856f41ad756e69717565206c6561736564c400cc80cf0006379da079e486000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a66c656173656401');
-INSERT INTO stored_queue.job VALUES (-6819813284231376655, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d070078a9de5de461fc880', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x', '\x800006379da079e48701977420e3d070078a9de5de461fc880', NULL, '\x01dc001ec41001977420e3d070078a9de5de461fc880ab756e697175652033363030c400cc80cf0006379da079e487000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a433363030cf0006379e770d8880');
-INSERT INTO stored_queue.job VALUES (-356500479014805240, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d070088f36e9bb5e10d390', '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x', '\x030006379da079e48801977420e3d070088f36e9bb5e10d390', NULL, '\x01dc0016c41001977420e3d070088f36e9bb5e10d390aa72656c6174c3b372696fc40003cf0006379da079e488000000c0c0c0c0c0c09293cf0006379da079e480a8656e717565756564c093cf0006379da079e480ab72657363686564756c6564aa7072696f72697479203300c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (7820522705181392980, 1750000002000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d07009aa04fdc26f06e97d', '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\x', '\xff0006379da079e48901977420e3d07009aa04fdc26f06e97d', NULL, '\x01dc0016c41001977420e3d07009aa04fdc26f06e97da673797374656dc400ccffcf0006379da079e489000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (2626721376319900061, 1750000002000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d0700a9336fc283c338def', '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x', '\x800006379da079e48a01977420e3d0700a9336fc283c338def', NULL, '\x01dc0016c41001977420e3d0700a9336fc283c338defa6706175736564c400cc80cf0006379da079e48a000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (6813630321697571824, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, 7321574426867746980, 0, false, true, true, false, '\x01977420e3d0700b904f534df0c06b7a', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x', '\x800006379da079e48b01977420e3d0700b904f534df0c06b7a', NULL, '\x01dc0016c41001977420e3d0700b904f534df0c06b7aa8726573746f726564c400cc80cf0006379da079e48b000001c0c0c0c0c0c09393cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a8726573746f726564a6776f726b657200c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-4564725096914304745, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420ef88700096e22a297b9b9745', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x646570656e64656e74', '\x', '\x800006379da0a7ab4001977420ef88700096e22a297b9b9745', NULL, '\x01dc0022c41001977420ef88700096e22a297b9b9745a9646570656e64656e74c400cc80cf0006379da0a7ab40000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700c9dfeac209b446a9600c41001977420e3d0700c9dfeac209b446a96cf0006379da0f3f680');
-INSERT INTO stored_queue.job VALUES (3718816084607872810, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, -5096813797103997905, 1, false, false, false, false, '\x01977420e3d0700c9dfeac209b446a96', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x', '\x800006379da079e48c01977420e3d0700c9dfeac209b446a96', NULL, '\x01dc0023c41001977420e3d0700c9dfeac209b446a96a772756e6e696e67c400cc80cf0006379da079e48c0100cf0006379df32f8a1da6776f726b6572cf0006379dc46af140c0c0c0c4067061676520389693cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657295cf0006379da08926c0a8657874656e646564c003cf0006379da0a7ab4093cf0006379da0a7ab40aa636865636b706f696e74b064757261626c652c203620627974657393cf0006379da0a7ab40aa636865636b706f696e74a73620627974657393cf0006379da0a7ab40a8657874656e646564c000c0c00000ce23c34600c0c0ce0007a120a468616c66c406706167652037c0c0c0c0c0c0c0c001');
-INSERT INTO stored_queue.job VALUES (3718816084607872810, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420ef887001bb2da58919df1618', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x70726f63656564696e6720646570656e64656e74', '\x', '\x800006379da0a7ab4101977420ef887001bb2da58919df1618', NULL, '\x01dc0021c41001977420ef887001bb2da58919df1618b470726f63656564696e6720646570656e64656e74c400cc80cf0006379da0a7ab41000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700c9dfeac209b446a9602c41001977420e3d0700c9dfeac209b446a96');
-INSERT INTO stored_queue.job VALUES (-7845918080176665419, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef8870078c25ade858d33237', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef8870078c25ade858d33237', NULL, '\x01dc0024c41001977420ef8870078c25ade858d33237a473656e64c400cc80cf0006379da0a7ab47000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
-INSERT INTO stored_queue.job VALUES (2466000408222892276, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 1092341986278537854, 2, false, false, false, true, '\x01977420ef88700283287f49936c62f8', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4201977420ef88700283287f49936c62f8', NULL, '\x01dc0024c41001977420ef88700283287f49936c62f8a473656e64c400cc80cf0006379da0a7ab420200cf0006379df32f8a1dc0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
-INSERT INTO stored_queue.job VALUES (2466000408222892276, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 1092341986278537854, 2, false, false, false, true, '\x01977420ef8870038670c8450d3825c9', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4301977420ef8870038670c8450d3825c9', NULL, '\x01dc0024c41001977420ef8870038670c8450d3825c9a473656e64c400cc80cf0006379da0a7ab430200cf0006379df32f8a1dc0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
-INSERT INTO stored_queue.job VALUES (2466000408222892276, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 1092341986278537854, 2, false, false, false, true, '\x01977420ef887004b5164c2b760110c8', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4401977420ef887004b5164c2b760110c8', NULL, '\x01dc0024c41001977420ef887004b5164c2b760110c8a473656e64c400cc80cf0006379da0a7ab440200cf0006379df32f8a1dc0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
-INSERT INTO stored_queue.job VALUES (2466000408222892276, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 1092341986278537854, 2, false, false, false, true, '\x01977420ef887005af9dccbabd18c5ef', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4501977420ef887005af9dccbabd18c5ef', NULL, '\x01dc0024c41001977420ef887005af9dccbabd18c5efa473656e64c400cc80cf0006379da0a7ab450200cf0006379df32f8a1dc0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
-INSERT INTO stored_queue.job VALUES (2466000408222892276, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 1092341986278537854, 2, false, false, false, true, '\x01977420ef887006b8369f0f4a0e7ee5', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4601977420ef887006b8369f0f4a0e7ee5', NULL, '\x01dc0024c41001977420ef887006b8369f0f4a0e7ee5a473656e64c400cc80cf0006379da0a7ab460200cf0006379df32f8a1dc0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
-INSERT INTO stored_queue.job VALUES (554954932484743689, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef887009b667ac3ebc60e89c', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef887009b667ac3ebc60e89c', NULL, '\x01dc0024c41001977420ef887009b667ac3ebc60e89ca56f72646572c400cc80cf0006379da0a7ab49000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a67365636f6e64');
-INSERT INTO stored_queue.job VALUES (-6348064628192346653, 1750000005000000, 0, 1750000125000000, NULL, NULL, NULL, NULL, 8261936791616836931, 0, false, false, true, true, '\x01977420ef887008a0912d0992776f46', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef887008a0912d0992776f46', NULL, '\x01dc0024c41001977420ef887008a0912d0992776f46a56f72646572c400cc80cf0006379da0a7ab480001cf0006379df32f8a1dc0c0cf0006379da7ceb940c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a56669727374');
-INSERT INTO stored_queue.job VALUES (-8217064434302461016, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef88700bbfc5daeae3072050', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4b01977420ef88700bbfc5daeae3072050', NULL, '\x01dc0016c41001977420ef88700bbfc5daeae3072050a873796e633a63726dc400cc80cf0006379da0a7ab4b000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (218845831016799583, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750001389636125, 218845831016799583, 1, false, false, false, false, '\x01977420ef88700a808690577747c5b0', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700a808690577747c5b0', '\x776f726b6572', '\x01dc0016c41001977420ef88700a808690577747c5b0a873796e633a63726dc400cc80cf0006379da0a7ab4a000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-8217064434302461016, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef88700c94c159dd4b8d5606', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4c01977420ef88700c94c159dd4b8d5606', NULL, '\x01dc0016c41001977420ef88700c94c159dd4b8d5606a873796e633a63726dc400cc80cf0006379da0a7ab4c000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (3893220282110916272, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef88700db1f0c312b9263e9e', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700db1f0c312b9263e9e', NULL, '\x01dc0024c41001977420ef88700db1f0c312b9263e9ea473656e64c400cc80cf0006379da0a7ab4d000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
-INSERT INTO stored_queue.job VALUES (6297401792041614935, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef887010ab5dc05c444261c5', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab5001977420ef887010ab5dc05c444261c5', NULL, '\x01dc0025c41001977420ef887010ab5dc05c444261c5a5656d626564c400cc80cf0006379da0a7ab50000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a978');
-INSERT INTO stored_queue.job VALUES (6297401792041614935, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, true, '\x01977420ef88700eac2833b49d1c537d', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4e01977420ef88700eac2833b49d1c537d', NULL, '\x01dc0025c41001977420ef88700eac2833b49d1c537da5656d626564c400cc80cf0006379da0a7ab4e000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9ccc9');
-INSERT INTO stored_queue.job VALUES (-7399481132839508414, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, -4459291577954220282, 1, false, false, false, true, '\x01977420ef88700f940ccb0d0961c7d3', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4f01977420ef88700f940ccb0d0961c7d3', NULL, '\x01dc0025c41001977420ef88700f940ccb0d0961c7d3a5656d626564c400cc80cf0006379da0a7ab4f0100cf0006379df32f8a1ea6776f726b6572cf0006379dc46af140c0c0c0c09593cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a872656c6561736564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a57374617473a7636f737420373000c0c00000ce23c34600c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a932');
-INSERT INTO stored_queue.job VALUES (-6981170756915974467, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef887011a1a8c9f0aeda7ec3', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', '\x', '\x800006379da0a7ab5101977420ef887011a1a8c9f0aeda7ec3', NULL, '\x01dc0025c41001977420ef887011a1a8c9f0aeda7ec3a5696e646578c400cc80cf0006379da0a7ab51000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c000');
-INSERT INTO stored_queue.job VALUES (3495932791427167788, 1750000005000000, 0, 1750000015000000, NULL, NULL, NULL, NULL, 6242204973630309387, 0, false, false, true, false, '\x01977420ef88701293fb08de4c3bfb6b', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x', '\x800006379da0a7ab5201977420ef88701293fb08de4c3bfb6b', NULL, '\x01dc0016c41001977420ef88701293fb08de4c3bfb6baa696e206261636b6f6666c400cc80cf0006379da0a7ab520001cf0006379df32f8a1dc0c0cf0006379da14041c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-2191581112874646534, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750001389636125, -2191581112874646534, 1, false, false, false, false, '\x01977420ef887013aeb4260d04975fc3', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x', '\x800006379da0a7ab5301977420ef887013aeb4260d04975fc3', '\x776f726b6572', '\x01dc0016c41001977420ef887013aeb4260d04975fc3ab6a757374206c6561736564c400cc80cf0006379da0a7ab53000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88700eac2833b49d1c537d', 201);
-INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88700f940ccb0d0961c7d3', 50);
-INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef887010ab5dc05c444261c5', 120);
-INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef887011a1a8c9f0aeda7ec3', 0);
-INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', false, '\x6f726465722037', '\x01977420e3d070029d6a6e1894f90301');
-INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x646f6e65', '\x01977420e3d0700580390630eb03fb24');
-INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x6c6561736564', '\x01977420e3d07006b99c67b02c856f41');
-INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x33363030', '\x01977420e3d070078a9de5de461fc880');
+INSERT INTO stored_queue.feed VALUES (true, 1750002970285251, 1750002970285251);
+INSERT INTO stored_queue.job VALUES (8815906887061687012, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -3368999407983899875, 2, false, false, false, false, '\x01977420dc007000ab48462b8914aab8', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x', '\x800006379da05b600001977420dc007000ab48462b8914aab8', NULL, '\x01dc001cc41001977420dc007000ab48462b8914aab8ac736d616c6c20726573756c74c400cc80cf0006379da05b6000020001c0c0c0c0c0c0dc010193cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a57374617473a13593cf0006379da05b6000a57374617473a13693cf0006379da05b6000a57374617473a13793cf0006379da05b6000a57374617473a13893cf0006379da05b6000a57374617473a13993cf0006379da05b6000a57374617473a2313093cf0006379da05b6000a57374617473a2313193cf0006379da05b6000a57374617473a2313293cf0006379da05b6000a57374617473a2313393cf0006379da05b6000a57374617473a2313493cf0006379da05b6000a57374617473a2313593cf0006379da05b6000a57374617473a2313693cf0006379da05b6000a57374617473a2313793cf0006379da05b6000a57374617473a2313893cf0006379da05b6000a57374617473a2313993cf0006379da05b6000a57374617473a2323093cf0006379da05b6000a57374617473a2323193cf0006379da05b6000a57374617473a2323293cf0006379da05b6000a57374617473a2323393cf0006379da05b6000a57374617473a2323493cf0006379da05b6000a57374617473a2323593cf0006379da05b6000a57374617473a2323693cf0006379da05b6000a57374617473a2323793cf0006379da05b6000a57374617473a2323893cf0006379da05b6000a57374617473a2323993cf0006379da05b6000a57374617473a2333093cf0006379da05b6000a57374617473a2333193cf0006379da05b6000a57374617473a2333293cf0006379da05b6000a57374617473a2333393cf0006379da05b6000a57374617473a2333493cf0006379da05b6000a57374617473a2333593cf0006379da05b6000a57374617473a2333693cf0006379da05b6000a57374617473a2333793cf0006379da05b6000a57374617473a2333893cf0006379da05b6000a57374617473a2333993cf0006379da05b6000a57374617473a2343093cf0006379da05b6000a57374617473a2343193cf0006379da05b6000a57374617473a2343293cf0006379da05b6000a57374617473a2343393cf0006379da05b6000a57374617473a2343493cf0006379da05b6000a57374617473a2343593cf0006379da05b6000a57374617473a2343693cf0006379da05b6000a57374617473a2343793cf0006379da05b6000a57374617473a2343893cf0006379da05b6000a57374617473a2343993cf0006379da05b6000a57374617473a2353093cf0006379da05b6000a57374617473a2353193cf0006379da05b6000a57374617473a2353293cf0006379da05b6000a57374617473a2353393cf0006379da05b6000a57374617473a2353493cf0006379da05b6000a57374617473a2353593cf0006379da05b6000a57374617473a2353693cf0006379da05b6000a57374617473a2353793cf0006379da05b6000a57374617473a2353893cf0006379da05b6000a57374617473a2353993cf0006379da05b6000a57374617473a2363093cf0006379da05b6000a57374617473a2363193cf0006379da05b6000a57374617473a2363293cf0006379da05b6000a57374617473a2363393cf0006379da05b6000a57374617473a2363493cf0006379da05b6000a57374617473a2363593cf0006379da05b6000a57374617473a2363693cf0006379da05b6000a57374617473a2363793cf0006379da05b6000a57374617473a2363893cf0006379da05b6000a57374617473a2363993cf0006379da05b6000a57374617473a2373093cf0006379da05b6000a57374617473a2373193cf0006379da05b6000a57374617473a2373293cf0006379da05b6000a57374617473a2373393cf0006379da05b6000a57374617473a2373493cf0006379da05b6000a57374617473a2373593cf0006379da05b6000a57374617473a2373693cf0006379da05b6000a57374617473a2373793cf0006379da05b6000a57374617473a2373893cf0006379da05b6000a57374617473a2373993cf0006379da05b6000a57374617473a2383093cf0006379da05b6000a57374617473a2383193cf0006379da05b6000a57374617473a2383293cf0006379da05b6000a57374617473a2383393cf0006379da05b6000a57374617473a2383493cf0006379da05b6000a57374617473a2383593cf0006379da05b6000a57374617473a2383693cf0006379da05b6000a57374617473a2383793cf0006379da05b6000a57374617473a2383893cf0006379da05b6000a57374617473a2383993cf0006379da05b6000a57374617473a2393093cf0006379da05b6000a57374617473a2393193cf0006379da05b6000a57374617473a2393293cf0006379da05b6000a57374617473a2393393cf0006379da05b6000a57374617473a2393493cf0006379da05b6000a57374617473a2393593cf0006379da05b6000a57374617473a2393693cf0006379da05b6000a57374617473a2393793cf0006379da05b6000a57374617473a2393893cf0006379da05b6000a57374617473a2393993cf0006379da05b6000a57374617473a331303093cf0006379da05b6000a57374617473a331303193cf0006379da05b6000a57374617473a331303293cf0006379da05b6000a57374617473a331303393cf0006379da05b6000a57374617473a331303493cf0006379da05b6000a57374617473a331303593cf0006379da05b6000a57374617473a331303693cf0006379da05b6000a57374617473a331303793cf0006379da05b6000a57374617473a331303893cf0006379da05b6000a57374617473a331303993cf0006379da05b6000a57374617473a331313093cf0006379da05b6000a57374617473a331313193cf0006379da05b6000a57374617473a331313293cf0006379da05b6000a57374617473a331313393cf0006379da05b6000a57374617473a331313493cf0006379da05b6000a57374617473a331313593cf0006379da05b6000a57374617473a331313693cf0006379da05b6000a57374617473a331313793cf0006379da05b6000a57374617473a331313893cf0006379da05b6000a57374617473a331313993cf0006379da05b6000a57374617473a331323093cf0006379da05b6000a57374617473a331323193cf0006379da05b6000a57374617473a331323293cf0006379da05b6000a57374617473a331323393cf0006379da05b6000a57374617473a331323493cf0006379da05b6000a57374617473a331323593cf0006379da05b6000a57374617473a331323693cf0006379da05b6000a57374617473a331323793cf0006379da05b6000a57374617473a331323893cf0006379da05b6000a57374617473a331323993cf0006379da05b6000a57374617473a331333093cf0006379da05b6000a57374617473a331333193cf0006379da05b6000a57374617473a331333293cf0006379da05b6000a57374617473a331333393cf0006379da05b6000a57374617473a331333493cf0006379da05b6000a57374617473a331333593cf0006379da05b6000a57374617473a331333693cf0006379da05b6000a57374617473a331333793cf0006379da05b6000a57374617473a331333893cf0006379da05b6000a57374617473a331333993cf0006379da05b6000a57374617473a331343093cf0006379da05b6000a57374617473a331343193cf0006379da05b6000a57374617473a331343293cf0006379da05b6000a57374617473a331343393cf0006379da05b6000a57374617473a331343493cf0006379da05b6000a57374617473a331343593cf0006379da05b6000a57374617473a331343693cf0006379da05b6000a57374617473a331343793cf0006379da05b6000a57374617473a331343893cf0006379da05b6000a57374617473a331343993cf0006379da05b6000a57374617473a331353093cf0006379da05b6000a57374617473a331353193cf0006379da05b6000a57374617473a331353293cf0006379da05b6000a57374617473a331353393cf0006379da05b6000a57374617473a331353493cf0006379da05b6000a57374617473a331353593cf0006379da05b6000a57374617473a331353693cf0006379da05b6000a57374617473a331353793cf0006379da05b6000a57374617473a331353893cf0006379da05b6000a57374617473a331353993cf0006379da05b6000a57374617473a331363093cf0006379da05b6000a57374617473a331363193cf0006379da05b6000a57374617473a331363293cf0006379da05b6000a57374617473a331363393cf0006379da05b6000a57374617473a331363493cf0006379da05b6000a57374617473a331363593cf0006379da05b6000a57374617473a331363693cf0006379da05b6000a57374617473a331363793cf0006379da05b6000a57374617473a331363893cf0006379da05b6000a57374617473a331363993cf0006379da05b6000a57374617473a331373093cf0006379da05b6000a57374617473a331373193cf0006379da05b6000a57374617473a331373293cf0006379da05b6000a57374617473a331373393cf0006379da05b6000a57374617473a331373493cf0006379da05b6000a57374617473a331373593cf0006379da05b6000a57374617473a331373693cf0006379da05b6000a57374617473a331373793cf0006379da05b6000a57374617473a331373893cf0006379da05b6000a57374617473a331373993cf0006379da05b6000a57374617473a331383093cf0006379da05b6000a57374617473a331383193cf0006379da05b6000a57374617473a331383293cf0006379da05b6000a57374617473a331383393cf0006379da05b6000a57374617473a331383493cf0006379da05b6000a57374617473a331383593cf0006379da05b6000a57374617473a331383693cf0006379da05b6000a57374617473a331383793cf0006379da05b6000a57374617473a331383893cf0006379da05b6000a57374617473a331383993cf0006379da05b6000a57374617473a331393093cf0006379da05b6000a57374617473a331393193cf0006379da05b6000a57374617473a331393293cf0006379da05b6000a57374617473a331393393cf0006379da05b6000a57374617473a331393493cf0006379da05b6000a57374617473a331393593cf0006379da05b6000a57374617473a331393693cf0006379da05b6000a57374617473a331393793cf0006379da05b6000a57374617473a331393893cf0006379da05b6000a57374617473a331393993cf0006379da05b6000a57374617473a332303093cf0006379da05b6000a57374617473a332303193cf0006379da05b6000a57374617473a332303293cf0006379da05b6000a57374617473a332303393cf0006379da05b6000a57374617473a332303493cf0006379da05b6000a57374617473a332303593cf0006379da05b6000a57374617473a332303693cf0006379da05b6000a57374617473a332303793cf0006379da05b6000a57374617473a332303893cf0006379da05b6000a57374617473a332303993cf0006379da05b6000a57374617473a332313093cf0006379da05b6000a57374617473a332313193cf0006379da05b6000a57374617473a332313293cf0006379da05b6000a57374617473a332313393cf0006379da05b6000a57374617473a332313493cf0006379da05b6000a57374617473a332313593cf0006379da05b6000a57374617473a332313693cf0006379da05b6000a57374617473a332313793cf0006379da05b6000a57374617473a332313893cf0006379da05b6000a57374617473a332313993cf0006379da05b6000a57374617473a332323093cf0006379da05b6000a57374617473a332323193cf0006379da05b6000a57374617473a332323293cf0006379da05b6000a57374617473a332323393cf0006379da05b6000a57374617473a332323493cf0006379da05b6000a57374617473a332323593cf0006379da05b6000a57374617473a332323693cf0006379da05b6000a57374617473a332323793cf0006379da05b6000a57374617473a332323893cf0006379da05b6000a57374617473a332323993cf0006379da05b6000a57374617473a332333093cf0006379da05b6000a57374617473a332333193cf0006379da05b6000a57374617473a332333293cf0006379da05b6000a57374617473a332333393cf0006379da05b6000a57374617473a332333493cf0006379da05b6000a57374617473a332333593cf0006379da05b6000a57374617473a332333693cf0006379da05b6000a57374617473a332333793cf0006379da05b6000a57374617473a332333893cf0006379da05b6000a57374617473a332333993cf0006379da05b6000a57374617473a332343093cf0006379da05b6000a57374617473a332343193cf0006379da05b6000a57374617473a332343293cf0006379da05b6000a57374617473a332343393cf0006379da05b6000a57374617473a332343493cf0006379da05b6000a57374617473a332343593cf0006379da05b6000a57374617473a332343693cf0006379da05b6000a57374617473a332343793cf0006379da05b6000a57374617473a332343893cf0006379da05b6000a57374617473a332343993cf0006379da05b6000a57374617473a332353093cf0006379da05b6000a57374617473a332353193cf0006379da05b6000a57374617473a332353293cf0006379da05b6000a57374617473a332353393cf0006379da05b6000a57374617473a332353493cf0006379da05b6000a57374617473a332353593cf0006379da05b6000a57374617473a332353693cf0006379da05b6000a57374617473a332353793cf0006379da05b6000a57374617473a332353893cf0006379da05b6000a57374617473a332353993cf0006379da05b6000a9636f6d706c65746564c000c0c00600c0c0c0c0c0c0c404646f6e6504');
+INSERT INTO stored_queue.job VALUES (4750492731445637671, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -5116095185656230653, 2, false, false, false, false, '\x01977420dc00700194b9b0b126b16c1b', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x', '\x800006379da05b600101977420dc00700194b9b0b126b16c1b', NULL, '\x01dc001cc41001977420dc00700194b9b0b126b16c1bac6c6172676520726573756c74c400cc80cf0006379da05b6001020001c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0cd1400');
+INSERT INTO stored_queue.job VALUES (2122143027672479377, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -2009239678547758346, 4, false, false, false, false, '\x01977420dc007002bc9b727287d3fff7', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x', '\x800006379da05b600201977420dc007002bc9b727287d3fff7', NULL, '\x01dc0016c41001977420dc007002bc9b727287d3fff7a9657868617573746564c400cc80cf0006379da05b6002040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164b0636f6e6e656374696f6e20726573657400a8617474656d707473c00000c0c0');
+INSERT INTO stored_queue.job VALUES (1035267229524115567, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -3809640110275910048, 4, false, false, false, false, '\x01977420dc00700385d0ecc0df8c25e1', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x', '\x800006379da05b600301977420dc00700385d0ecc0df8c25e1', NULL, '\x01dc0016c41001977420dc00700385d0ecc0df8c25e1a974696d6564206f7574c400cc80cf0006379da05b6003040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a8746f6f20736c6f7700a774696d656f7574c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-7562236723172577046, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 8923415626721194173, 4, false, false, false, false, '\x01977420dc007004bfe0156891c70973', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x', '\x800006379da05b600401977420dc007004bfe0156891c70973', NULL, '\x01dc0023c41001977420dc007004bfe0156891c70973a872656a6563746564c400cc80cf0006379da05b6004040101c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a962616420696e70757400ad6e6f745f726574727961626c65c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c001');
+INSERT INTO stored_queue.job VALUES (-3136874862736181038, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc007005bd0ea2910da3995e', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c656420646570656e64656e74', '\x', '\x800006379da05b600501977420dc007005bd0ea2910da3995e', NULL, '\x01dc0021c41001977420dc007005bd0ea2910da3995eb363616e63656c6c656420646570656e64656e74c400cc80cf0006379da05b6005040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a464656164d934646570656e64656e63792030313937373432302d646330302d373030342d626665302d313536383931633730393733206465616400aa646570656e64656e6379c00000c0c0c0c0c0c0c0c0c0c0c41001977420dc007004bfe0156891c7097301c41001977420dc007004bfe0156891c70973');
+INSERT INTO stored_queue.job VALUES (4172077248946285287, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc007006b67cc9fa0e6348a6', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x', '\x800006379da05b600601977420dc007006b67cc9fa0e6348a6', NULL, '\x01dc0016c41001977420dc007006b67cc9fa0e6348a6a963616e63656c6c6564c400cc80cf0006379da05b6006040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a963616e63656c6c6564b76279206f70657261746f723a206e6f74206e656564656400a963616e63656c6c6564c00000c0c0');
+INSERT INTO stored_queue.job VALUES (5919917563028623738, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, 3673359755543260339, 4, false, false, false, false, '\x01977420dc00700886f05ba739390514', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x', '\x800006379da05b600801977420dc00700886f05ba739390514', NULL, '\x01dc0016c41001977420dc00700886f05ba739390514a6706f69736f6ec400cc80cf0006379da05b6008040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a464656164b76c65617365206f6620776f726b6572206578706972656400a6706f69736f6ea6776f726b65720001c0c0');
+INSERT INTO stored_queue.job VALUES (5919917563028623738, 1750000002000000, 0, 1750000012000000, NULL, NULL, NULL, NULL, -314431239282184490, 0, false, false, true, false, '\x01977420dc00700981bfc26f27cb031b', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x', '\x800006379da05b600901977420dc00700981bfc26f27cb031b', NULL, '\x01dc0016c41001977420dc00700981bfc26f27cb031ba6726561706564c400cc80cf0006379da05b6009000101c0c0cf0006379da1127b00c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a6726561706564a6776f726b657200c0a6776f726b65720001c0c0');
+INSERT INTO stored_queue.job VALUES (-4377137723711062072, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc007007a125575d97e30658', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x', '\x800006379da05b600701977420dc007007a125575d97e30658', NULL, '\x01dc0017c41001977420dc007007a125575d97e30658a765787069726564c400cc80cf0006379da05b6007040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da079e480a765787069726564c000a765787069726564c00000c0c0cf0006379da06aa240');
+INSERT INTO stored_queue.job VALUES (-2486709052005887785, 1750000002000000, 5120, NULL, NULL, NULL, NULL, NULL, -3170753482754929695, 4, true, false, false, false, '\x01977420e3d0700082fe7a0f7070481d', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x', '\x800006379da079e48001977420e3d0700082fe7a0f7070481d', NULL, '\x01dc0016c41001977420e3d0700082fe7a0f7070481da86172636869766564c0cc80cf0006379da079e480040101c0c0c0c0c0c09493cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a464656164a962616420696e70757493cf0006379da079e480a86172636869766564ab6279206f70657261746f72cd1400ad6e6f745f726574727961626c65c00000c0c0');
+INSERT INTO stored_queue.job VALUES (8080314511057596031, 1750000002000000, 5120, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d07002865059c326e19501', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x', '\x800006379da079e48201977420e3d07002865059c326e19501', NULL, '\x01dc0016c41001977420e3d07002865059c326e19501aa6964656d706f74656e74c0cc80cf0006379da079e482000000c0c0c0a76f726465722037c0c09193cf0006379da079e480a8656e717565756564c0cd1400c0c00000c092a463697479aa53c3a36f205061756c6f');
+INSERT INTO stored_queue.job VALUES (3822161212789260747, 1750000002000000, 0, 1750003602000000, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420e3d07003b2277fe359eadafa', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', '\x', '\x000006379da079e48301977420e3d07003b2277fe359eadafa', NULL, '\x01dc0016c41001977420e3d07003b2277fe359eadafaa764656c61796564c40000cf0006379da079e483000000c0c0cf0006379e770d8880c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-6266130637814186962, 1750000002000000, 0, NULL, 1750003602000000, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07004b4f836cedd29a7dc', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x', '\x800006379da079e48401977420e3d07004b4f836cedd29a7dc', NULL, '\x01dc0017c41001977420e3d07004b4f836cedd29a7dca86578706972696e67c400cc80cf0006379da079e484000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0cf0006379e770d8880');
+INSERT INTO stored_queue.job VALUES (-8995867954561683320, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d070058e91fdb3761470ae', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x', '\x800006379da079e48501977420e3d070058e91fdb3761470ae', NULL, '\x01dc001ec41001977420e3d070058e91fdb3761470aeab756e6971756520646f6e65c400cc80cf0006379da079e485000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a4646f6e6502');
+INSERT INTO stored_queue.job VALUES (5180551524866413405, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07006861a0284f0a21368', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x', '\x800006379da079e48601977420e3d07006861a0284f0a21368', NULL, '\x01dc001ec41001977420e3d07006861a0284f0a21368ad756e69717565206c6561736564c400cc80cf0006379da079e486000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a66c656173656401');
+INSERT INTO stored_queue.job VALUES (3929421201922012684, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d070079a2b6406a353ef73', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x', '\x800006379da079e48701977420e3d070079a2b6406a353ef73', NULL, '\x01dc001ec41001977420e3d070079a2b6406a353ef73ab756e697175652033363030c400cc80cf0006379da079e487000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a433363030cf0006379e770d8880');
+INSERT INTO stored_queue.job VALUES (4508995923824000735, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07008b1643b2ed49d5c45', '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x', '\x030006379da079e48801977420e3d07008b1643b2ed49d5c45', NULL, '\x01dc0016c41001977420e3d07008b1643b2ed49d5c45aa72656c6174c3b372696fc40003cf0006379da079e488000000c0c0c0c0c0c09293cf0006379da079e480a8656e717565756564c093cf0006379da079e480ab72657363686564756c6564aa7072696f72697479203300c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (211487672801383215, 1750000002000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d0700987aa38667cedebcd', '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\x', '\xff0006379da079e48901977420e3d0700987aa38667cedebcd', NULL, '\x01dc0016c41001977420e3d0700987aa38667cedebcda673797374656dc400ccffcf0006379da079e489000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-5478047814189117350, 1750000002000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d0700aa96c66f0aae3e7c3', '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x', '\x800006379da079e48a01977420e3d0700aa96c66f0aae3e7c3', NULL, '\x01dc0016c41001977420e3d0700aa96c66f0aae3e7c3a6706175736564c400cc80cf0006379da079e48a000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (8015444969384522551, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, -6478354765695135303, 0, false, true, true, false, '\x01977420e3d0700b84f2ae289576809c', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x', '\x800006379da079e48b01977420e3d0700b84f2ae289576809c', NULL, '\x01dc0016c41001977420e3d0700b84f2ae289576809ca8726573746f726564c400cc80cf0006379da079e48b000001c0c0c0c0c0c09393cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a8726573746f726564a6776f726b657200c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-507129178996259191, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420ef887000b64cc8078c642c5e', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x646570656e64656e74', '\x', '\x800006379da0a7ab4001977420ef887000b64cc8078c642c5e', NULL, '\x01dc0022c41001977420ef887000b64cc8078c642c5ea9646570656e64656e74c400cc80cf0006379da0a7ab40000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700cb1b1c7446ff74eb000c41001977420e3d0700cb1b1c7446ff74eb0cf0006379da0f3f680');
+INSERT INTO stored_queue.job VALUES (-6809100717629267193, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, -3857127530015574945, 1, false, false, false, false, '\x01977420e3d0700cb1b1c7446ff74eb0', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x', '\x800006379da079e48c01977420e3d0700cb1b1c7446ff74eb0', NULL, '\x01dc0023c41001977420e3d0700cb1b1c7446ff74eb0a772756e6e696e67c400cc80cf0006379da079e48c0100cf0006379e516654c3a6776f726b6572cf0006379dc46af140c0c0c0c4067061676520389693cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657295cf0006379da08926c0a8657874656e646564c003cf0006379da0a7ab4093cf0006379da0a7ab40aa636865636b706f696e74b064757261626c652c203620627974657393cf0006379da0a7ab40aa636865636b706f696e74a73620627974657393cf0006379da0a7ab40a8657874656e646564c000c0c00000ce23c34600c0c0ce0007a120a468616c66c406706167652037c0c0c0c0c0c0c0c001');
+INSERT INTO stored_queue.job VALUES (-6809100717629267193, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420ef887001a062bb29d9ddd1d4', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x70726f63656564696e6720646570656e64656e74', '\x', '\x800006379da0a7ab4101977420ef887001a062bb29d9ddd1d4', NULL, '\x01dc0021c41001977420ef887001a062bb29d9ddd1d4b470726f63656564696e6720646570656e64656e74c400cc80cf0006379da0a7ab41000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700cb1b1c7446ff74eb002c41001977420e3d0700cb1b1c7446ff74eb0');
+INSERT INTO stored_queue.job VALUES (-6504173517392252188, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef887007845051a114738617', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef887007845051a114738617', NULL, '\x01dc0024c41001977420ef887007845051a114738617a473656e64c400cc80cf0006379da0a7ab47000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
+INSERT INTO stored_queue.job VALUES (522527050395100113, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -8345699935012461547, 2, false, false, false, true, '\x01977420ef887002b3ee65a1a778d91f', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4201977420ef887002b3ee65a1a778d91f', NULL, '\x01dc0024c41001977420ef887002b3ee65a1a778d91fa473656e64c400cc80cf0006379da0a7ab420200cf0006379e516654c3c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
+INSERT INTO stored_queue.job VALUES (522527050395100113, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -8345699935012461547, 2, false, false, false, true, '\x01977420ef88700396160bc5d9ea1413', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4301977420ef88700396160bc5d9ea1413', NULL, '\x01dc0024c41001977420ef88700396160bc5d9ea1413a473656e64c400cc80cf0006379da0a7ab430200cf0006379e516654c3c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
+INSERT INTO stored_queue.job VALUES (522527050395100113, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -8345699935012461547, 2, false, false, false, true, '\x01977420ef8870048674220ccd4869ec', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4401977420ef8870048674220ccd4869ec', NULL, '\x01dc0024c41001977420ef8870048674220ccd4869eca473656e64c400cc80cf0006379da0a7ab440200cf0006379e516654c3c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
+INSERT INTO stored_queue.job VALUES (522527050395100113, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -8345699935012461547, 2, false, false, false, true, '\x01977420ef8870058c7fc751d620db2e', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4501977420ef8870058c7fc751d620db2e', NULL, '\x01dc0024c41001977420ef8870058c7fc751d620db2ea473656e64c400cc80cf0006379da0a7ab450200cf0006379e516654c3c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
+INSERT INTO stored_queue.job VALUES (522527050395100113, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -8345699935012461547, 2, false, false, false, true, '\x01977420ef88700689304d41aac5d4e2', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4601977420ef88700689304d41aac5d4e2', NULL, '\x01dc0024c41001977420ef88700689304d41aac5d4e2a473656e64c400cc80cf0006379da0a7ab460200cf0006379e516654c3c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
+INSERT INTO stored_queue.job VALUES (-3009897227419251371, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef887009b4cec3a6decf4bc6', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef887009b4cec3a6decf4bc6', NULL, '\x01dc0024c41001977420ef887009b4cec3a6decf4bc6a56f72646572c400cc80cf0006379da0a7ab49000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a67365636f6e64');
+INSERT INTO stored_queue.job VALUES (-7007255595204469954, 1750000005000000, 0, 1750000125000000, NULL, NULL, NULL, NULL, -5324322939791849126, 0, false, false, true, true, '\x01977420ef887008a60e79758b758db1', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef887008a60e79758b758db1', NULL, '\x01dc0024c41001977420ef887008a60e79758b758db1a56f72646572c400cc80cf0006379da0a7ab480001cf0006379e516654c3c0c0cf0006379da7ceb940c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a56669727374');
+INSERT INTO stored_queue.job VALUES (258566352307479619, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef88700b8872a88339a214e3', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4b01977420ef88700b8872a88339a214e3', NULL, '\x01dc0016c41001977420ef88700b8872a88339a214e3a873796e633a63726dc400cc80cf0006379da0a7ab4b000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-2179079198867755812, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750002970285251, -2179079198867755812, 1, false, false, false, false, '\x01977420ef88700aabd6b7b75025cf77', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700aabd6b7b75025cf77', '\x776f726b6572', '\x01dc0016c41001977420ef88700aabd6b7b75025cf77a873796e633a63726dc400cc80cf0006379da0a7ab4a000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (258566352307479619, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef88700ca6797f8ee231bd37', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4c01977420ef88700ca6797f8ee231bd37', NULL, '\x01dc0016c41001977420ef88700ca6797f8ee231bd37a873796e633a63726dc400cc80cf0006379da0a7ab4c000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-8904542861397340228, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef88700db8ca9fb66e0a2479', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700db8ca9fb66e0a2479', NULL, '\x01dc0024c41001977420ef88700db8ca9fb66e0a2479a473656e64c400cc80cf0006379da0a7ab4d000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
+INSERT INTO stored_queue.job VALUES (4989173593106754383, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef8870108c461b095dc56941', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab5001977420ef8870108c461b095dc56941', NULL, '\x01dc0025c41001977420ef8870108c461b095dc56941a5656d626564c400cc80cf0006379da0a7ab50000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a978');
+INSERT INTO stored_queue.job VALUES (4989173593106754383, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, true, '\x01977420ef88700eae43d87b9e1a3fa1', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4e01977420ef88700eae43d87b9e1a3fa1', NULL, '\x01dc0025c41001977420ef88700eae43d87b9e1a3fa1a5656d626564c400cc80cf0006379da0a7ab4e000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9ccc9');
+INSERT INTO stored_queue.job VALUES (-3898313345511858853, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, -2012193994976070471, 1, false, false, false, true, '\x01977420ef88700f9f83f493acb6091f', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4f01977420ef88700f9f83f493acb6091f', NULL, '\x01dc0025c41001977420ef88700f9f83f493acb6091fa5656d626564c400cc80cf0006379da0a7ab4f0100cf0006379e516654c4a6776f726b6572cf0006379dc46af140c0c0c0c09593cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a872656c6561736564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a57374617473a7636f737420373000c0c00000ce23c34600c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a932');
+INSERT INTO stored_queue.job VALUES (-8385819068250699666, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef887011b2a53251d0d72188', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', '\x', '\x800006379da0a7ab5101977420ef887011b2a53251d0d72188', NULL, '\x01dc0025c41001977420ef887011b2a53251d0d72188a5696e646578c400cc80cf0006379da0a7ab51000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c000');
+INSERT INTO stored_queue.job VALUES (5632957171474471509, 1750000005000000, 0, 1750000015000000, NULL, NULL, NULL, NULL, -3049045569183918690, 0, false, false, true, false, '\x01977420ef887012b3142c13ff8784e3', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x', '\x800006379da0a7ab5201977420ef887012b3142c13ff8784e3', NULL, '\x01dc0016c41001977420ef887012b3142c13ff8784e3aa696e206261636b6f6666c400cc80cf0006379da0a7ab520001cf0006379e516654c3c0c0cf0006379da14041c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-9091750561340468223, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750002970285251, -9091750561340468223, 1, false, false, false, false, '\x01977420ef8870138b8573c8ad414cfd', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x', '\x800006379da0a7ab5301977420ef8870138b8573c8ad414cfd', '\x776f726b6572', '\x01dc0016c41001977420ef8870138b8573c8ad414cfdab6a757374206c6561736564c400cc80cf0006379da0a7ab53000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88700eae43d87b9e1a3fa1', 201);
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88700f9f83f493acb6091f', 50);
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef8870108c461b095dc56941', 120);
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef887011b2a53251d0d72188', 0);
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', false, '\x6f726465722037', '\x01977420e3d07002865059c326e19501');
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x646f6e65', '\x01977420e3d070058e91fdb3761470ae');
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x6c6561736564', '\x01977420e3d07006861a0284f0a21368');
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x33363030', '\x01977420e3d070079a2b6406a353ef73');
 INSERT INTO stored_queue.job_limit VALUES ('\x6261636b6c6f67', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', NULL, 'scope', NULL, NULL, NULL, false, 6, '{"\\x00","\\xff"}');
 INSERT INTO stored_queue.job_limit VALUES ('\x656e76c3ad6f', NULL, '{"\\x3d73656e64"}', 'group', NULL, 2, 60000000, false, NULL, '{"\\x73656e64","\\x73656e6400"}');
 INSERT INTO stored_queue.job_limit VALUES ('\x6c696d69743a73796e63', NULL, '{"\\x3d63c3b3706961","\\x5e73796e633a"}', 'kind', 1, NULL, NULL, false, NULL, '{"\\x63c3b3706961","\\x63c3b370696100","\\x73796e633a","\\x73796e633aff"}');
 INSERT INTO stored_queue.job_limit VALUES ('\x6f7264657273', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '{"\\x5e6f72646572"}', 'all', 1, NULL, NULL, true, NULL, '{"\\x6f72646572","\\x6f72646572ff"}');
 INSERT INTO stored_queue.job_limit VALUES ('\x746f6b656e73', NULL, '{"\\x3d656d626564"}', 'group', NULL, NULL, NULL, false, NULL, '{"\\x656d626564","\\x656d62656400"}');
 INSERT INTO stored_queue.key_setting VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 'group', NULL, NULL, NULL, 200, 30000000, NULL, NULL);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef887008a0912d0992776f46', NULL);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef887009b667ac3ebc60e89c', NULL);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700a808690577747c5b0', NULL);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef8870078c25ade858d33237', NULL);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700db1f0c312b9263e9e', NULL);
-INSERT INTO stored_queue.lane VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4e01977420ef88700eac2833b49d1c537d', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef887008a60e79758b758db1', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef887009b4cec3a6decf4bc6', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700aabd6b7b75025cf77', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef887007845051a114738617', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700db8ca9fb66e0a2479', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4e01977420ef88700eae43d87b9e1a3fa1', NULL);
 INSERT INTO stored_queue.lane_update VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', NULL);
 INSERT INTO stored_queue.limit_budget VALUES ('\x746f6b656e73', NULL, 'group', '{"\\x656d626564","\\x656d62656400"}', 100, 60000000);
-INSERT INTO stored_queue.limit_spend OVERRIDING SYSTEM VALUE VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1750000005000000, 1, 50, '\x01977420ef88700f940ccb0d0961c7d3', NULL);
-INSERT INTO stored_queue.limit_spend OVERRIDING SYSTEM VALUE VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1750000005000000, 2, 70, '\x01977420ef88700f940ccb0d0961c7d3', NULL);
+INSERT INTO stored_queue.limit_spend OVERRIDING SYSTEM VALUE VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1750000005000000, 1, 50, '\x01977420ef88700f9f83f493acb6091f', NULL);
+INSERT INTO stored_queue.limit_spend OVERRIDING SYSTEM VALUE VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1750000005000000, 2, 70, '\x01977420ef88700f9f83f493acb6091f', NULL);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000c3a9', 1750000005000000, 0);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da0000000000000000000000000000000061', 1750000005000000, 0);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da0000000000000000000000000000000062', 1750000005000000, 0);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000c3a9', 1750000005000000, 1);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da0000000000000000000000000000000061', 1750000005000000, 1);
 INSERT INTO stored_queue.limit_total VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1749999975000000, 120);
-INSERT INTO stored_queue.link VALUES ('\x01977420dc00700491ad44b2eccbb192', '\x01977420dc00700592d2494e26b67833');
-INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700c9dfeac209b446a96', '\x01977420ef88700096e22a297b9b9745');
-INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700c9dfeac209b446a96', '\x01977420ef887001bb2da58919df1618');
-INSERT INTO stored_queue.meta VALUES (true, 1750001389636125, 1000000, '{"\\x63c3b3706961","\\x63c3b370696100","\\x656d626564","\\x656d62656400","\\x6f72646572","\\x6f72646572ff","\\x73656e64","\\x73656e6400","\\x73796e633a","\\x73796e633aff"}', true);
-INSERT INTO stored_queue.migration VALUES (1, '2026-12-30 12:13:07.157295+00');
-INSERT INTO stored_queue.migration VALUES (2, '2026-12-30 12:13:07.157295+00');
-INSERT INTO stored_queue.parked_job VALUES ('\x01977420ef88700eac2833b49d1c537d', 6297401792041614935, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', NULL, 201);
+INSERT INTO stored_queue.link VALUES ('\x01977420dc007004bfe0156891c70973', '\x01977420dc007005bd0ea2910da3995e');
+INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700cb1b1c7446ff74eb0', '\x01977420ef887000b64cc8078c642c5e');
+INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700cb1b1c7446ff74eb0', '\x01977420ef887001a062bb29d9ddd1d4');
+INSERT INTO stored_queue.meta VALUES (true, 1750002970285251, 1000000, '{"\\x63c3b3706961","\\x63c3b370696100","\\x656d626564","\\x656d62656400","\\x6f72646572","\\x6f72646572ff","\\x73656e64","\\x73656e6400","\\x73796e633a","\\x73796e633aff"}', true);
+INSERT INTO stored_queue.migration VALUES (1, '2026-12-30 12:24:24.998386+00');
+INSERT INTO stored_queue.migration VALUES (2, '2026-12-30 12:24:24.998386+00');
+INSERT INTO stored_queue.parked_job VALUES ('\x01977420ef88700eae43d87b9e1a3fa1', 4989173593106754383, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', NULL, 201);
 INSERT INTO stored_queue.pause VALUES ('\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x', 1750000002000000, '\x6f70657261746f72');
 INSERT INTO stored_queue.pause VALUES ('\x', '\x6d61696c', 1750000002000000, '\x');
 INSERT INTO stored_queue.pause VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706f7274', 1750000002000000, '\x');
 INSERT INTO stored_queue.pause VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', 1750000005000000, '\x6f70657261746f72');
 INSERT INTO stored_queue.pause_end VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', 1750000005000000, 1750000050000000);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eaa72d0d813a43ea7d6586e3a4eb9e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eab2d7df0610cea727e74ee30309c7', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eaf0694692c38dacc7eaefb4ddd9d8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eafbb4629e29bd6f4292d404818c79', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eafdcdb457e116951a1df6301c8ba8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eaffc4c164d20692b61263285ce848', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb0181b3ce2c7c17b476094ccc4649', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb032464386c4eb50de9d9763f9144', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb054754cb8418987e06e5f52c5b1b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb06d4f045ce4bb4fdcb9727499ca6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb08501f428c0e7ae4baf935ac4b21', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb09d6167fd0dcc044ee656afffa7a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb0b4b6a725820f21fd2b00b5ec7e1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb0cba02344c8a5ba72c03fb725de1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb0e1a54e1e54773d2841c62259705', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb0fa1ab23e6260d7e5b153a45b621', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb110ae4ec475c34ad090d0ec49341', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb1275d4d8447fb9e0a075937a9df9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb141f559951055eee84cc0139455f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb1590bf1af76191eaa68559159e87', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb17154a100d0d9c5a968d83330d45', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb1881952a749bfd0228911b63b8f3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb19e4fa1cbd10f87e51f217b30f01', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb1b5e12ff6df74c9a4405d41980ed', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb1cbe81b28fcb13b2c20ca5e4b231', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb1e20ea711bac54381a713a21a6d5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb1f9e301ba2b08ffd22ff7e626bf2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb21029dd8942091192f50264df195', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb225f9d020a4d02b19d9d2de43d58', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb23f3b5f7216aa25a459477c976fb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb25532133b44dff36674c997166b6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb26c10d4b5b9726aca61dcc8c2b05', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb28211538bfa2f1b7097359bd4425', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb298283436dbeef4594765007cae2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb2afc68c0fc203e5c9fc2410c92d3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb2c5b700ff946b773e0c89133de3d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb2db9113c818029f1f24a89dd6c35', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb2f31fee04976f39f0d10d4766b1a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb30fbc0692736e72f3ee8a772134b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb32abd1dba8f7acf04a1fa6e7556f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb340fe6425176bf2aa50461e95da0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb35715bbec9870649274c389a678b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb36e47027c5284862ab6af6894cb4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb383d6972081b8eedba049a94dfc3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb3996483c34ef5819bde9768c4246', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb3b086b125c9bde29d5faa58f2354', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb3c658ecd0409076c7cfade0722fd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb3dc14940b90f4815340fc5a8be72', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb3f3334744f90aa3e0fed4da3b453', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb408d96bcbd35bc408b6c2c6eeb4b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb4218c577fb233c3e149f32ffa4ae', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb4386f3f050c917c7ba7828ac1b86', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb44e3e9797ef343c0cc9f85993bf4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb466ed415e5f82b66d879f46f8ec4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb47cab491a5b459297091d393bfba', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb49268f7d5d701034400a3af42256', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb4a9c9f02cbf523f2c5b7f2f65137', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb4bfaa1243d287238b551f602b277', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb4d598f4f1aad72c6b9544ebaa014', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb4edc11f8e6cdf95ef78848f11347', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb503f43c63886cfee62d30a30052e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb51cfb32035e0b2e867e07cc0fb62', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb533e026473e8f43959d123cf0ddf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb549c8b17cec4f5f5bb75dd2b2d2c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb561bfa4e4a18bff8f7409c827e45', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb577c61cc54107957e3e0471ba641', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb58dd8d5685f41c0bee2b0c1f4a86', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb5a584f618ca77078eba8e794d19a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb5bbbecaa096189533d6e549bd900', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb5d38641e29b9f3c833b224db83a6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb5e9e8ed8a7df9246e6ca8bead8be', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb5ffd70b022be2356d928a8f6c035', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb61887c52fd17a0f73f9743d5a40d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb62f35ec78879a529346d0ade650c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb64546c08a855869df70e10969245', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb65d173ca1123cafb294967b76c59', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb67554f992858eb55011bac5a41f2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb68baa13f2fa4027aa80425f8034b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb6a317fae9d361c2e438d0ad5ed96', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb6b91369368c7431c23328993ff62', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb6d0b41b4d3ce682b69d00559d939', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb6e6f78357a23c9b85391769cca9a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb6fcea394aa0e7dd5c48bcc9519de', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb7168f1b2086a07e37520aaacd4be', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb72d0aff8a5224baae4f9e464f9aa', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb74324a99227bf66cf90a5df8f626', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb75a80e594a8133e28cabb8cf0e17', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb770c3796ea19ecec045a6faf857a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb79c93404023ad48f3118f6930e41', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb7b8fbdd1a3749b585c14dbb4c6b6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb7d117d07b5e6927e2806bc4ed21a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb7e5468eee2e3804ea89060d56413', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb7f753fa8b8bfb88ff87584fbce68', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb80d5c1cc36ee21686e0e29da9a9c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb82ba0c452c3196d2f5631a741be3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb8400692c9a03ff8ea2ba8261b9f4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb854b8646cb3f58c2849c621d34f6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb867d3e262a2639037380cf9628de', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb87b1adce3d95a1e8d70577029f49', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb8902d9085638abfa76c101398496', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb8a3087d9b3fac83b0deee8f6f989', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb8b5dd347b34c1359a8a4a09b84d9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb8caa05a9774bdefc32e828ec113e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb8dc3ba838f12a94194210ab39828', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb8ed8311a0b3a7b8ab2c2bbd36b67', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb9017af42b55dff82aa4d845ae161', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb914294cf9626a8607bc1f4606521', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb925edde031d21154d8614e863e8e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb93742ed8c193e46c9f929d29a7ec', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb94ab37b77affe007642b287fe22b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb95c500ceedbe0e4afcdacc97a239', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb96dad5c149573b488747e0dd77de', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb980a311b33792a96564364a1e896', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb9926d353269265fd1c3efcbe304e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb9a5312db06d1a82dc28473ae8a26', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb9b8c71515dfd230cb5f8789eeba7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb9ce2fe3e9cb0a7f2716660a9111c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb9e10b3796af5b03737be4d7e60c3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eb9f44ca55f9d66e3bc864a2037ca5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eba0a5b4b36a7847db3f537fee8461', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eba1c87dce1b6c65fffc2f7ed4ebf8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eba2ebc80df92688bfa0a10a3216c9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eba42a99e468c82ac67ae214133e32', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eba546492e9643bbfa90d652baa6ad', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eba65c2e9ae228455aaeeb9aa48961', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eba78fd798a398d162506a80f47bff', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eba8b0465e796f09eea493d3f7a65e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eba9d88db396569ec3be8c18f230b9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebaafa76033cd7e7af12cc8eb7ee1c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebac2a41878958e9e6e79fb84ed041', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebad4b40e388d26c4ec4e65a34056f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebae632cea377603cca6ac4d7d1172', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebafc7c5443d256db44b80e127d1b2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebb10743f017950f87fb0796d8667a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebb2360cd2984cb06ccb1197353e6e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebb37f1e33334ef4bc4c6420c10ee0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebb4b9d91a5cf48865721451151a2f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebb5d9486f1cd048fb5b922c5cad9c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebb71508a4f6f9db9ca7199039626c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebb839149fdb8cc4788ea9c6d346d3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebb95b24b2fb12c172c2ba7b7fde5e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebba7aca2bc098e6fb9eb827b4feb1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebbbb32ac649dc9ac1c4f9d8e19fbf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebbcd0a22956a22312a12d323afd27', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebbded1ab29a58664ee8f446dffe65', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebbf3858b6724db34e00a0a67750c8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebc0750171a769670961cc12fc0a86', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebc1a596bfd65a12ed5d6d4bea649d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebc2e7d060462d4dcdbc3cfbf80eb8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebc41705ea90d1f8d982ac89dc89cd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebc53fceb82052dc2c963e76e8470e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebc6664d0c4eec5263a2dd70c676f2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebc7acad6d2358adcd8d1db4e78061', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebc8c9692499c1f84916ed5985369b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebc9e56a4763e8bc351634cf4945ff', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebcb1fc4abdf42acbfa39c69b060bc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebcc3f9178da0f8b54ea9b109b23ca', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebcf1a91b629b2007d8ebf84bf0777', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebd06c69cf6957b2602aafd4fbfb5e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebd18f09e148f80c8198477f3f8d43', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebd2cdaee6df0a52098d71f2aa79bf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebd3f0e3f5ab25c43e333f431e93d4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebd534eb342221496efee6cfb306fa', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebd66f4f0e943d8ee61fd9d8a913f3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebd79e1a0bfefd048d18ef46ab5a02', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebd8d3f1ee64b3c566eee47cb5b1d3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebda080c1bf80f54ef23640554c511', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebdb5eb6e5f2d0dd3a7119db63182e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebdc92ef79408abe568ce14e40df51', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebddc122f037057bbe472692eea8d3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebdf237c51a8ba97b574ae59d963cd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebe04bc82c0cae4f969f0c25a6d0a9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebe1682dacaf6ccf4e82c5846246b3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebe2ad6c84bed00eb9a4235d5b817c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebe3e30a7056cf6d9bc818bad789ef', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebe513d3791cf294411fe7fe88702a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebe6e1d18c68c4fd74e4959a53e1b0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebe81f882862446a887e350de8f57e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebe9438ac5b4ac2592f0406007b544', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebea8dbdfdd3d4e14021e736719453', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebebbd49d6db3b5a26a11525ec121a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebeceacc1b3582468e120b74ebef9e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebee4ee226d55092061b1b919b7e80', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebef5ec7e484cc5327677d365f7e6f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebf06a16507e6a497a887f0760b3ac', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebf1716042355e38bc28e167c4590d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebf28c191790f9624e526f80ab2208', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebf38f441a35ca107d9af05fbbc962', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebf48d7058f5db7fb14d888429813f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebf5927b1339db919a671f1295dab3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebf68e0612eb770330a15e3f4878e0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebf7842df5a4c204084acb1b0ed387', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebf880e8e23d7275c5f4c496f4cc6f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebf98e62f2bb67b306d9075169fd61', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebfacbca251a2d9d938406374e2106', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebfc2fdf5f1118cb3641de246ae13b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebfe085d0964cbcc5f1a32886e1d8c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ebff3d32365265b2d07027a0cc1fe5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec00657329d9c1a6f680220700a01c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec019eb05224f6619fc86d2d356e1d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec02bc9b43c2563f645c4a36072b4e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec03b4c61cee3aea1012157c81dba6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec04af8b3c044798148f57d6a45d50', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec05e3d73afe62ea4f682fcfaf9a64', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec06e4093977cba15c269969251bb7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec07e7e9797ee5223e1ef12878eeac', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec08ec616f703cfd83be63ff9bbde3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec0a0c825db63fc24816584dee9770', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec0b0fc99c868d93e4e13fe35b30e4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec0c0e3d5e9732a8f439b453958891', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec0d389a1bc27b819c2f72c3962539', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec0e5d921765a1568ff6ac34474bfa', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec0f5f68c4cf638a667b3f54493594', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec1055de355d2325e43f5075e5fdb1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec11662b67b056963b019594dc43ec', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec125b2f930de0a9f72e851dcb3d21', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec134c0ca9c6f0a626258138580e8c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec14449a6e5daa8f73df677bb71420', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec155c313dc670ee0a151377fee224', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec1660bc221f3bc3e2f4844b048034', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec1767933d20771199442008050707', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec1869f296ff49116eba0d5cd3a079', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec1987173cca4f05fa96b3228989c1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec1a8908522649881f3ce7c19e5d37', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec1b7a36575c8b5694ac3b703385ff', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec1c6ef87a4c22b65404687c14f79c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec1da3528c6bb6f63ec70530ffa309', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec1f831ad7785c5062442470049d18', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec20b0f6552103af5439b0f41fddf9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec21b35a7c04ac0d59863333cc3c18', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec22af027bd6262fef964a21071ef4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec2397bc4538e9ea1edc4608029f6e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec248e71abf6637f92ace222dce3ad', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec257733c9f37ea1c3a036205626dd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec265efa775da9133604ac29cfdc5e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec274526c11f8191fe8b4ba4d59268', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec282bdba9d864496983df27198838', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec2929fb4fedb4ebb809c20adc2bc5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec2a0dc6121f80b10fac3df71c8e0a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec2b06666aa075a18ccb0c6322aac4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec2becb786295cd65a61988e07e42e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec2d00d46073bd1c2675653396dc81', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec2de9e7886fa410101cae37cb8ead', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec2ecf28719b29443cef341effa755', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec2fb68e2882acafe4e8c322b119da', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec30b7e885269daed55130ff944be5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec31a04b18860da0a6fc85be115370', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec328765e1092d66b1c7462fcb7b80', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec337016c83b890206402d487cc572', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec34709c5c08a37e9e2f20df0d9627', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec35591bbd07af920a8845aff0e06a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec3641c49dabf645c739ec011ae02b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec372b25e9bbe2cd7338baca3d392f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec3826ff1f76f21b66dc99b2b36d49', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec391346f3718a0443222a72ae7db7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec39fd1dda15b2affa0e3417ce798a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec3ae8d66d7f7ecc2da3b01fbdc1ad', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec3bf5e2af748125914cd7b4ec6f64', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec3cf17541243424b3d17e136cda46', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec3de1517f5c3254b860b6c3c41207', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec3ee46d52f7a938ff5a87c41e552b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec3fe0ecc2f28160907333a6463fa6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec40d751bc1a0df2247f87ea3cce04', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec4337e9028aceb7a88a73778a3eb8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec463c1eb51283a76775490984f742', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec59394474a4ec7947babde7d0ac5b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec5e5dbe03634ef4d5ca7b05246e0d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec6159dd44fdc58caf35427092466b', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec63ff19ec90904691661c7aca1705', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec6587241250015191e79e2e110844', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec678004ddc25c1c5ce96b2e19b48e', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec69d75f207272fd6459e47cb58e08', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec6ba2628dd070c86ac01f50bf3465', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec6d9d38fd1f0f6b3c1ee038f157d9', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec76fdadc106e53079ef0ee5f11e11', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec81b27b7650e5731b5f5174799775', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec8a71a95a6189093d76afef3efac1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec8e67dca5d1a01e282547f94e3d8e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec92a41d3f6461eddf5b0a8ef8b1f0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec9457ab40398fd72b44c4e344718e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec9608a910ee256e91b09c027cc4fd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec9737dacd4438b77f32b72f83642d', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec99fdd2dc135ac3ef3f630444cbf0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ec9b2abd6b7c6ad61a4a1fba14d702', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eca4e758167cdd51f3607fc76c706d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ecae0847807eb2f8d7fcf4c82e9ae0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9eccd4625b35af7004c8210a954c1e6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ecd25274c0f578528a20c34d7000cc', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ecd53d8c6ccbfddc15e7f4e64303ec', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ecd8bad5edd7b4bb74c008ae073f38', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ecda8a2673df04e420a911d960ec4f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ecdbf908e01bc8307f85c3e170ad16', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ecde41def831ed267c218c35eef8fd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ece13f020305ecd2237c052f9db067', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ecea33f6a34f01d9be16aba1607f92', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ecef1726bdffe04afa6346151168f2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ecf08b5c328ba6a13300788216a583', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ecf34d69b13fafd223a141db6afb7e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ecf67bcdf74754598c57805f67b3c8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ecf9f504d07ad2c1f51e0385b50a47', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ecfbde90cd06e8afe3fff9b4de368e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ecfed0824a45850db40f5c611a1d29', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed008f37aae81a8153e7fb15839838', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed06273680c2726ae9fb49e22786e7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed1ab5019bad567b96483724e665ea', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed1d64ebb5d52e25df36399ea08e36', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed1ec3e51af41962a92438e903e345', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed2fb72b8225abdfc8f8cb2b3f6b93', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed32f764586755072e883d6f41e802', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed3417afc6276aa8ed836d94f097c6', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed36ff511fa264d4389a3be7ee281f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed384ec5cb8bbb69d4984996bbb45d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed39efa7e607ec5ccaf286804f65ff', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed3b4f8819dd816f044088dcb77129', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed3ca70bb681e4d996460ad5431496', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed3deb234418233c3d67468ea5383b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed40ba5139bff985fdbfb3f5867783', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed44b6494245099db90c27033bc72f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed85b58b14eeb31c231f2dac8030d7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ed9545883916f0e2df7c08072e3f00', 5);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9edde5686c89324b5b93bc006bfee8e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ede16c5691fa3360ec479a626c5f38', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ede486d7ecdad9b9b559a930c07033', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9edfaa57d5aa5fd2fdb86561ab906ab', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9edfdf4508afd393ce2401c3a40071b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ee013777b33458dde09f182a64a614', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ee0d2bfd82b3f251c1db83bb76ecf5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ee289415550562bfb0211ae2996873', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ee2e232430015cdd0dab9a6cd15937', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ee4fb117fdd15279e0bb6c688adfe7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ee51d398626c3c7d6ed8f60a37d251', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ee5acacad9a9ccd4dc0e0ac5ec53dd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ee5ff0d68407c96bb305551ec2aee9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ee6d21366e16eb0d81dc1848857607', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ee71473bbc9b29877bc2f6bd05a628', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ee7593103009323ea86e0841bc9bae', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ee777f34836a31e06939f4605ee21e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d8f9ee796c5b56228667ae4fea3fe5b878', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92252f0f4eb6bd5e257aa81ce7994dba9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92252fac0b1263cfaff28c496633dcbcb', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922536fd60da309e7b1da24e6fb778969', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253885d6eb7382e5efd22bec2e1f095', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253a24074da3ca33e9dc5f5ae97f1d0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253a4c352229b2a6fa54c10219f96c8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253a69b6752dc2db4770328b081d973', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253a8349f6973e63d82a0bd39ba65c3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253a9d3a8aa8f33429413a6c3f7da1a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253ab2c2e9561fc1b3655a83c64c343', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253ac7f511646bb7ddb7a43ed120336', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253addc1958e2ce1747feb639082272', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253af0836e8b625c148d1fe6330673d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253b046e3308ca6bcdf74777a32f42c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253b1959f9a5c66a1ba515e956f4731', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253b2b680cd0cd2487c0373118aa6f6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253b3c796ed9ed27f4599f0296083c8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253b4f4add1f00eb0b5b80c5f29f6d0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253b6013f32477080fc6cb4a065669d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253b70e4c49bff433e9e824d0b019a6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253b82fff1120bfdaf944cf70591822', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253b93e630da112598b15fa50bea98d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253ba49772faac66b81c58426fd7c89', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253bb52a8fc3f10e14fd97f587bba16', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253bc7326a28da1e5c1162c0416d5c6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253bdb2efc5b650ad52c67ddd2317d1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253bee0718f7a5fcfb3a0a12a6e4e95', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253c00829ff364b98c0a3698c117ac7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253c1176f9d79ea3727962bb2510a37', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253c224c6acd47c341efff84036fa88', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253c32b24aeddeb137494ad78d4c637', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253c44c1519fffc9319810c5ffd55d7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253c55700cea4200a9200fad794bd33', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253c65ff796b8ecddc9891420f7f9ba', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253c76bcd6bd2cf956dec0d17faa934', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253c88dae1d279b03365954f31a5f97', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253c9b0a10298a1e6c950186602a6cf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253cac1f2b9e1c9e2b33bdc3b1fbc38', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253cbf4f9411e4649994170e048d922', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253cd37943dfa74584d0f0719a3864f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253ce540ca2eb7781e5e347d23f3ebf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253cf60fcf8fc85031a570aa08c9d85', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253d08aa379a69616f6131a89dd1b50', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253d194c9828b11e634c9e72dd3f64a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253d29d578c624ff2faf4a00a2e46b1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253d3d829f4e75bfc9febe92aa73cde', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253d4f62d2204df93e30131553d5188', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253d604621cb01f78ee7431d338c1de', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253d70d7cc5c5e1adf9f70869925d10', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253d82f5fa24105cf26378e5a533025', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253d93c836bfbb6138f29809f987dae', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253da48a2d1bb78ffff4d5849e5b176', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253db6cd3bc4c2240b3911f848152c5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253dc9d1f33787f37f27cbdd6fa5422', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253ddb1a58f7212a030cdf9fa5ff1b9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253decac3f5d7c55241439f55d5dcc8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253e0059c5420c2d747389d9eb61732', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253e123b74c3d961a31beed7455dcf0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253e22cdd026ff22ee3f295654a759b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253e35c2219dc1b031d42cc21f4991a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253e469830749c8669c19ba36e11746', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253e5a1eff8ef677ef6ea23ed2d0ae8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253e6b35bb3f1838c08b8ac6b126ad7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253e7e2bf72d1a17449df1d5f396c3a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253e8efd3f71cb21ce41e2343adb1e3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253e9fc886bdf0fdb060f9ca4eeffa0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253eb3fdf1ab9e7cb8ab03d37a647d5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253ec8dc6b1b832dc330d3a94819f66', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253eda43e0f12c7fcc85cf744767000', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253eedebfbbd83781a0fbdc156731a5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253eff160381cae9b84a062f3fbd31e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253f0fda0469659178942ec04434d52', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253f2084f140627e0ddf0b3729c67c5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253f3304f3bec41d87bc8ef12667d4c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253f43c8a21c276be9d5fae5cc56b4a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253f5618fa4ac5a8a4edcec037d6f9e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253f69a1795dc0251654727ec5db0ee', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253f7a93b0819ae521addb543632110', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253f8b68ff3c104f0820e094be8ef58', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253f9bf33d338755621530260427a5b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253fadec15388d0cc8ce8145d26d6d2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253fc1bc373897ff347d50a85821c45', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253fd35c40e9bd36e7c38396066d361', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253fe425418fd3d4f64413b91c78144', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92253ff6c213b5e4fbfb7369ffb389d5f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225400810f5b6b656dc1290b5aebcd6a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225401a61d0cae78be5117fd62e43ebb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225402d044604b8fbcece5d5f54c4c64', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225405ba29ed2fed6d492684eff99d5f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254070ea4fa7b895a88154f9cfb0387', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922540838634119eee003241f37a30649', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254094ece11518e5a8cd94d7cbeb731', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922540aa3ff9b1ccb01c6e08140f3b860', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922540be5edc4ed782ec82365fa63d1cd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922540d6a2cb2271e50ae434f09fa7cbc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922540ea9098fd0a5961f24d8fb7ed876', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922540fc5d6586ec59c92b1c79d24065d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225410de8cad1cf0089dc0530f962840', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254120e8c3217a56062e32ffcc497b6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254132950cb50dcb2dac80b51d15cff', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922541445c88abeddaf65843f42dd5edb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225415578dedfd06f82770d759e68dc4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225416851b87c70c74f39b2e7df697b4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254179c5ddce9a14685b5794fb573d2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225418aede4ed4b04245179901e144a9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225419e0a16328e630a854bb0b664b35', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922541b292f6803da326118a57cd9458c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922541c55bac6714d7102e8beab2bb5d3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922541d6d6504bc8cf720474e401fde02', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922541eb179cea7ee8e5c48eb65eb39fc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922541fc6adabfdf08d9394144a2e4c69', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225420dcbac880fce162aeddd9a41f4a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254220be9b3a83f20fbbb448066adde', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922542361926d9b65dee55cfa8100735e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225424780209e24f791d5e5acc6506e4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225425c1d3a6a98936dbb7d02ffd7066', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225426e948403c3f6a8232254255aaee', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922542803bbb5ffb26b9e7c263e4a080c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922542924653c7284244555026f8cd4a6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922542a578021a50ae6164675bf2ba747', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922542b9255379453fc2d1415784df779', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922542ca785c7848684f3ab6cd7ec3cdf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922542ddbb935b503d6719f7bf6fe21f4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922542ef20803322a9cd345c92334a429', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254300a4ffde4447658d9811d8561d3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254313d84401f53df9d3f34094ec418', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254325e7da3a8591fa18c1e9671aba7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922543371c9848ba88397827db8e529f7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254348de6c496093c3483e124dd6005', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225435cd475b9eaf2f976aa59d57f190', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225436ed58a6b0bf4e83c6509abcbc6c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225438076c60da721d8d11559eb1e3a1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922543939f2c2ed0df531d3b7a6871d3e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225441746b3eb18eb0643ffc706a7d23', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922544325d462c3c1cdd7a2219191c715', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254446dcce80966482733d91d7b1199', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225445c2ad0ab11be93d212045f0f7bf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225446f3458efe76d510ae3bbea274eb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254482e1e3a6c934b17da5c414d3805', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254497df698a01ea70b437c1698e558', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922544aca2cff92a57c6c6e5b75f88589', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922544bf9d230c5a87369cdac92c54fca', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922544d6114360ce10f78a810198c162b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922544e85374289b81f568fbca954ea6b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922544fa3b8c117252701456a90aa9303', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225450d891e79abba3e6a19d38ade654', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225451f55165081493a9af722e995d90', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254534764cd7039f9cd70f7bddac7ae', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225454a2c641ca88a48dc2a5704304cf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225455bb1fbe7776cf39c52a3e830784', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225456dddf133031deb4b42a5e1433ab', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225457f0be80d51b7da2705b43b5d9b6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254592e6d3741990d096f799653fd02', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922545a6ba77a4abcca78bb1319915551', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922545b835ee3ae52d75ac2a157443dc6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922545caddca444eaf206bce7a7abf344', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922545dd8fa3f634673b0f588ce3e6065', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254604564aa887149c55205d8997f7f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225461790c0921e7a470c11cc873d44a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254629d7a032a71490df47f15b6a520', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225463b684ba4e87007763c44cdd80ae', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225464e15e83fa90689ed5f5e73388ad', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254660156707fd7b60b003738ad6281', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254672156a772ca1804f3fd9cf46fdf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922546863c6edede75942e7dc364e5961', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225469cd033b578c0f9edec5c12eb6ac', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922546af9d14f7a8fb22ba0574f391186', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922546c2f88ab6d0ff0823c14b24439d0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922546d4ac890d5da59c147deea4bba85', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922546e606b76264b9bfd8825d8f3079e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922546f78e1acc09dd5314c0f1c3652ef', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225470a9fe6cfb2eb73eb3c4a5f3e740', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225471c4c6767e9a6bb155d943bac6f5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225472dc6be120bedbe109d5490903af', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922547407f5378ffeb8508a933322545b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922547522e94a851b00a0dfe7e741c596', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225476ad6d590d5a1d36c7d68c8ea4be', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225477fdde15a16cec54aa1ed5b00bd2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254793de9374c447cb56a5b1f535b62', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922547a5e1d367c24e05251e929b00e53', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922547b959bc722f1b52d84add8031c26', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922547cb490ebeedd6e1d831deec6e9bb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922547dcf1a7bc07b626cfa0315720a47', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922547eebab163f00e4f8b5bfb23b8855', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254804b9c71b56439f0af04016c8bc6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254817d6b81dfe321047230bec75ce9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225482d9695fa3965f6bea9b53b15be7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254841a423505e9a09f7dd861469386', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225485368c9c7bbdef25b5f9b6342f36', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254865f23579db1276d086f871892b8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254879427e69ee0d2f663a01e096389', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225488d1a75cde11c24ed98a6d2d63ad', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922548a04fceb035c1fe6eab14df8424f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922548b3f665c507a55a27a7e5ef1b4c0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922548c6201f466e070fccfab9d3fd8f7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922548d960642b092001ddf96163e6273', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922548ec565304d42d1a88f6734320d45', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254904320e46bc1a89ca9e2d73bbb99', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254916946929d33e051946284837007', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254928dc56e0c2a09d5b7cf7981be6e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225493c1686573b7835551ef25c29bc9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225494e5bf02b1ccd126c24bafea3a4a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225496054b00f9f0f2f94719977b7cb4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254973c33efb5bcb6930af96ec12819', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225498755b8511d5cf7833519aa47d74', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225499aefbb62672d99125d222ef5d06', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922549af8503f8fc7bd55c4403db1b275', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922549c1bc18cc3d7b29f48bedc8bbd6e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922549d45bdec013a696c1eaa1fb381fc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922549e67adaa8062a820e3ac59fd85d9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922549fa1ce010d9b0bf9cb9605f3f971', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254a0bca37bb18cb2b4c79c98520e27', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254a1d873f64f0bcfe698af67276caf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254a31288d16bddbf7e46e0b4d65aee', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254a434cede893d9e044425cf678339', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254a55c44587c2f3ae0b9457a321b60', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254a6ade929a1b90a28c5c938142d8c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254a7f2db241b6b035373b68a747fe3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254a919534073bee3b9dcbde82c0f3e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254aa522da46e0f5a13558854f41e7e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254ab7b493b6d013f98f16001e03262', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254ac9a0221e714a169bd8cae204a05', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254adbd68b4d3c95aa39796d1991dee', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254aefc601449ef702734357c9a1ce6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254b061ffe960bdd44c7ea077b50e41', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254b18e2ff5e71ef3e766e5356cd648', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254b2c8e2af11913e4f09d829db1220', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254b478727d0f161df7e368ecb2d0c9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254b5a90acbaa8bd3b9f68d24db108c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254b6e8bb50ce86b01726f853e1c10f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254b8291c2fa3f96f6c644da26fa86c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254b94fab0856a88a7f78717c6c1524', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254ba8a4fcca14eeac6607390890d1a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254bbb94cb6e9e7acff04893040f98b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254bce373bab6e53cac0e26d0a5cad8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254be2520497a5e78c135766271b2cc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254bf4877234bbbcc0d9c2fb0658261', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254c06a8b562380c81c38b348fb151a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254c19536a2708bfca3ccc2bb046be5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254c2cf64b21822127ff5093864a19b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254c3f1c5bd124f22a5ddebdfc74c89', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254c514ffe14d3427ea76371535f190', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254c64f2d82cdbe2d55c5defe8ccf57', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254c7ba26f715f53deba5de580e4a82', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254c8fd2cf26ece9bab36998dbc0387', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254ca4b271f59f53f79fb5865aac436', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254cb71ddb891aee61d8d3fb7dbd545', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254cc940ae0ac51aef9952873378613', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254cdd0b019a15ed4a4d5c372dde3ec', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254cef4101a80339be44962aa6ea75c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254d0186da9fe87d4db4516226298f2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254d13a7e8ad26935aac42d1b43d8fa', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254d277a8ff7e2daba0e28ff64dcf38', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254d39b5ed46b2b53cf9418110f33fc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254d4bcb8fd7bd2278afdde75cd5896', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254d6051c27be6edf6b133d287334db', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254d760dd8fbf1d705a8d03078511b9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254d8893c3022f94b3ec3179b387ea7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254d9ffc4b17f746b31bf08fa79480d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254db3204a3bacae2677d8e01cc92bd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254dc59fb6cabb9f4ff3a75d4c93988', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254dd9aa5db4f4d6a907f2b45a447cc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254dec71121f90b17d7b1ffdd866822', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254e212646b53bb12a766c0c4327a91', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254e483cdce92a81377ff40fa828d65', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254f54c742759a8643c779181789291', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254faecf30bfd71ce842c5e81ebc1c0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92254fdd3faec31d1bf297316fb821b80', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225501246d9683d46bc368adde3a762e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225502f8ba98fdf51781d87512b42318', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922550532ba78758d6a7def8a377ddab3', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225507f0d66a5516c28c4cea28a1674f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922550a265653ea1daf22889b2e1c4090', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922550c58958d827c3d9081c59e0a5c36', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225515792b3187612024c8e07d20978a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225520f5331314e4c26dcb39536eaa89', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225529964d9c74c23e9b836d7d04a625', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922552dd18268b50e4a5bbaf007d8dbbd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92255322f9dd8733b2b80787199d1a143', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922553420c510b4cdfa066a66a52d50d9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92255471040e193d03392de37c1462cf7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225548d4b5e8a3aa07b06893661610b0', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922554c37116cec1191936ab19e7c154b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92255554387eef32ac23641e79cc7bc0b', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92255608596d3323b34e97ea83714be1c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225575876f8e0135ab502b18775d0f19', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92255a7c92cbe7d291a1339ca45418622', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92255ad697166923d4ea63e69bbda55e2', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92255b124ff81d8059735f82278c9fe5f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92255bf332a438566e612f2b9d69818f2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92255d1b0770799123dde494ff8ee8bbf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92255d464d2173f402b6776726bbcca5a', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92255d79f7f1420bcfd718abfb72f5e19', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92255db57afde0124331199cd331cb4e7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225602199b6e09e66a254d4f7c903194', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225608c2084e840e8eb463ba8030e4f1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922560ace09d519da03b23c117b308920', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922561fec1fdaad4e39b4b202a006f149', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922562555e79d6b553d99d63739ed147e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922562982e53c0841f325ce29e781729b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922562bc0a87b9a50cc9140603af9da06', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922562ee9b9ec60802b18492862259146', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922563ebce4b0c993f1f7b283d67d925b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922564630ee85fc3d2f6f7ba262bc6233', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922567eaf32dba680457f80a6b85b2874', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92256821901abdcb882386089732e7b9c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225684019ae6390d1e4e71a820b0936f', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92256b174705a27f37e272097c3cd1f83', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92256b66df2629fbb07c1a8da6eeb9c00', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92256b813e6102cb0a5024f72c34e2a3b', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92256c2b6294ff0d3bc33cb2d31039959', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92256c4d01b52f7f50b3be244f5b2e706', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92256c6c97cdaf5a5c19ceb014d8a4f8b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92256dc874fd02318dac61d92bbc225bf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92256df507c261587e389bacbb7b9b06e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92256e17613463eb58f3b7b52093b4496', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92256e5b1c57366d677092f2b5f0338fb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92256fe06e2d09ee84f34c5288c075108', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92257b82717f2c22fc74a9b536faf6d5f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92257d939c5555f1092ef0c45c66c6583', 5);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92258816d6be48691846c0deaf4c0f70e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225893f5c9e985ec28ad690e2f65a23f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92258a01c7dca30ae1647c7d0bb82eb0e', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92258d92ffa78892c9523848132657340', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92258f21deeb793a4dd9470e152e94929', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92258f7db7693c1f58d5b177b595f3f60', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922590808acd443cb43707fe086aae617', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d922595cd2469f7aa651471460324434ec', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92259638d4f7898e937733d4fb4dd1670', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92259b70e530c90140d5a0da213129916', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92259cb8ec4de59e9127f6b052ed8683e', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92259d7795d334b2615620c2c74cbf217', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d92259ef2bd2c38646a3445787ac8bb958', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225a12f14961bc3f3f35b9d80e949c2f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225a286229e94cd16a495e71921666ec', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225a2e77e81b2173a9f55b04ddbb1ce2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225a31ba24b20602dd3e1e19fc59e469', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9225a3473fca3f0d5bc2c3ed9af8592cc', 1);
 INSERT INTO stored_queue.scope VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x61636d65');
 INSERT INTO stored_queue.scope VALUES ('\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564');
 INSERT INTO stored_queue.scope VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6c696d69746564');
 INSERT INTO stored_queue.scope VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x6d657465726564');
-INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700a808690577747c5b0', NULL);
-INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef887008a0912d0992776f46', NULL);
-INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4701977420ef8870078c25ade858d33237', NULL);
-INSERT INTO stored_queue.scope_head VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4e01977420ef88700eac2833b49d1c537d', NULL);
-INSERT INTO stored_queue.setting_request VALUES ('\x617263686976655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798632847272509);
-INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f73656373', '\x4a44dc15364204a80fe80e9039455cc1608281820fe2b24f1e5233ade6af1dd5', '\x3130', 1798632847272509);
-INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f736563735f62795f6b696e64', '\x44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a', '\x7b7d', 1798632847272509);
-INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f6361705f73656373', '\x8b34042b7a96b3ba94b27ad723ca8f57787eefbab2083b3098173c444aefbfdf', '\x33363030', 1798632847272509);
-INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f666163746f72', '\x4b227777d4dd1fc61c6f884f48641d02b4d121d3fd328cb08b5531fcacdabf8a', '\x34', 1798632847272509);
-INSERT INTO stored_queue.setting_request VALUES ('\x666169726e657373', '\x360c05205088fe390b52b275662ac6ba2fe1be3f77a7a17abf7299c23309fb3a', '\x227072696f7269747922', 1798632847272509);
-INSERT INTO stored_queue.setting_request VALUES ('\x6964656d706f74656e63795f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798632847272509);
-INSERT INTO stored_queue.setting_request VALUES ('\x6c656173655f67726163655f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798633554272509);
-INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f617474656d707473', '\xef2d127de37b942baad06145e54b0c619a1f22327b2ebbcfbec78f5564afe39d', '\x35', 1798633554272509);
-INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f63726173686573', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798633554272509);
-INSERT INTO stored_queue.setting_request VALUES ('\x70757267655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798632847272509);
+INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700aabd6b7b75025cf77', NULL);
+INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef887008a60e79758b758db1', NULL);
+INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4701977420ef887007845051a114738617', NULL);
+INSERT INTO stored_queue.scope_head VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4e01977420ef88700eae43d87b9e1a3fa1', NULL);
+INSERT INTO stored_queue.setting_request VALUES ('\x617263686976655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798633525209019);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f73656373', '\x4a44dc15364204a80fe80e9039455cc1608281820fe2b24f1e5233ade6af1dd5', '\x3130', 1798633525209019);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f736563735f62795f6b696e64', '\x44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a', '\x7b7d', 1798633525209019);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f6361705f73656373', '\x8b34042b7a96b3ba94b27ad723ca8f57787eefbab2083b3098173c444aefbfdf', '\x33363030', 1798633525209019);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f666163746f72', '\x4b227777d4dd1fc61c6f884f48641d02b4d121d3fd328cb08b5531fcacdabf8a', '\x34', 1798633525209019);
+INSERT INTO stored_queue.setting_request VALUES ('\x666169726e657373', '\x360c05205088fe390b52b275662ac6ba2fe1be3f77a7a17abf7299c23309fb3a', '\x227072696f7269747922', 1798633525209019);
+INSERT INTO stored_queue.setting_request VALUES ('\x6964656d706f74656e63795f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798633525209019);
+INSERT INTO stored_queue.setting_request VALUES ('\x6c656173655f67726163655f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798634232209019);
+INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f617474656d707473', '\xef2d127de37b942baad06145e54b0c619a1f22327b2ebbcfbec78f5564afe39d', '\x35', 1798634232209019);
+INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f63726173686573', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798634232209019);
+INSERT INTO stored_queue.setting_request VALUES ('\x70757267655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798633525209019);
 INSERT INTO stored_queue.weight VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', 300);
 INSERT INTO stored_queue.worker VALUES ('\x776f726b6572', 1750000000000000, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', 1750000005000000, '\x7b2273636f7065223a205b2230386130343763323564623135313136613533303138306630643836393939653030303030303030303030303030303030303030303030303030303030303030222c202261636d65225d2c20226b696e6473223a205b5b2272656c61745c753030663372696f222c20747275655d2c205b2273796e633a222c2066616c73655d5d2c2022636f6e63757272656e6379223a20342c202272756e6e696e67223a20312c20227363686564756c6573223a205b5b2272656c61745c753030663372696f222c205b2230386130343763323564623135313136613533303138306630643836393939653030303030303030303030303030303030303030303030303030303030303030222c202261636d65225d2c2022302033202a202a202a20555443222c205b313735303030303030303030303030305d5d5d7d');
 SELECT pg_catalog.setval('stored_queue.arrival_number_seq', 36, true);
 SELECT pg_catalog.setval('stored_queue.change_arrival_seq', 5, true);
 SELECT pg_catalog.setval('stored_queue.limit_spend_number_seq', 2, true);
+SELECT pg_catalog.setval('stored_queue.sweep_counter', 9, true);
 ALTER TABLE ONLY stored_queue.access_tokens
     ADD CONSTRAINT access_tokens_pkey PRIMARY KEY (is_only_row);
 ALTER TABLE ONLY stored_queue.arrival
