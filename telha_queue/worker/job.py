@@ -12,7 +12,7 @@ import threading
 from collections.abc import Callable, Generator, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from functools import partial
-from typing import Any
+from typing import Any, Protocol
 from uuid import UUID
 
 from telha_queue._internal._worker import JobBase
@@ -117,10 +117,46 @@ def _wake(future: asyncio.Future[None]) -> None:
         future.set_result(None)
 
 
+class RunningWorkflow(Protocol):
+    """What a job and its output need from the run of a workflow. Nothing here blocks."""
+
+    @property
+    def is_in_step(self) -> bool:
+        """Whether a step has begun and not ended."""
+
+    @property
+    def is_muted(self) -> bool:
+        """Whether to drop an emit."""
+
+    def on_attempt_read(self) -> None:
+        """Record that the handler has read `job.attempt`."""
+
+    def filter_progress(self, update: tuple[float, str | None]) -> bool:
+        """Record a report of progress, and return whether to write it."""
+
+
+class JobOutput(Protocol):
+    """What a job needs from the writer of its output."""
+
+    pid: int
+    """The process that may emit."""
+
+    def add(self, item: bytes) -> None:
+        """Buffer the JSON of an item."""
+
+    def flush(self) -> None:
+        """Pass on the buffered items."""
+
+    def stop(self) -> None:
+        """Drop further items."""
+
+
 class Job(JobBase):
     """A leased job, as seen by its handler. The worker renews the lease automatically."""
 
     __slots__ = ()
+    _workflow: RunningWorkflow | None
+    _output: JobOutput | None
 
     @property
     def lost(self) -> Lost:
@@ -180,7 +216,7 @@ class Job(JobBase):
     def attempt(self) -> int:
         """The attempt number, starting at 1."""
         if self._workflow is not None:
-            self._workflow.has_read_attempt |= not self._workflow.is_in_step
+            self._workflow.on_attempt_read()
         return self.record.attempts + 1
 
     @property
@@ -256,7 +292,7 @@ class Job(JobBase):
             raise JobError(f"job {self.job_id} can emit only while its handler runs, and in that handler's process")
         output.add(self._task.output.encode(value))
 
-    def _forwarded_output(self) -> object:
+    def _forwarded_output(self) -> JobOutput | None:
         """Return what takes the place of an `OutputWriter` in a process without the queue."""
         return None
 

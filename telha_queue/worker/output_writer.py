@@ -28,7 +28,7 @@ from telha_queue.output import MAX_POSITION, PAGE_ROWS, RESET, OutputKeys
 from telha_queue.transaction import Transaction, checkpoint_hooks
 
 if TYPE_CHECKING:
-    from telha_queue.worker.job import Job
+    from telha_queue.worker.job import Job, JobOutput
 
 FLUSH_SECS = 0.05
 MAX_OUTPUT_BYTES = 16 * 2**20
@@ -46,9 +46,9 @@ _Row = tuple[bytes, bytes]
 class StepOutput:
     """Surrounds a step. If it fails, the tasks that it has left running can no longer emit for its job."""
 
-    def __init__(self, writer: OutputWriter | None) -> None:
+    def __init__(self, writer: JobOutput | None) -> None:
         self._writer = writer
-        self.silenced: OutputWriter | None = None
+        self.silenced: JobOutput | None = None
 
     def __enter__(self) -> None:
         self._outer = _step.get()
@@ -131,6 +131,11 @@ class OutputWriter:
         with self._buffer_lock:
             self._end_row()
             return self._position
+
+    def begin_step(self) -> int:
+        """Like `mark`, at the start of a workflow's step, whose output follows that of any checkpoint."""
+        position, self.is_at_checkpoint = self.mark(), False
+        return position
 
     def _end_row(self) -> None:
         if self._items:

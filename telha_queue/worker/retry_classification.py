@@ -14,6 +14,7 @@ import math
 import time
 from collections.abc import Iterable
 from contextlib import suppress
+from copy import copy
 from dataclasses import dataclass, replace
 from datetime import UTC, timedelta
 from numbers import Number
@@ -219,6 +220,12 @@ class ErrorRules:
             transient_texts=self.transient_texts + tuple(text.lower() for text in transient_texts),
             unknown=self.unknown if unknown is None else unknown,
         )
+
+    def _without_unknown_retries(self) -> ErrorRules:
+        """Return a copy that retries only the errors that a rule names."""
+        rules = copy(self)  # a subclass may have its own constructor, so `extended` will not do
+        object.__setattr__(rules, "unknown", "dead")
+        return rules
 
     def passes(self, error: BaseException) -> bool:
         """Return True if the error is retryable."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from collections import defaultdict, deque
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from datetime import date, time, timedelta
 from decimal import Decimal
@@ -64,7 +64,7 @@ def canonical(value: Any) -> str:
 def call_digest(function: object, args: tuple[Any, ...], kwargs: Mapping[str, Any]) -> str:
     """Return the digest of a call's plain-data arguments. The object of a method counts if it is immutable data."""
     if type(function) is partial:
-        _, args, kwargs = _without_partial(function, args, kwargs)
+        _, args, kwargs = without_partial(function, args, kwargs)
     elif type(function) is MethodType and type(function.__self__).__hash__ not in (None, object.__hash__):
         with suppress(Exception):  # it has a mutable member
             hash(function.__self__)
@@ -76,44 +76,8 @@ def call_digest(function: object, args: tuple[Any, ...], kwargs: Mapping[str, An
     return digest.hexdigest()
 
 
-def digests_with(call: Call, old: int, new: int) -> Iterator[str]:
-    """Yield the digests that a call would have if one argument that is `old` were `new`."""
-    function, args, kwargs = call
-    for index, value in enumerate(args):
-        if type(value) is int and value == old:
-            yield call_digest(function, (*args[:index], new, *args[index + 1 :]), kwargs)
-    for name, value in kwargs.items():
-        if type(value) is int and value == old:
-            yield call_digest(function, args, {**kwargs, name: new})
-
-
-def argument_texts(call: Call) -> list[tuple[Any, str]]:
-    """Return each argument with its canonical text."""
-    _, args, kwargs = _without_partial(*call)
-    return [(value, canonical(value)) for value in (*args, *kwargs.values())]
-
-
-def digest_before(call: Call, originals: Mapping[int, tuple[Any, str]]) -> str:
-    """Return the digest that a call had before its arguments changed. `originals` has their earlier texts by id."""
-
-    def restore(value: Any) -> Any:
-        if id(value) not in originals:
-            return value
-        decoded = json.loads(text := originals[id(value)][1])
-        return decoded if canonical(decoded) == text else json.loads(text, object_hook=_with_integer_keys)
-
-    function, args, kwargs = _without_partial(*call)
-    return call_digest(function, (*map(restore, args),), {name: restore(value) for name, value in kwargs.items()})
-
-
-def _with_integer_keys(members: dict[str, Any]) -> dict[Any, Any]:
-    """They sort in another order than their strings."""
-    with suppress(ValueError):
-        return {int(key): member for key, member in members.items()}
-    return members
-
-
-def _without_partial(function: object, args: tuple[Any, ...], kwargs: Mapping[str, Any]) -> Call:
+def without_partial(function: object, args: tuple[Any, ...], kwargs: Mapping[str, Any]) -> Call:
+    """Add the arguments that a `partial` has bound."""
     if type(function) is partial:
         return None, function.args + args, {**function.keywords, **kwargs}
     return function, args, kwargs

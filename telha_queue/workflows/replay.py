@@ -7,7 +7,6 @@ import threading
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager, contextmanager, suppress
-from copy import copy
 from types import TracebackType
 from typing import TYPE_CHECKING, Any, NoReturn, TypeVar
 
@@ -19,27 +18,24 @@ from telha_queue.facade.batching import batches
 from telha_queue.job import FINISHED_STATES, JobSpec
 from telha_queue.transaction import Transaction
 from telha_queue.worker import Job, Permanent, Released, Retry
-from telha_queue.worker.execution.outcome import DONE, Failed, Outcome, error_message, summarize
+from telha_queue.worker.execution.outcome import DONE, Outcome, summarize
 from telha_queue.worker.monitoring import tracing
-from telha_queue.worker.output_writer import OutputWriter
 from telha_queue.worker.retry_classification import classify_exception
 from telha_queue.worker.typed import explain
+from telha_queue.workflows import older_releases
 from telha_queue.workflows.children import cancel_children
 from telha_queue.workflows.control import CLEAN_UP_HEADER, RECHECK_SECS, wake_after
-from telha_queue.workflows.failures import (
-    MAX_ERROR_BYTES,
-    MissingClass,
-    describe_error,
-    rebuild_error,
-    stored_attributes,
-)
+from telha_queue.workflows.failures import MissingClass
 from telha_queue.workflows.history import PAGE_STEPS, History
-from telha_queue.workflows.inputs import Call, argument_texts, canonical, digest_before, digests_with, value_digest
+from telha_queue.workflows.input_order import InputOrder
+from telha_queue.workflows.inputs import Call, value_digest
 from telha_queue.workflows.ordered_sets import SetOrderer
 from telha_queue.workflows.replay_check import ReplayCheck
+from telha_queue.workflows.reporting import Progress, output_of
 from telha_queue.workflows.rows import MAX_NAME_BYTES, Rows
+from telha_queue.workflows.step_failures import StepFailures
 from telha_queue.workflows.steps import Step, decode_step, encode_step, last_retry, read_restart, read_steps
-from telha_queue.workflows.versions import Declarations, differs_in_0_2
+from telha_queue.workflows.versions import Declarations
 
 if TYPE_CHECKING:
     from telha_queue.worker.codecs.typed_format import TypedFormat
@@ -52,7 +48,6 @@ POLL_SECS = 10
 """How often a workflow runs while a full backlog rejects its children, or the job that would wake it."""
 WARNING_STEPS = 1000
 _EXPIRY_MARGIN_SECS = 1
-_MAX_ERROR_CHARACTERS = 1000
 _RUNTIME_MODULES = ("telha_queue.", "asyncio.", "concurrent.", "contextlib")
 DETERMINISM_HINT = "compute inputs only from the workflow's arguments and the values of its steps"
 
@@ -90,33 +85,19 @@ class Replay:
         self._last_number = 0
         self._beginning = threading.Lock()
         self._active: str | None = None
-        self._active_arguments: Sequence[tuple[Any, str]] = ()
-        self._originals: dict[int, tuple[Any, str]] = {}
-        """By id, each argument that steps have changed, and its text before they did."""
         self.span: Any = None
         """The tracing span of the active step."""
         self._abandoned: BaseException | None = None
         self._skipped: Step | None = None
         """A step that was waiting when a deploy removed it."""
-        self._failed: tuple[Step, Exception] | None = None
-        self._invalid_signal: bytes | None = None
-        """The row that caused that failure. It is kept while a run after a crash would have to fail again."""
-        self._handled: list[tuple[Step, Exception]] = []
-        """The steps that are stored with an error, which no attempt runs again."""
         self._halt: BaseException | None = None
-        self._displaced: dict[tuple[str, str], int] = {}
-        """By name and input, the number of each stored step that this run has given to another input."""
-        self._strays: set[tuple[str, str]] = set()
-        """The names and inputs of the calls that received those steps."""
-        self._first_attempt = job.record.attempts + 1
-        self.has_read_attempt = False
-        """Whether the code between the steps has read `job.attempt`."""
+        self._order = InputOrder(job)
+        self._failures = StepFailures(job)
         self.defer_counts: Counter[tuple[str, str]] = Counter()
         """How often this run has called `defer`, by name and input."""
         self._has_ordered_sets = self._has_stored = self._has_warned = False
-        self._progress: tuple[float, str | None] | None = None
-        self._is_progress_due = False
-        self._output: OutputWriter | None = job._output
+        self._progress = Progress(job)
+        self._output = output_of(job)
         self._check: ReplayCheck | None = getattr(self.queue, "_replay_check", None)
         self.last_restart: Step | None = None
         self.has_restarted = False
@@ -133,10 +114,9 @@ class Replay:
     def _discard_from(self, number: int) -> None:
         """Delete steps that must run again, the last one first, and then the request to do so."""
         restart = read_restart(self.rows) if number <= 2 else None
-        number = 2 if restart else number  # release 0.2.0 accepts a retry from a restart
-        if self._output is not None:
-            kept = [restart] if restart else read_steps(self.queue, self.job.scope, self.job.job_id)
-            self._output.rewind(max((step.output for step in kept), default=0))
+        number = older_releases.first_to_discard(number, has_restarted=restart is not None)
+        kept = [restart] if restart else read_steps(self.queue, self.job.scope, self.job.job_id)
+        self._output.rewind(max((step.output for step in kept), default=0))
         keys = [self.rows.rewind]
         for key, row in self.rows.scan(self.rows.steps, PAGE_STEPS, self.rows.step(max(number - 1, 0))):
             keys.append(key)
@@ -212,20 +192,16 @@ class Replay:
                 )
             if self.job.lost:
                 raise Released("the lease has ended")
-            if (name, digest) in self._displaced and (
-                self._differs_by_attempt(name, call) or self._differs_by_steps(name, call)
-            ):
-                del self._displaced[name, digest]
+            self._order.excuse(name, digest, call)
             step = self._match(step_type, name, digest) if self._ahead else self._create(step_type, name, digest)
             if step.ended_at is None:
                 if self._may_have_ended:
                     self._await_clean_up()
                 self._active, self.span = name, tracing.start_step_span(step_type, name, step.number)
-                self._active_arguments = argument_texts(call) if call and self._displaced else ()
-                self._restore_progress()
+                self._order.before_step(call)
+                self._progress.restore()
                 self.job._flush_progress()  # the step may run for long
-                if self._output is not None:
-                    step, self._output.is_at_checkpoint = step._replace(output=self._output.mark()), False
+                step = step._replace(output=self._output.begin_step())
             return step
 
     def _match(self, step_type: str, name: str, digest: str) -> Step:
@@ -233,9 +209,7 @@ class Replay:
         if (step.type, step.name) != (step_type, name):
             raise self._mismatch(f"reached {step_type} {name!r}")
         if step.input not in (digest, ""):
-            self._displaced[name, step.input] = step.number
-            self._strays.add((name, digest))
-            self._reject_reordering(name, step.input if (name, step.input) in self._strays else digest)
+            _reject_reordering(self._order.displace(step.number, name, step.input, digest))
             self._report(f"{step_type} {name!r} has a different input than when it was stored as step {step.number}")
         return self._pop()
 
@@ -244,12 +218,12 @@ class Replay:
         if step.ended_at is not None:
             self._last_number = step.number
         if not self._ahead:
-            self._progress, self._is_progress_due = step.progress or self._progress, True
+            self._progress.resume(step.progress)
         return step
 
     def _create(self, step_type: str, name: str, digest: str) -> Step:
-        self._reject_reordering(name, digest)
-        self._store_failure()
+        _reject_reordering(self._order.reordering(name, digest))
+        self._failures.store(self.end)
         self._check_replay(f"reached {step_type} {name!r}", digest)
         if self.job._task.limits.is_stopping:
             self._release()
@@ -258,34 +232,11 @@ class Replay:
             cancel_children(self.queue, self.job.scope, self.job.job_id, self._skipped)
             self.delete_rows(self.rows.of_children(self._skipped.number))  # a retry can reuse its number
             number, self._skipped = self._skipped.number + 1, None  # a waiting gather may own rows
-        excludes = self._has_ordered_sets or differs_in_0_2(declared, name)
+        has_sets = self._has_ordered_sets or self._failures.has_ordered_sets
+        excludes = has_sets or older_releases.answers_differently(declared, name)
         return Step(
             number, step_type, name, self.queue.now_us(), input=digest, declared=declared, excludes_0_2=excludes
         )
-
-    def _reject_reordering(self, name: str, digest: str) -> None:
-        if (number := self._displaced.get((name, digest))) is not None:
-            hint = "read job.attempt only inside the step, " if self.has_read_attempt else ""
-            raise StepMismatch(
-                f"the calls of step {name!r} are in another order than before, so the value of step {number} would go "
-                f"to another input; {hint}sort the items of the loop, and {DETERMINISM_HINT}"
-            )
-
-    def _differs_by_attempt(self, name: str, call: Call | None) -> bool:
-        """Whether this run has made the same call before a stored step reset its argument `job.attempt` to 1."""
-        if call is None or not self.has_read_attempt or self._first_attempt == 1 or self.job.record.attempts:
-            return False
-        return any((name, digest) in self._strays for digest in digests_with(call, 1, self._first_attempt))
-
-    def _differs_by_steps(self, name: str, call: Call | None) -> bool:
-        """Whether this run has made the same call before steps changed its argument, such as a client's counter."""
-        return call is not None and (name, digest_before(call, self._originals)) in self._strays
-
-    def _note_changed_arguments(self) -> None:
-        arguments, self._active_arguments = self._active_arguments, ()
-        for value, text in arguments:
-            if canonical(value) != text:
-                self._originals.setdefault(id(value), (value, text))
 
     def _mismatch(self, action: str) -> StepMismatch:
         step = self._ahead[0]
@@ -322,14 +273,18 @@ class Replay:
 
     def ordered(self, value: T) -> T:
         """Order the sets in a decoded value, unless release 0.2.0 has gone on from here with built-in sets."""
-        if self._ahead and not self._ahead[0].excludes_0_2:
+        if self._ahead and older_releases.used_built_in_sets(self._ahead[0]):
             return value
         orderer = SetOrderer()
         value = orderer.apply(value)
         self._has_ordered_sets |= orderer.has_found
         return value
 
-    # Progress and output
+    # What the job asks of its workflow: see `RunningWorkflow`
+
+    def on_attempt_read(self) -> None:
+        """Record a read of `job.attempt`, which between steps may become an input."""
+        self._order.has_read_attempt |= not self.is_in_step
 
     @property
     def is_in_step(self) -> bool:
@@ -339,17 +294,12 @@ class Replay:
     @property
     def is_muted(self) -> bool:
         """Whether to drop an emit, because an earlier run has made it final, or the function is being unwound."""
-        return bool(self._ahead or self._halt is not None or (self._output and self._output.is_at_checkpoint))
+        return bool(self._ahead or self._halt is not None or self._output.is_at_checkpoint)
 
     def filter_progress(self, update: tuple[float, str | None]) -> bool:
         """Hold back the reports that a replay repeats."""
-        self._progress, self._is_progress_due = update, False
+        self._progress.record(update)
         return not self._ahead
-
-    def _restore_progress(self) -> None:
-        """Report the stored progress, which the new lease has cleared."""
-        if self._is_progress_due and self._progress is not None:
-            self.job.progress(*self._progress)
 
     # Errors of steps
 
@@ -360,63 +310,29 @@ class Replay:
         """
         with self.halting():
             self._end_span(error)
-            self._note_changed_arguments()
-            self._invalid_signal = invalid_signal
-            _add_note(error, f"in step {step.name!r}")
-            step = step._replace(error=error_message(error)[:_MAX_ERROR_CHARACTERS])
+            self._order.after_step()
+            step = self._failures.record(step, error, invalid_signal)
             try:
                 with self.writing() as tx:
                     self.put_open(tx, step)
             except JobError as write_error:  # the step's own error matters more
                 if isinstance(write_error, LeaseConflict):
                     raise
-            if self._output is not None:
-                step = step._replace(output=self._output.retract(step.output))
-            if self._is_retried(error):
+            step = step._replace(output=self._output.retract(step.output))
+            if self._failures.is_retried(error):
                 self._discard_invalid_signal()
                 self.halt(error)
-            description = describe_error(error, min(MAX_ERROR_BYTES, self.queue.config.max_payload_bytes // 4))
-            self._order_attributes(error, description)
-            self._active, self._failed = None, (step._replace(exception=description), error)
-            self._last_number = step.number
+            self._failures.hold(step, error)
+            self._active, self._last_number = None, step.number
 
     def abandon(self, reason: BaseException) -> None:
         """Record that the running step has raised SystemExit or the like, which any further step raises again."""
         self._abandoned = reason
 
-    def _order_attributes(self, error: Exception, description: dict[str, Any]) -> None:
-        """Replace each attribute that has sets with its stored form. The others already equal theirs."""
-        for name, stored in stored_attributes(description).items():
-            orderer = SetOrderer()
-            ordered = orderer.apply(stored)
-            if orderer.has_found:
-                self._has_ordered_sets = True
-                if name == "args":  # a stored string may stand for an object
-                    ordered = [
-                        own if type(each) is str else each for own, each in zip(error.args, ordered, strict=False)
-                    ]
-                with suppress(AttributeError):
-                    object.__setattr__(error, name, ordered)
-
-    def _is_retried(self, error: Exception) -> bool:
-        """Whether the worker's rules name the error as transient, and the job would get another attempt."""
-        limits = self.job._task.limits
-        rules = copy(limits.rules)  # a subclass may have its own constructor, so `extended` will not do
-        object.__setattr__(rules, "unknown", "dead")
-        outcome = classify_exception(error, rules)
-        max_attempts = self.job.record.max_attempts or limits.default_max_attempts or self.queue.config.max_attempts
-        return not isinstance(outcome, Failed) or (outcome.retryable and self.job.attempt < max_attempts)
-
-    def _store_failure(self) -> None:
-        if self._failed is not None:
-            step, error = self._failed
-            self._handled.append((self.end(step, self._invalid_signal), error))
-            self._invalid_signal = None
-
     def _discard_invalid_signal(self) -> None:
         """Let the next attempt wait for another signal."""
-        if self._invalid_signal is not None:
-            self.delete_rows([self._invalid_signal])
+        if self._failures.invalid_signal is not None:
+            self.delete_rows([self._failures.invalid_signal])
 
     def raise_stored(self, step: Step) -> None:
         """Raise the error with which a step was stored, if any. Does not block."""
@@ -424,15 +340,12 @@ class Replay:
             return
         with self.halting():
             try:
-                error = rebuild_error(step.exception)
+                error = self._failures.rebuild(step, step.exception)
             except MissingClass as missing:
                 raise StepMismatch(
                     f"step {step.name!r} raised {missing}, which this process does not define; "
                     "keep the class available under that name, and import its module"
                 ) from None
-            self._order_attributes(error, step.exception)
-        _add_note(error, f"in step {step.name!r}")
-        self._handled.append((step, error))
         try:
             raise error
         finally:
@@ -442,7 +355,7 @@ class Replay:
 
     def end(self, step: Step, consumed_key: bytes | None = None) -> Step:
         """Store a step, which also resets the job's attempts, and delete the row of the signal that it consumed."""
-        if self._output is not None and step.exception is None:  # what follows a failure is emitted again on resuming
+        if step.exception is None:  # what follows a failure is emitted again on resuming
             step = step._replace(output=self._output.mark())
         step, row = self._encode(step._replace(ended_at=self.queue.now_us()))
         try:
@@ -450,8 +363,7 @@ class Replay:
                 tx.put(STEPS_FAMILY, self.rows.step(step.number), row)
                 if step.type == "restart":
                     tx.put(STEPS_FAMILY, self.rows.rewind, (2).to_bytes(4))
-                if self._output is not None:
-                    self._output.finalize(tx, step.output)
+                self._output.finalize(tx, step.output)
                 if self._history.has_open_row:
                     tx.delete(STEPS_FAMILY, self.rows.open_step)
                 if consumed_key is not None:
@@ -461,13 +373,13 @@ class Replay:
                 f"the value of step {step.name!r} cannot be stored: {error}; store it elsewhere and return a reference"
             ) from None
         self._end_span(None)
-        self._note_changed_arguments()
+        self._order.after_step()
         if step.number == WARNING_STEPS:
             advice = "each resumption replays them all, so call flow.restart in a long loop"
             log.warning("workflow %s (%s) has stored %d steps; %s", self.job.job_id, self.job.kind, step.number, advice)
         self._history.remember(step, len(row))
         self._history.has_open_row = False
-        self._last_number, self._has_stored, self._active, self._failed = step.number, True, None, None
+        self._last_number, self._has_stored, self._active = step.number, True, None
         return step
 
     def fits(self, step: Step) -> bool:
@@ -476,7 +388,7 @@ class Replay:
 
     def _encode(self, step: Step) -> tuple[Step, bytes]:
         """Complete and encode a step. The optional fields must not make a value too large."""
-        step = step._replace(progress=self._progress, lease=self.job.record.lease_generation)
+        step = step._replace(progress=self._progress.latest, lease=self.job.record.lease_generation)
         if len(row := encode_step(step)) > self.queue.config.max_payload_bytes:
             row = encode_step(step := step._replace(progress=None, lease=0, input=""))
         return step, row
@@ -499,16 +411,16 @@ class Replay:
 
     def _release(self) -> NoReturn:
         with self.job.releasing():
-            self._restore_progress()
+            self._progress.restore()
         raise Suspended
 
     def put_open(self, tx: Transaction, step: Step) -> None:
         """Add the row of a step that has not ended to a transaction."""
-        if self._output is not None and step.type == "step" and step.number > self._last_number + 1:
+        if self.job._output is not None and step.type == "step" and step.number > self._last_number + 1:
             return  # the row of a removed wait must stay, since it marks the end of the final output
         self._history.has_open_row = True
         tx.put(STEPS_FAMILY, self.rows.open_step, self._encode(step)[1])
-        if self._output is not None and step.type != "step":  # a later run replays up to this row
+        if step.type != "step":  # a later run replays up to this row
             self._output.finalize(tx, step.output)
 
     def writing(self, *, is_progress: bool = False) -> AbstractContextManager[Transaction]:
@@ -537,7 +449,7 @@ class Replay:
 
     def blocks_to_conclude(self, error: BaseException | None) -> bool:
         """Whether `conclude` has a signal to discard. Does not block."""
-        return self._invalid_signal is not None and isinstance(error, Exception)
+        return self._failures.invalid_signal is not None and isinstance(error, Exception)
 
     def conclude(self, value: Any, error: BaseException | None) -> Any:
         """Given what the function returned or raised, return or raise the job's outcome; None if it is released."""
@@ -547,7 +459,8 @@ class Replay:
         reason = error if self._halt is None else self._halt
         self._end_span(reason)
         self._history.close(may_resume=reason is not None)
-        self._halt, self._handled, self._failed = Suspended(), [], None  # their tracebacks refer to this object
+        self._halt = Suspended()  # the traceback of the reason refers to this object
+        self._failures.clear()
         self._abandoned = self.job._workflow = None
         if reason is None or isinstance(reason, Suspended):
             return value if reason is None else None
@@ -571,30 +484,22 @@ class Replay:
     def _check_ending(self, value: Any, error: BaseException | None) -> None:
         if error is None and self._ahead:
             raise self._mismatch("returned")
-        if error is None and self._active is not None and self._output is not None:  # its output would be cut short
+        if error is None and self._active is not None and self.job._output is not None:  # its output would be cut short
             raise InvalidStep(f"the workflow returned before step {self._active!r} ended; put timeouts inside a step")
-        for step, handled in self._handled:
-            if isinstance(error, AttributeError) and error.obj is handled:
-                _add_note(error, f"that attribute could not be stored; catch the error inside step {step.name!r}")
-        self._restore_progress()
+        self._failures.explain_missing_attribute(error)
+        self._progress.restore()
         if self._check is not None and not (self.job.is_completed or self.job._released):
             if error is None:
-                self._store_failure()
+                self._failures.store(self.end)
             self._check_replay("returned" if error is None else f"raised {summarize(error)}", value_digest(value))
         if isinstance(error, Exception):
             self._discard_invalid_signal()
-        for step, handled in self._handled:
-            if handled is error:  # every further attempt would end the same way
-                raise Permanent(
-                    f"{summarize(handled)}; later steps have handled this error, so to run step {step.name!r} "
-                    f"again, retry from step {step.number}"
-                ) from error
+        self._failures.reject_handled(error)
 
 
-def _add_note(error: BaseException, note: str) -> None:
-    """Unlike `add_note`, this works on a frozen dataclass."""
-    with suppress(AttributeError):
-        vars(error).setdefault("__notes__", []).append(note)
+def _reject_reordering(problem: str | None) -> None:
+    if problem is not None:
+        raise StepMismatch(f"{problem}, and {DETERMINISM_HINT}")
 
 
 def _add_callers(reason: BaseException, unwinding: Suspended) -> None:

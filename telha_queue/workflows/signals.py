@@ -13,24 +13,23 @@ from uuid import UUID
 
 from telha_queue.config import MAX_IDEMPOTENCY_KEY_BYTES
 from telha_queue.errors import (
-    IdempotencyConflict,
     InvalidArgument,
     InvalidTransition,
     InvalidType,
-    JobNotFound,
     PermissionDenied,
     UnsupportedByEngine,
 )
 from telha_queue.facade import arguments as check
-from telha_queue.job import JobRecord, JobSpec, JobState
+from telha_queue.job import JobRecord, JobState
 from telha_queue.scope import Scope
 from telha_queue.worker import JSON
 from telha_queue.worker.codecs.numpy_values import from_numpy
 from telha_queue.worker.typed import explain, format_of
 from telha_queue.workflows.control import deliver
+from telha_queue.workflows.older_releases import sent_by_0_2
 from telha_queue.workflows.ordered_sets import sort_key
 from telha_queue.workflows.rows import MAX_NAME_BYTES, Rows
-from telha_queue.workflows.signal_keys import has_receipt, recipient, signal_key
+from telha_queue.workflows.signal_keys import has_receipt, signal_key
 from telha_queue.workflows.values import fields_of
 
 if TYPE_CHECKING:
@@ -65,7 +64,7 @@ def send_signal(
     key = None
     if idempotency_key is not None:
         key = signal_key(job_id, check.name("idempotency_key", idempotency_key, MAX_IDEMPOTENCY_KEY_BYTES))
-        if earlier := _sent_by_0_2(queue, scope, job_id, spec._replace(idempotency_key=idempotency_key)):
+        if earlier := sent_by_0_2(queue, scope, job_id, spec._replace(idempotency_key=idempotency_key)):
             return earlier
     with suppress(PermissionDenied, UnsupportedByEngine):
         is_repeated = key is not None and (
@@ -75,22 +74,6 @@ def send_signal(
         if not is_repeated and queue.get(scope, job_id).state is JobState.COMPLETED:
             raise InvalidTransition(job_id, verb="signal", state=JobState.COMPLETED)
     return queue.enqueue(scope, **spec._replace(idempotency_key=key)._asdict())
-
-
-def _sent_by_0_2(queue: Source, scope: Scope, job_id: UUID, spec: JobSpec) -> JobRecord | None:
-    """Return the same signal if it has the sender's own key, as in release 0.2.0.
-
-    A sender may lack the permission to read, so this attempts an enqueue that can only return a duplicate.
-    """
-    try:
-        return queue.enqueue(scope, **spec._replace(depends_on=[UUID(int=0)])._asdict())
-    except IdempotencyConflict as conflict:
-        with suppress(PermissionDenied, UnsupportedByEngine, JobNotFound):
-            if recipient(queue.get(scope, conflict.job_id)) == job_id:
-                raise
-    except JobNotFound:
-        pass
-    return None
 
 
 def _as_json_data(value: Any) -> Any:

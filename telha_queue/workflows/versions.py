@@ -40,8 +40,3 @@ class Declarations:
         return (
             following is not None and following.name == name and passed.count(entry) > following.declared.count(entry)
         )
-
-
-def differs_in_0_2(declared: tuple[str, ...], name: str) -> bool:
-    """Whether release 0.2.0, which answers from the name of the following step alone, would answer otherwise."""
-    return any((entry[0] == "+") != (entry[1:] == name) for entry in declared)

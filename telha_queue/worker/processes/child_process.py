@@ -74,7 +74,7 @@ class _ChildJob(Job):
 
     def checkpoint(self, continuation: bytes, *, durable: bool = False) -> None:
         if (output := self._output) is not None:
-            output.send()
+            output.flush()
         self._request(pipe.CHECKPOINT, pipe.encode_checkpoint(continuation, durable))
 
     def stats(self, detail: str) -> None:
@@ -88,7 +88,7 @@ class _ChildJob(Job):
         if not self._is_closed:
             self._channel.send(pipe.encode_message(pipe.COST, self.number, b"%d" % cost))
 
-    def _forwarded_output(self) -> object:
+    def _forwarded_output(self) -> _ChildOutput:
         return _ChildOutput(self)
 
     def deliver_reply(self, error: JobError | None) -> None:
@@ -127,25 +127,25 @@ class _ChildOutput:
     def add(self, item: bytes) -> None:
         with self._lock:
             if len(item) > self._accepted_bytes:  # only the worker knows the size limit, so wait for its reply
-                self.send()
+                self.flush()
                 self._job._request(pipe.EMIT_CHECKED, item)
                 self._accepted_bytes = len(item)
                 return
             is_first = not self._lines
             self._lines += item + b"\n"
             if len(self._lines) > _BURST_BYTES or time.monotonic() > self._sent_at + _BURST_SECS:
-                self.send()
+                self.flush()
             elif is_first:
-                threading.Timer(_BURST_SECS, self.send).start()
+                threading.Timer(_BURST_SECS, self.flush).start()
 
-    def send(self) -> None:
+    def flush(self) -> None:
         with self._lock:
             if self._lines:
                 self._job._channel.send(pipe.encode_message(pipe.EMIT, self._job.number, bytes(self._lines)))
                 self._lines, self._sent_at = bytearray(), time.monotonic()
 
     def close(self) -> None:
-        self.send()
+        self.flush()
         self._job._request(pipe.CLOSE_OUTPUT, b"")
 
     def stop(self) -> None:

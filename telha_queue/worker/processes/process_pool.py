@@ -283,7 +283,7 @@ class _Child:
             for job in bodies:
                 if job._output is not None and job not in outcomes and not job.lost:  # the child has died
                     with suppress(JobError):
-                        job._output.close()
+                        _writer_of(job).close()
             detach_output(bodies)
 
     def stack(self, holder: RunningJob) -> list[FrameSummary]:
@@ -415,7 +415,7 @@ class _Child:
             job.report_cost(int(content))
             return
         if tag == pipe.EMIT:
-            job._output.extend(content.splitlines())
+            _writer_of(job).extend(content.splitlines())
             return
         error = b""
         try:
@@ -425,12 +425,12 @@ class _Child:
             elif tag == pipe.STATS:
                 job.stats(content.decode())
             elif tag == pipe.EMIT_CHECKED:
-                job._output.add(content)
+                _writer_of(job).add(content)
             elif tag == pipe.OPEN_OUTPUT:
                 job._output = OutputWriter(job)
                 job._output.open()
             elif tag == pipe.CLOSE_OUTPUT:
-                job._output.close()
+                _writer_of(job).close()
             else:
                 raise ValueError(f"no message begins with {tag!r}")
         except JobError as rejection:
@@ -499,3 +499,9 @@ def _log(job: RunningJob | None, content: bytes) -> None:
         deliver(content)
     finally:
         current_job.reset(token)
+
+
+def _writer_of(job: RunningJob) -> OutputWriter:
+    if not isinstance(job._output, OutputWriter):
+        raise ValueError("the job's output is not open")
+    return job._output

@@ -1,0 +1,109 @@
+"""Detects a run that makes the stored calls in another order, and so would give a stored value to another input."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from typing import Any
+
+from telha_queue.worker import Job
+from telha_queue.workflows.inputs import Call, call_digest, canonical, without_partial
+
+
+class InputOrder:
+    """The calls of one run whose input differs from that of their stored step. No method blocks.
+
+    The stored input is then *displaced*, and the call's is a *stray*. The calls are reordered if a displaced input
+    appears at another position, unless it is a stray that this run's own steps have since changed: by resetting
+    `job.attempt`, or by modifying an argument. Inputs are digests, and are compared among steps of one name.
+    """
+
+    def __init__(self, job: Job) -> None:
+        self.has_read_attempt = False
+        """Whether the code between the steps has read `job.attempt`."""
+        self._job = job
+        self._first_attempt = job.record.attempts + 1
+        self._displaced: dict[tuple[str, str], int] = {}
+        """The numbers of their steps, by name and input."""
+        self._strays: set[tuple[str, str]] = set()
+        self._watched: Sequence[tuple[Any, str]] = ()
+        self._originals: dict[int, tuple[Any, str]] = {}
+        """By id, each argument that steps have changed, and its text before they did."""
+
+    def displace(self, number: int, name: str, stored: str, given: str) -> str | None:
+        """Record that a stored step goes to a call with another input. Returns the same as `reordering`."""
+        self._displaced[name, stored] = number
+        self._strays.add((name, given))
+        return self.reordering(name, stored if (name, stored) in self._strays else given)
+
+    def reordering(self, name: str, digest: str) -> str | None:
+        """Return an error message if this input is displaced."""
+        if (number := self._displaced.get((name, digest))) is None:
+            return None
+        hint = "read job.attempt only inside the step, " if self.has_read_attempt else ""
+        return (
+            f"the calls of step {name!r} are in another order than before, so the value of step {number} would go "
+            f"to another input; {hint}sort the items of the loop"
+        )
+
+    def excuse(self, name: str, digest: str, call: Call | None) -> None:
+        """Forget that a call's input is displaced, if it is a stray that steps have changed."""
+        if call is None or (name, digest) not in self._displaced:
+            return
+        if any((name, earlier) in self._strays for earlier in self._earlier_digests(call)):
+            del self._displaced[name, digest]
+
+    def _earlier_digests(self, call: Call) -> Iterator[str]:
+        """Yield the digests that a call may have had before this run's steps."""
+        if self.has_read_attempt and self._first_attempt > 1 and not self._job.record.attempts:
+            yield from _digests_with(call, 1, self._first_attempt)
+        yield _digest_before(call, self._originals)
+
+    def before_step(self, call: Call | None) -> None:
+        """Watch the arguments of a step that is about to run."""
+        self._watched = _argument_texts(call) if call and self._displaced else ()
+
+    def after_step(self) -> None:
+        """Record which of them it has changed."""
+        arguments, self._watched = self._watched, ()
+        for value, text in arguments:
+            if canonical(value) != text:
+                self._originals.setdefault(id(value), (value, text))
+
+
+def _digests_with(call: Call, old: int, new: int) -> Iterator[str]:
+    """Yield the digests that a call would have if one argument that is `old` were `new`."""
+    function, args, kwargs = call
+    for index, value in enumerate(args):
+        if type(value) is int and value == old:
+            yield call_digest(function, (*args[:index], new, *args[index + 1 :]), kwargs)
+    for name, value in kwargs.items():
+        if type(value) is int and value == old:
+            yield call_digest(function, args, {**kwargs, name: new})
+
+
+def _argument_texts(call: Call) -> list[tuple[Any, str]]:
+    """Return each argument with its canonical text."""
+    _, args, kwargs = without_partial(*call)
+    return [(value, canonical(value)) for value in (*args, *kwargs.values())]
+
+
+def _digest_before(call: Call, originals: Mapping[int, tuple[Any, str]]) -> str:
+    """Return the digest that a call had before its arguments changed. `originals` has their earlier texts by id."""
+
+    def restore(value: Any) -> Any:
+        if id(value) not in originals:
+            return value
+        decoded = json.loads(text := originals[id(value)][1])
+        return decoded if canonical(decoded) == text else json.loads(text, object_hook=_with_integer_keys)
+
+    function, args, kwargs = without_partial(*call)
+    return call_digest(function, (*map(restore, args),), {name: restore(value) for name, value in kwargs.items()})
+
+
+def _with_integer_keys(members: dict[str, Any]) -> dict[Any, Any]:
+    """They sort in another order than their strings."""
+    with suppress(ValueError):
+        return {int(key): member for key, member in members.items()}
+    return members

@@ -1,0 +1,55 @@
+"""The progress and output of one run of a workflow."""
+
+from __future__ import annotations
+
+from telha_queue.transaction import Transaction
+from telha_queue.worker import Job
+from telha_queue.worker.output_writer import OutputWriter
+
+
+class Progress:
+    """The workflow's last report. A new lease clears the job's progress, so each step stores a copy."""
+
+    def __init__(self, job: Job) -> None:
+        self.latest: tuple[float, str | None] | None = None
+        self._job = job
+        self._is_due = False
+
+    def record(self, update: tuple[float, str | None]) -> None:
+        """Record what the workflow reports."""
+        self.latest, self._is_due = update, False
+
+    def resume(self, stored: tuple[float, str | None] | None) -> None:
+        """Continue from the copy in the last stored step."""
+        self.latest, self._is_due = stored or self.latest, True
+
+    def restore(self) -> None:
+        """Report that copy, unless the workflow has reported since."""
+        if self._is_due and self.latest is not None:
+            self._job.progress(*self.latest)
+
+
+class _NoOutput:
+    """Takes the place of the `OutputWriter` in a workflow that declares no output."""
+
+    is_at_checkpoint = False
+
+    def begin_step(self) -> int:
+        return 0
+
+    def mark(self) -> int:
+        return 0
+
+    def retract(self, to: int) -> int:
+        return to
+
+    def rewind(self, to: int) -> None:
+        pass
+
+    def finalize(self, tx: Transaction, position: int) -> None:
+        pass
+
+
+def output_of(job: Job) -> OutputWriter | _NoOutput:
+    """Return the job's writer, or one that does nothing."""
+    return job._output if isinstance(job._output, OutputWriter) else _NoOutput()

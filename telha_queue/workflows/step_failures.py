@@ -1,0 +1,106 @@
+"""Follows the error of a step through one run of its workflow."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from contextlib import suppress
+from typing import Any
+
+from telha_queue.worker import Job, Permanent
+from telha_queue.worker.execution.outcome import Failed, error_message, summarize
+from telha_queue.worker.retry_classification import classify_exception
+from telha_queue.workflows.failures import MAX_ERROR_BYTES, describe_error, rebuild_error, stored_attributes
+from telha_queue.workflows.ordered_sets import SetOrderer
+from telha_queue.workflows.steps import Step
+
+_MAX_ERROR_CHARACTERS = 1000
+
+
+class StepFailures:
+    """The errors of one run's steps.
+
+    An error that is not retried is *held* while the workflow's function sees it. If the function goes on to another
+    step, the error is *handled*: it is stored, and later runs raise a copy instead of running the step.
+    """
+
+    def __init__(self, job: Job) -> None:
+        self.invalid_signal: bytes | None = None
+        """The row that caused the last failure. It is kept while a run after a crash would have to fail again."""
+        self.has_ordered_sets = False
+        """Whether an attribute of an error has had a set."""
+        self._job = job
+        self._held: tuple[Step, Exception] | None = None
+        self._handled: list[tuple[Step, Exception]] = []
+
+    def record(self, step: Step, error: Exception, invalid_signal: bytes | None) -> Step:
+        """Name the step in its error, and return it with the message that operators see."""
+        self.invalid_signal = invalid_signal
+        _add_note(error, f"in step {step.name!r}")
+        return step._replace(error=error_message(error)[:_MAX_ERROR_CHARACTERS])
+
+    def is_retried(self, error: Exception) -> bool:
+        """Whether the worker's rules name the error as transient, and the job would get another attempt."""
+        job, limits = self._job, self._job._task.limits
+        outcome = classify_exception(error, limits.rules._without_unknown_retries())
+        max_attempts = job.record.max_attempts or limits.default_max_attempts or job.queue.config.max_attempts
+        return not isinstance(outcome, Failed) or (outcome.retryable and job.attempt < max_attempts)
+
+    def hold(self, step: Step, error: Exception) -> None:
+        """Describe an error before the workflow's function can change it."""
+        description = describe_error(error, min(MAX_ERROR_BYTES, self._job.queue.config.max_payload_bytes // 4))
+        self._order_attributes(error, description)
+        self._held = step._replace(exception=description), error
+
+    def store(self, write: Callable[[Step, bytes | None], Step]) -> None:
+        """Make the held error, if any, a handled one. `write` stores its step and deletes the invalid signal."""
+        if self._held is not None:
+            step, error = self._held
+            self._handled.append((write(step, self.invalid_signal), error))
+            self._held = self.invalid_signal = None
+
+    def rebuild(self, step: Step, description: dict[str, Any]) -> Exception:
+        """Return a copy of an error that an earlier run has handled. Raises MissingClass."""
+        error = rebuild_error(description)
+        self._order_attributes(error, description)
+        _add_note(error, f"in step {step.name!r}")
+        self._handled.append((step, error))
+        return error
+
+    def _order_attributes(self, error: Exception, description: dict[str, Any]) -> None:
+        """Replace each attribute that has sets with its stored form. The others already equal theirs."""
+        for name, stored in stored_attributes(description).items():
+            orderer = SetOrderer()
+            ordered = orderer.apply(stored)
+            if orderer.has_found:
+                self.has_ordered_sets = True
+                if name == "args":  # a stored string may stand for an object
+                    ordered = [
+                        own if type(each) is str else each for own, each in zip(error.args, ordered, strict=False)
+                    ]
+                with suppress(AttributeError):
+                    object.__setattr__(error, name, ordered)
+
+    def clear(self) -> None:
+        """Drop the errors, whose tracebacks refer to the run."""
+        self._held, self._handled = None, []
+
+    def explain_missing_attribute(self, error: BaseException | None) -> None:
+        """Add a note if the workflow has failed on an attribute that the copy of an error lacks."""
+        for step, handled in self._handled:
+            if isinstance(error, AttributeError) and error.obj is handled:
+                _add_note(error, f"that attribute could not be stored; catch the error inside step {step.name!r}")
+
+    def reject_handled(self, error: BaseException | None) -> None:
+        """Raise Permanent if the workflow ends with a handled error."""
+        for step, handled in self._handled:
+            if handled is error:  # every further attempt would end the same way
+                raise Permanent(
+                    f"{summarize(handled)}; later steps have handled this error, so to run step {step.name!r} "
+                    f"again, retry from step {step.number}"
+                ) from error
+
+
+def _add_note(error: BaseException, note: str) -> None:
+    """Unlike `add_note`, this works on a frozen dataclass."""
+    with suppress(AttributeError):
+        vars(error).setdefault("__notes__", []).append(note)
