@@ -830,6 +830,7 @@ class Queue(QueueBase):
         """Change the priority or due time of a pending job. Raises InvalidTransition for any other state.
 
         `delay_secs=0` makes the job due now. Within its new priority, the job is ordered by its original `created_at`.
+        A `not_before` in the past also makes it due, and `oldest_ready` then counts its wait from that time.
         """
         now_us = self._now_us()
         if check.not_before_us(not_before, delay_secs, now_us):  # making a job due now needs no exact time
@@ -842,7 +843,7 @@ class Queue(QueueBase):
             details.append(f"priority {check.integer('priority', priority, 0, 255)}")
         if due_us is not None:
             details.append(f"due in {_format_seconds(due_us - now_us)}" if due_us > now_us else "due now")
-            due_us = due_us if due_us > now_us else 0
+            due_us = due_us if due_us > now_us or not_before is not None else 0
         command = Command(Operation.RESCHEDULE, priority=priority, not_before=due_us, detail=", ".join(details))
         return self._engine.update(unfenced(scope_key(scope), check.uuid_bytes(job_id)), command, now_us)
 

@@ -34,6 +34,7 @@ from telha_queue.errors import (
     ConfigError,
     InvalidArgument,
     JobError,
+    LeaseConflict,
     PermissionDenied,
     StorageError,
     StoreClosed,
@@ -61,6 +62,7 @@ from telha_queue.worker.leasing.outcome_writer import OutcomeWriter
 from telha_queue.worker.leasing.permissions import require_feature
 from telha_queue.worker.leasing.poller import Poller
 from telha_queue.worker.leasing.reclaimer import Reclaimer
+from telha_queue.worker.leasing.stop_reports import report_stop
 from telha_queue.worker.logs import enable_loggers
 from telha_queue.worker.monitoring.announcer import Announcer
 from telha_queue.worker.monitoring.counters import Counters
@@ -809,6 +811,8 @@ def _validate_tasks(tasks: Iterable[AnyTask]) -> list[AnyTask]:
 
 def _report_rejection(job: RunningJob, error: Exception) -> None:
     job._mark_lost()
+    if isinstance(error, LeaseConflict) and job.lost.reason != "lost":
+        report_stop(job.queue, job.record, job.record.lease_generation, is_workflow=job.task.limits.is_workflow)
     if job.lost.reason == "cancelled":
         log.warning("job %s (%s) was cancelled while it ran", job.record.job_id, job.task.kind)
     else:

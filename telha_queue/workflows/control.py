@@ -7,24 +7,26 @@ write that releases the workflow, and that job looks for the signal. Whichever w
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from contextlib import suppress
 from itertools import islice
 from typing import Any, NamedTuple
 from uuid import UUID
 
 from telha_queue.config import SIGNAL_KIND, WAKE_KIND
 from telha_queue.data import STEPS_FAMILY
-from telha_queue.errors import IdempotencyConflict, InvalidArgument, InvalidTransition, JobNotFound
+from telha_queue.errors import IdempotencyConflict, InvalidArgument
 from telha_queue.facade import arguments as check
 from telha_queue.facade.unfinished import last_interruption
 from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec, JobState, Unique
 from telha_queue.model.key_ownership import owns_idempotency_key
 from telha_queue.worker import JSON, BadPayload, Job, Permanent, task
+from telha_queue.worker.leasing.stop_reports import STOPPED_HEADER
 from telha_queue.workflows.children import DEADLINE_PASSED, RACE_LOST, cancel_children, child_of
+from telha_queue.workflows.clean_up import BARRIER_HEADER, record_stop, run_barrier
+from telha_queue.workflows.control_calls import find_job, make_due
 from telha_queue.workflows.retention import sweep
 from telha_queue.workflows.rows import MAX_NAME_BYTES, Rows
 from telha_queue.workflows.signal_keys import encode_receipt, has_receipt, key_of
-from telha_queue.workflows.steps import Step, decode_step, encode_step, read_open_step
+from telha_queue.workflows.steps import Step, decode_step, encode_step, last_retry, read_open_step
 
 RECHECK_SECS = 86_400
 """How long a workflow waits for signals or children before it checks for itself, in case a control job was removed."""
@@ -56,7 +58,7 @@ def deliver(job: Job, job_id: str, name: str, value: Any) -> None:
             tx.checkpoint(job.record, b"stored", durable=True)
             for row in written.items():
                 tx.put(STEPS_FAMILY, *row)
-    workflow = _find(job, job_id)
+    workflow = find_job(job, _parse_id(job_id))
     if workflow is not None and workflow.state is not JobState.COMPLETED:
         _wake_if_ready(job, workflow, rows)
     elif rows.get(key) is not None:
@@ -71,17 +73,25 @@ def deliver(job: Job, job_id: str, name: str, value: Any) -> None:
 
 @task(WAKE_KIND, codec=JSON, priority=0, max_attempts=_MAX_ATTEMPTS)
 def wake(job: Job, job_id: str) -> None:
-    """Wake a workflow whose wait may be over, or cancel the children of one that has ended or timed out."""
-    parent, workflow = _parse_id(job_id), _find(job, job_id)
-    rows = Rows(job.queue, job.scope, parent)
-    if workflow is not None and workflow.state not in FINISHED_STATES:
+    """Wake a workflow whose wait may be over, or cancel the children of one that has ended or timed out.
+
+    Two headers give it the roles of clean_up.py instead.
+    """
+    parent = _parse_id(job_id)
+    workflow, rows = find_job(job, parent), Rows(job.queue, job.scope, parent)
+    if BARRIER_HEADER in job.headers:
+        run_barrier(job, parent)
+    elif (generation := job.headers.get(STOPPED_HEADER, "")).isdecimal():
+        if workflow is not None:
+            record_stop(job, workflow, int(generation))
+    elif workflow is not None and workflow.state not in FINISHED_STATES:
         if parent in job.record.depends_on:  # it was retried before this job ran, and may end again
             job.queue.enqueue(job.scope, **_watch(workflow, job.headers, "return")._asdict())
         _wake_if_ready(job, workflow, rows)
     elif (step := read_open_step(rows)) is not None:
         if step.error is None:
             cancel_children(job.queue, job.scope, parent, step)
-    elif _GATHER_HEADER in job.headers and parent in job.record.depends_on and _find(job, job_id) is None:
+    elif _GATHER_HEADER in job.headers and parent in job.record.depends_on and find_job(job, parent) is None:
         # Read again above, because the purge may have come between the first two reads.
         cancel_children(job.queue, job.scope, parent, decode_step(job.headers[_GATHER_HEADER].encode()))
     sweep(job)
@@ -105,6 +115,12 @@ def watch(workflow: JobRecord, gather: Step) -> JobSpec:
     children = Step(gather.number, "gather", "", 0, enqueued=gather.enqueued, generation=gather.generation)
     header = encode_step(children._replace(until=gather.until)).decode().strip()
     return _watch(workflow, {_GATHER_HEADER: header}, "coalesce")
+
+
+def barrier(workflow: JobRecord) -> JobSpec:
+    """Return the job that the deferred jobs wait for. Until the workflow ends, enqueueing it again only finds it."""
+    unique = Unique(f"barrier {last_retry(workflow)} of {workflow.job_id}", "leased")
+    return wake_after(workflow, [workflow.job_id])._replace(unique=unique, headers={BARRIER_HEADER: "1"})
 
 
 def _watch(workflow: JobRecord, headers: Mapping[str, str], on_conflict: str) -> JobSpec:
@@ -139,8 +155,7 @@ def oldest_signal(rows: Rows, step: Step) -> StoredSignal | None:
 def _wake_if_ready(job: Job, workflow: JobRecord, rows: Rows) -> None:
     """A workflow that is running either sees the signal, or enqueues another wake job. A backoff is kept."""
     if is_released(workflow) and (CLEAN_UP_HEADER in job.headers or _settle_wait(job, workflow, rows)):
-        with suppress(InvalidTransition, JobNotFound):
-            job.queue.reschedule(job.scope, workflow.job_id, delay_secs=0)
+        make_due(job, workflow.job_id)
 
 
 def _settle_wait(job: Job, workflow: JobRecord, rows: Rows) -> bool:
@@ -164,13 +179,6 @@ def _repeats_signal(job: Job, rows: Rows, key: str) -> bool:
         return has_receipt(rows, key, job.record, job.record.created_at)
     except IdempotencyConflict as conflict:
         raise Permanent(f"the signal was not received, because {conflict}") from None
-
-
-def _find(job: Job, job_id: str) -> JobRecord | None:
-    try:
-        return job.queue.get(job.scope, _parse_id(job_id))
-    except JobNotFound:
-        return None
 
 
 def _parse_id(job_id: str) -> UUID:

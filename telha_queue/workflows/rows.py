@@ -32,6 +32,12 @@ class Rows:
         self.receipts = self._job + b"k"
         self.deferred = self._job + b"c"
         """The prefix of the rows that hold the idempotency keys of deferred jobs. They outlive the steps."""
+        self.stragglers = self._job + b"g"
+        """The prefix of the ids of cancelled descendants that may still run, although their steps are discarded."""
+
+    def stopped(self, lease_generation: int) -> bytes:
+        """Return the key of the row that shows that the handler of a cancelled lease has stopped."""
+        return self._job + b"h" + str(lease_generation).encode()
 
     def step(self, number: int) -> bytes:
         """Return the key of a stored step. The first has number 1."""

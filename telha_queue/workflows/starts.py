@@ -14,9 +14,10 @@ from uuid import UUID
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import BacklogFull, IdempotencyConflict, InvalidArgument, JobNotFound, UniqueConflict
 from telha_queue.facade import arguments as check
-from telha_queue.job import JobRecord, JobSpec, JobState, Unique
+from telha_queue.job import MAX_DEPENDENCIES, JobRecord, JobSpec, JobState, Unique
 from telha_queue.scope import Scope
 from telha_queue.workflows.children import child_key, new_generation, parent_id, scope_of
+from telha_queue.workflows.control import barrier
 from telha_queue.workflows.inputs import spec_digest, value_digest
 from telha_queue.workflows.replay import POLL_SECS, InvalidStep, Replay
 from telha_queue.workflows.steps import Step, last_retry
@@ -87,12 +88,21 @@ def _enqueue(replay: Replay, step: Step, scope: Scope, spec: JobSpec) -> JobReco
         job = replay.queue.get_by_idempotency_key(scope, same.decode()) if (same := replay.rows.get(row)) else None
         if job is not None and job.state is JobState.PENDING:
             return job
-    with replay.writing() as tx:
-        replay.put_open(tx, step)
-        if row is not None:
-            tx.put(STEPS_FAMILY, row, key.encode())
-        tx.enqueue_many(scope, [spec._replace(idempotency_key=key)])
-    return tx.jobs[-1]
+
+    def write(*jobs: JobSpec) -> JobRecord:
+        with replay.writing() as tx:
+            replay.put_open(tx, step)
+            if row is not None:
+                tx.put(STEPS_FAMILY, row, key.encode())
+            tx.enqueue_many(scope, jobs)
+        return tx.jobs[-1]
+
+    spec = spec._replace(idempotency_key=key)
+    if step.type == "defer" and len(dependencies := [*(spec.depends_on or ())]) < MAX_DEPENDENCIES:
+        waits_for_handlers = barrier(replay.job.record)
+        with suppress(BacklogFull):  # a `waiting` limit may never have room for both
+            return write(waits_for_handlers, spec._replace(depends_on=[*dependencies, waits_for_handlers]))
+    return write(spec)
 
 
 def _deferred(workflow: JobRecord, name: str, scope: Scope, spec: JobSpec) -> JobSpec:

@@ -237,5 +237,5 @@ def test_interrupted_workflow_keeps_its_steps_and_cleans_up(live_app, is_async):
     handle.cancel()
     wait_until(lambda: len(calls) >= 3)
     assert worker.wait_idle(TIMEOUT_SECS)
-    assert sorted(calls) == ["clean-up", "ended", "started"]
+    assert calls == ["started", "ended", "clean-up"]
     assert [step.name for step in handle.steps()] == ["clean"]

@@ -9,7 +9,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import ExitStack
 
+from telha_queue._internal._facade import token
 from telha_queue.config import SCHEDULE_KIND
+from telha_queue.engines.lease_status import status_of
 from telha_queue.errors import ConfigError, JobNotFound, LeaseConflict
 from telha_queue.job import Exact, JobRecord
 from telha_queue.queue import Queue
@@ -31,6 +33,7 @@ from telha_queue.worker.hooks import Middleware, ResourceFactory, validate_hooks
 from telha_queue.worker.job import Job
 from telha_queue.worker.leasing.lease_recovery import LeaseRecovery
 from telha_queue.worker.leasing.outcome_writer import requeue
+from telha_queue.worker.leasing.stop_reports import report_stop
 from telha_queue.worker.periodic import HANDOVER, PeriodicScheduler
 from telha_queue.worker.policy import exhausted_outcome, resolve_policy
 from telha_queue.worker.retry_classification import ErrorRules
@@ -162,6 +165,9 @@ def _write_outcome(queue: Queue, task: AnyTask, record: JobRecord, outcome: Outc
             return queue.fail(record, **outcome._asdict(), default_max_attempts=task.limits.default_max_attempts)
         return requeue(queue, record, outcome)
     except LeaseConflict:
-        return queue.get(record.scope, record.job_id)
+        stored = queue.get(record.scope, record.job_id)
+        if status_of(token(record), stored) == "cancelled":
+            report_stop(queue, record, record.lease_generation, is_workflow=task.limits.is_workflow)
+        return stored
     except JobNotFound:  # cancelled and purged, as by a change to a stored schedule
         return record

@@ -24,15 +24,17 @@ from contextlib import ExitStack, contextmanager, suppress
 from multiprocessing import reduction
 from pathlib import Path
 from typing import Any, BinaryIO, NamedTuple
+from uuid import UUID
 
-from telha_queue._internal._facade import LeaseToken
 from telha_queue._internal._worker import pack_leases
 from telha_queue._internal.descriptors import Descriptor
 from telha_queue._internal.platform import IS_LINUX, after_fork
 from telha_queue._internal.text import environment_value
 from telha_queue.engines.optional import has_address
+from telha_queue.job import Lease
 from telha_queue.queue import Queue
 from telha_queue.render.disk import directory_of
+from telha_queue.scope import Scope
 from telha_queue.worker.execution.running_job import RunningJob
 
 if sys.platform != "win32":
@@ -55,7 +57,7 @@ class DeadWorker(NamedTuple):
 
     worker_id: str
     cause: str
-    leases: list[LeaseToken]
+    leases: list[Lease]
 
 
 class LockDirectory(NamedTuple):
@@ -215,7 +217,8 @@ def read_dead_worker(file: BinaryIO) -> DeadWorker | None:
     cause, worker = (text.rstrip(b"\0").decode(errors="replace") for text in (cause, worker))
     leases = dict.fromkeys(_LEASE.iter_unpack(entries[: len(entries) - len(entries) % _LEASE.size]))
     leases.pop(_LEASE.unpack(bytes(_LEASE.size)), None)  # a short write on a full disk leaves a hole
-    return DeadWorker(worker, cause, [LeaseToken(scope, job, worker, generation) for scope, job, generation in leases])
+    held = [Lease(Scope(scope), UUID(bytes=job_id), worker, generation) for scope, job_id, generation in leases]
+    return DeadWorker(worker, cause, held)
 
 
 @contextmanager

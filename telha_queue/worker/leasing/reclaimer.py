@@ -7,10 +7,10 @@ import os
 import threading
 from collections.abc import Callable, Sequence
 from contextlib import suppress
-from typing import cast
 
 from telha_queue._internal.skip_locked import skipping_locked
 from telha_queue.config import MAX_CHECKED_LEASES
+from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import JobError, JobLocked, JobNotFound, LeaseConflict, PermissionDenied, UnsupportedByEngine
 from telha_queue.job import DeadJob, JobRecord, Lease
 from telha_queue.queue import Queue
@@ -24,6 +24,7 @@ from telha_queue.worker.leasing.lock_file import (
     LockFile,
     read_dead_worker,
 )
+from telha_queue.worker.leasing.stop_reports import report_stop
 
 log = logging.getLogger("telha_queue.worker")
 
@@ -100,11 +101,11 @@ class Reclaimer:
         death = f"died ({worker.cause})" if worker.cause else "died"
         count, locked = 0, 0
         for first in range(0, len(worker.leases), MAX_CHECKED_LEASES):
-            leases = cast("list[Lease]", worker.leases[first : first + MAX_CHECKED_LEASES])
+            leases = worker.leases[first : first + MAX_CHECKED_LEASES]
             for lease, status in zip(leases, self._queue.check_leases(leases), strict=True):
                 try:
                     if status == "cancelled":
-                        self._queue.release(lease)  # rejected, but it frees the job's slot under a limit
+                        self._end_cancelled(lease)
                     elif status == "held":
                         self._end_lease(lease, f"the worker {death}")
                         count += 1
@@ -116,6 +117,15 @@ class Reclaimer:
             log.warning("worker %s %s; reclaimed %d of its jobs", worker.worker_id, death, count)
         if locked:
             raise JobLocked
+
+    def _end_cancelled(self, lease: Lease) -> None:
+        """Do what the worker would have done when the handler returned."""
+        with suppress(LeaseConflict):
+            self._queue.release(lease)  # rejected, but it frees the job's slot under a limit
+        with suppress(PermissionDenied):
+            job = self._queue.get(lease.scope, lease.job_id)
+            is_workflow = self._queue.data(STEPS_FAMILY).scan(lease.scope.key + lease.job_id.bytes + b"s", limit=1)
+            report_stop(self._queue, job, lease.lease_generation, is_workflow=bool(is_workflow))
 
     def _end_lease(self, lease: Lease, note: str) -> None:
         self._queue.stats(lease, note)
