@@ -9,7 +9,7 @@ No wake-up is lost: a report is stored before it looks for barriers, and a barri
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from contextlib import suppress
 from itertools import pairwise
 from typing import NamedTuple
@@ -18,13 +18,13 @@ from uuid import UUID
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import JobNotFound
 from telha_queue.facade.batching import batches
-from telha_queue.job import JobRecord, JobState
+from telha_queue.job import FINISHED_STATES, JobRecord, JobState
 from telha_queue.queue import MAX_LIST
 from telha_queue.worker import Job
 from telha_queue.workflows.children import cancel_children, child_of, parent_id
 from telha_queue.workflows.control_calls import find_job, make_due
 from telha_queue.workflows.rows import Rows
-from telha_queue.workflows.steps import Step, read_steps
+from telha_queue.workflows.steps import decode_step
 
 BARRIER_HEADER = "telha-barrier"
 _LEASE_EVENTS = ("leased", "extended", "checkpoint", "stats")
@@ -60,11 +60,13 @@ def record_stop(report: Job, stopped: JobRecord, lease_generation: int) -> None:
         workflow = None if parent is None else find_job(report, parent)
 
 
-def remember_stragglers(workflow: Job, steps: Iterable[Step]) -> None:
-    """List the stragglers of steps that are about to be discarded, and forget those that have stopped."""
+def remember_stragglers(workflow: Job) -> None:
+    """List the stragglers before steps are discarded, if a job is deferred. Forgets those that have stopped."""
     rows = _rows(workflow, workflow.job_id)
+    if not any(rows.scan(rows.deferred, page_rows=1)):
+        return
     listed = _listed_ids(rows)
-    current = {each.job_id for each in _stragglers_below(workflow, workflow.record, steps)}
+    current = {each.job_id for each in _stragglers_below(workflow, workflow.record)}
     for batch in batches(listed ^ current):
         with workflow._fenced() as tx:
             for job_id in batch:
@@ -89,23 +91,25 @@ def _stragglers_of(caller: Job, job: JobRecord) -> Iterator[_Straggler]:
         if until_us > caller.queue.now_us() and rows.get(rows.stopped(lease_generation)) is None:
             yield _Straggler(job.job_id, until_us)
     if job.has_dependents:  # a wake job depends on every workflow that has had children
-        yield from _stragglers_below(caller, job, read_steps(caller.queue, job.scope, job.job_id))
+        yield from _stragglers_below(caller, job)
 
 
-def _stragglers_below(caller: Job, workflow: JobRecord, steps: Iterable[Step]) -> Iterator[_Straggler]:
-    for child in _children(caller, workflow, steps):
-        if child is not None:
+def _stragglers_below(caller: Job, workflow: JobRecord) -> Iterator[_Straggler]:
+    for child in _children(caller, workflow):
+        if child is not None and child.state in FINISHED_STATES:  # an operator may have retried it
             yield from _stragglers_of(caller, child)
 
 
-def _children(caller: Job, workflow: JobRecord, steps: Iterable[Step]) -> Iterator[JobRecord | None]:
+def _children(caller: Job, workflow: JobRecord) -> Iterator[JobRecord | None]:
     """Yield the children of recent steps. Cancels those of an open step, since the job that does so may come later."""
-    yield from (find_job(caller, job_id) for job_id in _listed_ids(_rows(caller, workflow.job_id)))
-    for step in steps:
+    rows = _rows(caller, workflow.job_id)
+    for _, row in rows.scan(rows.steps, after=rows.rewind):  # including those that a retry is about to discard
+        step = decode_step(row)
         if step.ended_at is None and step.error is None and step.enqueued:
             cancel_children(caller.queue, workflow.scope, workflow.job_id, step)
         if step.ended_at is None or step.ended_at + _ttl_us(caller) > caller.queue.now_us():
             yield from (child_of(caller.queue, workflow, step, position) for position in range(step.enqueued))
+    yield from (find_job(caller, job_id) for job_id in _listed_ids(rows))  # last, since they are listed first
 
 
 def _last_cancelled_lease(job: JobRecord) -> tuple[int, int] | None:

@@ -221,10 +221,14 @@ class Flow(_BaseFlow):
           Repeat the call in each round if a retry must not resume after the clean-up.
         - A retried workflow runs no step until its earlier deferred jobs have ended. To skip one, cancel it.
         - Given `flow.job.job_id`, the job can read the outcome with `Handle.record`. It must not wait for the result,
-          because a retried workflow waits for this job. It can overlap a cancelled step that is still running.
+          because a retried workflow waits for this job.
+        - The job starts once the handlers of the workflow and its cancelled descendants have stopped, or one lease TTL
+          after their cancellation. A worker with workflows must be running to determine that. If the worker of such a
+          handler is older than 0.4.0, or may not enqueue, the job waits for the whole TTL.
         - The spec cannot have an idempotency key, a unique key or an expiry. The job runs even if a dependency of its
           own dies, so the policy "cancel" is rejected.
-        - The job counts toward a `waiting` limit.
+        - The job counts toward a `waiting` limit, and so does one control job. If the limit has room for only one of
+          them, the job does not wait for handlers.
         """
         return start(self._replay, "defer", name, spec)
 

@@ -24,6 +24,7 @@ from telha_queue.worker.retry_classification import classify_exception
 from telha_queue.worker.typed import explain
 from telha_queue.workflows import older_releases
 from telha_queue.workflows.children import cancel_children
+from telha_queue.workflows.clean_up import remember_stragglers
 from telha_queue.workflows.control import CLEAN_UP_HEADER, RECHECK_SECS, wake_after
 from telha_queue.workflows.failures import MissingClass
 from telha_queue.workflows.history import PAGE_STEPS, History
@@ -117,6 +118,7 @@ class Replay:
         number = older_releases.first_to_discard(number, has_restarted=restart is not None)
         kept = [restart] if restart else read_steps(self.queue, self.job.scope, self.job.job_id)
         self._output.rewind(max((step.output for step in kept), default=0))
+        remember_stragglers(self.job)
         keys = [self.rows.rewind]
         for key, row in self.rows.scan(self.rows.steps, PAGE_STEPS, self.rows.step(max(number - 1, 0))):
             keys.append(key)

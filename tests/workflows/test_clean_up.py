@@ -27,7 +27,7 @@ def is_barrier_waiting(queue):
     return any("telha-barrier" in job.headers and job.events[-1].transition == "released" for job in wake_jobs)
 
 
-@pytest.mark.parametrize("ending", ["step", "gather", "first", "nested", "outlasted"])
+@pytest.mark.parametrize("ending", ["step", "gather", "first", "nested", "restart", "outlasted"])
 def test_deferred_job_waits_for_cancelled_handlers(live_app, ending):
     calls, began, may_return = [], threading.Event(), threading.Event()
 
