@@ -225,7 +225,7 @@ class Replay:
 
     def _create(self, step_type: str, name: str, digest: str) -> Step:
         _reject_reordering(self._order.reordering(name, digest))
-        self._failures.store(self.end)
+        self._store_failure()
         self._check_replay(f"reached {step_type} {name!r}", digest)
         if self.job._task.limits.is_stopping:
             self._release()
@@ -330,6 +330,11 @@ class Replay:
     def abandon(self, reason: BaseException) -> None:
         """Record that the running step has raised SystemExit or the like, which any further step raises again."""
         self._abandoned = reason
+
+    def _store_failure(self) -> None:
+        if (held := self._failures.held) is not None:
+            step, error = held
+            self._failures.on_stored(self.end(step, self._failures.invalid_signal), error)
 
     def _discard_invalid_signal(self) -> None:
         """Let the next attempt wait for another signal."""
@@ -492,7 +497,7 @@ class Replay:
         self._progress.restore()
         if self._check is not None and not (self.job.is_completed or self.job._released):
             if error is None:
-                self._failures.store(self.end)
+                self._store_failure()
             self._check_replay("returned" if error is None else f"raised {summarize(error)}", value_digest(value))
         if isinstance(error, Exception):
             self._discard_invalid_signal()

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from contextlib import suppress
 from typing import Any
 
@@ -29,7 +28,7 @@ class StepFailures:
         self.has_ordered_sets = False
         """Whether an attribute of an error has had a set."""
         self._job = job
-        self._held: tuple[Step, Exception] | None = None
+        self.held: tuple[Step, Exception] | None = None
         self._handled: list[tuple[Step, Exception]] = []
 
     def record(self, step: Step, error: Exception, invalid_signal: bytes | None) -> Step:
@@ -49,14 +48,12 @@ class StepFailures:
         """Describe an error before the workflow's function can change it."""
         description = describe_error(error, min(MAX_ERROR_BYTES, self._job.queue.config.max_payload_bytes // 4))
         self._order_attributes(error, description)
-        self._held = step._replace(exception=description), error
+        self.held = step._replace(exception=description), error
 
-    def store(self, write: Callable[[Step, bytes | None], Step]) -> None:
-        """Make the held error, if any, a handled one. `write` stores its step and deletes the invalid signal."""
-        if self._held is not None:
-            step, error = self._held
-            self._handled.append((write(step, self.invalid_signal), error))
-            self._held = self.invalid_signal = None
+    def on_stored(self, step: Step, error: Exception) -> None:
+        """Make the held error a handled one."""
+        self._handled.append((step, error))
+        self.held = self.invalid_signal = None
 
     def rebuild(self, step: Step, description: dict[str, Any]) -> Exception:
         """Return a copy of an error that an earlier run has handled. Raises MissingClass."""
@@ -82,7 +79,7 @@ class StepFailures:
 
     def clear(self) -> None:
         """Drop the errors, whose tracebacks refer to the run."""
-        self._held, self._handled = None, []
+        self.held, self._handled = None, []
 
     def explain_missing_attribute(self, error: BaseException | None) -> None:
         """Add a note if the workflow has failed on an attribute that the copy of an error lacks."""
