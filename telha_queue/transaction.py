@@ -17,11 +17,11 @@ from telha_queue.job import JobRecord, JobSpec, Lease
 from telha_queue.model.transitions import Command, Operation
 from telha_queue.scope import Scope
 
-checkpoint_hooks: dict[tuple[UUID, int], Callable[[Transaction], None]] = {}
-"""By job id and lease generation: adds a running job's final output to each transaction with its durable checkpoint."""
+checkpoint_hooks: dict[tuple[UUID, int], Callable[[Transaction, bytes], None]] = {}
+"""By job id and lease generation: adds the rows that belong with a running job's durable checkpoint to its write."""
 
 
-def checkpoint_hook(lease: JobRecord | Lease) -> Callable[[Transaction], None] | None:
+def checkpoint_hook(lease: JobRecord | Lease) -> Callable[[Transaction, bytes], None] | None:
     """Return the entry of `checkpoint_hooks` for a lease, if any."""
     return checkpoint_hooks.get((UUID(bytes=token(lease).job_id), lease.lease_generation)) if checkpoint_hooks else None
 
@@ -86,7 +86,7 @@ class Transaction:
     def __exit__(self, exc_type: object, *exc_info: object) -> None:
         try:
             while self._hooks and exc_type is None:
-                self._hooks.pop()(self)
+                self._hooks.pop(0)(self)
         finally:
             self._is_open, self._is_finished = False, True
         if exc_type is not None:
@@ -164,7 +164,7 @@ class Transaction:
         ttl_us, is_durable = check.heartbeat_us(lease_ttl_secs), check.flag("durable", durable)
         self._add_fenced(lease, Command(Operation.CHECKPOINT, continuation=value, durable=is_durable, ttl_us=ttl_us))
         if is_durable and (hook := checkpoint_hook(lease)):
-            self._hooks.append(hook)
+            self._hooks.append(lambda tx: hook(tx, value))
 
     def retry(self, scope: Scope, job_id: UUID, *, actor: str = "") -> None:
         """Make a dead job pending again."""

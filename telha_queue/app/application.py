@@ -7,6 +7,7 @@ import os
 import time
 from collections.abc import Callable, Coroutine, Generator, Iterable
 from contextlib import contextmanager, suppress
+from functools import partial
 from typing import Any, Concatenate, ParamSpec, Protocol, TypeVar, Unpack, overload
 from uuid import UUID
 
@@ -170,26 +171,44 @@ class App:
 
     @overload
     def workflow(
-        self, kind: Callable[Concatenate[AsyncFlow, P], Coroutine[Any, Any, R]], **options: Unpack[WorkflowOptions]
+        self,
+        kind: Callable[Concatenate[AsyncFlow, P], Coroutine[Any, Any, R]],
+        *,
+        retries_before_except: bool = True,
+        **options: Unpack[WorkflowOptions],
     ) -> AsyncWorkflow[P, R]: ...
 
     @overload
     def workflow(
-        self, kind: Callable[Concatenate[Flow, P], R], **options: Unpack[WorkflowOptions]
+        self,
+        kind: Callable[Concatenate[Flow, P], R],
+        *,
+        retries_before_except: bool = True,
+        **options: Unpack[WorkflowOptions],
     ) -> Workflow[P, R]: ...
 
     @overload
-    def workflow(self, kind: str | None = None, **options: Unpack[WorkflowOptions]) -> _WorkflowDecorator: ...
+    def workflow(
+        self, kind: str | None = None, *, retries_before_except: bool = True, **options: Unpack[WorkflowOptions]
+    ) -> _WorkflowDecorator: ...
 
-    def workflow(self, kind: str | Callable[..., Any] | None = None, **options: Any) -> Any:
+    def workflow(
+        self, kind: str | Callable[..., Any] | None = None, *, retries_before_except: bool = True, **options: Any
+    ) -> Any:
         """Declare a durable workflow: a function whose first parameter is a `Flow`, or an `AsyncFlow` if it is async.
 
         It is otherwise like `task`. Attempts and backoff count from the last stored step, and `timeout_secs` applies
         to each run between two waits. Every step counts as progress for `progress_secs`.
+
+        A step's transient error is retried, and reaches the function only on the last attempt. With
+        `retries_before_except=False`, every error reaches it at once, and what the function raises decides the retry.
         """
+        if not isinstance(retries_before_except, bool):
+            raise ConfigError(f"retries_before_except must be True or False, not {short_repr(retries_before_except)}")
         if unknown := sorted(options.keys() - WorkflowOptions.__optional_keys__):
             raise ConfigError(f"a workflow has no option {unknown[0]}; for a process or a batch, gather a task")
-        return self._decorator("workflow", kind, options, workflow_handler, (Workflow, AsyncWorkflow))
+        adapt = partial(workflow_handler, retries_before_except=retries_before_except)
+        return self._decorator("workflow", kind, options, adapt, (Workflow, AsyncWorkflow))
 
     @property
     def tasks(self) -> list[AnyTask]:
@@ -306,12 +325,12 @@ class App:
                 log.warning("%s was declared again and is replaced; to keep both, give each its own kind", earlier)
             declared = task(chosen, **options)(handler)
             declared.limits.backoff = backoff
-            declared.limits.is_workflow = adapt is workflow_handler
+            declared.limits.is_workflow = name == "workflow"
             vars(declared.function)["__wrapped__"] = function  # for `task_path`, however many adapters there are
             if adapt is task_handler and declared.limits.batch is None and declared.function is handler:
                 call_directly(declared, function)
             else:
-                tolerate_removed_fields(declared, is_workflow=adapt is workflow_handler)
+                tolerate_removed_fields(declared, is_workflow=name == "workflow")
             self._source.quick_kinds.discard(chosen)  # a new definition may have other validators
             self._source.functions[chosen] = function
             bound = self._declared[chosen] = classes[is_async_callable(function)](self._source, declared, function)

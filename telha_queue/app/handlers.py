@@ -87,7 +87,7 @@ def call_directly(task: Task[..., Any], function: Callable[..., Any]) -> None:
     vars(task)["run"] = run
 
 
-def workflow_handler(function: Callable[..., Any]) -> Callable[..., Any]:
+def workflow_handler(function: Callable[..., Any], *, retries_before_except: bool) -> Callable[..., Any]:
     """Return a handler that takes the job in place of the function's flow."""
     first = next(iter(signature_of(function).parameters.values()), None)
     annotation = Any if first is None or first.annotation is first.empty else first.annotation
@@ -98,11 +98,11 @@ def workflow_handler(function: Callable[..., Any]) -> Callable[..., Any]:
 
     def call(job: Job, /, **arguments: Any) -> Any:
         _running.set(job)
-        return run_workflow(job, function, arguments)
+        return run_workflow(job, function, arguments, retries_before_except=retries_before_except)
 
     async def call_async(job: Job, /, **arguments: Any) -> Any:
         _running.set(job)
-        return await run_workflow_async(job, function, arguments)
+        return await run_workflow_async(job, function, arguments, retries_before_except=retries_before_except)
 
     handler = update_wrapper(call_async if is_async_handler(function) else call, function, updated=())
     if first is None or first.kind not in (Parameter.POSITIONAL_ONLY, Parameter.POSITIONAL_OR_KEYWORD):

@@ -128,6 +128,10 @@ class RunningWorkflow(Protocol):
     def is_muted(self) -> bool:
         """Whether to drop an emit."""
 
+    @property
+    def hides_checkpoint(self) -> bool:
+        """Whether the job's durable checkpoint belongs to another step."""
+
     def on_attempt_read(self) -> None:
         """Record that the handler has read `job.attempt`."""
 
@@ -266,7 +270,12 @@ class Job(JobBase):
 
     @property
     def durable_continuation(self) -> bytes | None:
-        """The last durable checkpoint of an earlier attempt, or None. A workflow with output ignores an empty one."""
+        """The last durable checkpoint of an earlier attempt, or None.
+
+        In a workflow, one that a step has saved lasts until that step ends. With output, an empty one is ignored.
+        """
+        if self._workflow is not None and self._workflow.hides_checkpoint:
+            return None
         stored = self.record.durable_continuation
         return (stored or None) if self._workflow and self._output else stored  # `OutputWriter.rewind` empties it
 

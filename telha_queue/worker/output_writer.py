@@ -179,7 +179,7 @@ class OutputWriter:
             self.flush()
             tx.put(STEPS_FAMILY, self._keys.final, _FINAL.pack(position, False))
 
-    def _on_checkpoint(self, tx: Transaction) -> None:
+    def _on_checkpoint(self, tx: Transaction, _checkpoint: bytes) -> None:
         """Make the output final, except between a workflow's steps, where the code runs again in any case.
 
         The unwritten rows join the transaction. A flush could wait for the application's own lock on the job.

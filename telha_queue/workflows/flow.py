@@ -105,12 +105,16 @@ class Flow(_BaseFlow):
         mutable object of a method. A resumed workflow that passes other arguments receives the stored value, and the
         worker logs a warning. One that makes the same calls in another order stops with StepMismatch.
 
-        A durable checkpoint belongs to the job, so after a resumption a step can find that of an earlier step. Include
-        the step's item in the checkpoint, and ignore a checkpoint of another item.
+        An argument above about 1,000 members or 64,000 characters is compared only by its length and a sample.
+
+        A durable checkpoint belongs to the step that saves it. No other step finds it in `job.durable_continuation`,
+        nor does this one after `retry(from_step=...)` or a restart. Every step finds one that was saved between steps.
 
         `Retry`, and an error that the worker's rules name as transient, is retried first, and raised only on the last
         attempt. After `Throttled`, the step runs again when the cooldown ends. Any other error is raised at once, even
-        if the worker would retry it as unknown. If the workflow goes on, in an `except` or `finally` block:
+        if the worker would retry it as unknown. With `retries_before_except=False`, all are raised at once.
+
+        If the workflow goes on, in an `except` or `finally` block:
         - The failure is stored when the next step begins. If the workflow then raises it again, it dies at once, and
           only `retry(from_step=...)` runs the failed step again.
         - Later runs raise a copy, with its class, message, `args`, cause and up to 64 KiB of the attributes that are

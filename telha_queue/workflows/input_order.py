@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 import json
+from collections import deque
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from typing import Any
 
 from telha_queue.worker import Job
-from telha_queue.workflows.inputs import Call, call_digest, canonical, without_partial
+from telha_queue.workflows.inputs import Call, Sample, arguments_of, bounded, call_digest, canonical
+
+_WATCHED_STRAYS = 8
 
 
 class InputOrder:
@@ -27,14 +30,17 @@ class InputOrder:
         self._displaced: dict[tuple[str, str], int] = {}
         """The numbers of their steps, by name and input."""
         self._strays: set[tuple[str, str]] = set()
+        self._stray_calls: deque[Call] = deque(maxlen=_WATCHED_STRAYS)
         self._watched: Sequence[tuple[Any, str]] = ()
         self._originals: dict[int, tuple[Any, str]] = {}
         """By id, each argument that steps have changed, and its text before they did."""
 
-    def displace(self, number: int, name: str, stored: str, given: str) -> str | None:
+    def displace(self, number: int, name: str, stored: str, given: str, call: Call | None) -> str | None:
         """Record that a stored step goes to a call with another input. Returns the same as `reordering`."""
         self._displaced[name, stored] = number
         self._strays.add((name, given))
+        if call is not None:
+            self._stray_calls.append(call)
         return self.reordering(name, stored if (name, stored) in self._strays else given)
 
     def reordering(self, name: str, digest: str) -> str | None:
@@ -61,14 +67,16 @@ class InputOrder:
         yield _digest_before(call, self._originals)
 
     def before_step(self, call: Call | None) -> None:
-        """Watch the arguments of a step that is about to run."""
-        self._watched = _argument_texts(call) if call and self._displaced else ()
+        """Watch the objects that a step is given, and those of the latest strays, which it may reach in other ways."""
+        if call is not None and self._displaced:
+            objects = {id(value): value for each in (call, *self._stray_calls) for value in _objects_of(each)}
+            self._watched = [(value, _text_of(value)) for value in objects.values()]
 
     def after_step(self) -> None:
         """Record which of them it has changed."""
         arguments, self._watched = self._watched, ()
         for value, text in arguments:
-            if canonical(value) != text:
+            if _text_of(value) != text:
                 self._originals.setdefault(id(value), (value, text))
 
 
@@ -83,10 +91,16 @@ def _digests_with(call: Call, old: int, new: int) -> Iterator[str]:
             yield call_digest(function, args, {**kwargs, name: new})
 
 
-def _argument_texts(call: Call) -> list[tuple[Any, str]]:
-    """Return each argument with its canonical text."""
-    _, args, kwargs = without_partial(*call)
-    return [(value, canonical(value)) for value in (*args, *kwargs.values())]
+def _objects_of(call: Call) -> list[Any]:
+    """Return a call's arguments, and the object of its method."""
+    args, kwargs = arguments_of(*call)
+    return [getattr(call[0], "__self__", None), *args, *kwargs.values()]
+
+
+def _text_of(value: Any) -> str:
+    """Return the JSON of a small argument, or the `Sample` of a large one."""
+    value = bounded(value)
+    return value if isinstance(value, Sample) else canonical(value)
 
 
 def _digest_before(call: Call, originals: Mapping[int, tuple[Any, str]]) -> str:
@@ -95,11 +109,13 @@ def _digest_before(call: Call, originals: Mapping[int, tuple[Any, str]]) -> str:
     def restore(value: Any) -> Any:
         if id(value) not in originals:
             return value
-        decoded = json.loads(text := originals[id(value)][1])
+        if isinstance(text := originals[id(value)][1], Sample):
+            return text
+        decoded = json.loads(text)
         return decoded if canonical(decoded) == text else json.loads(text, object_hook=_with_integer_keys)
 
-    function, args, kwargs = without_partial(*call)
-    return call_digest(function, (*map(restore, args),), {name: restore(value) for name, value in kwargs.items()})
+    args, kwargs = arguments_of(*call)
+    return call_digest(None, (*map(restore, args),), {name: restore(value) for name, value in kwargs.items()})
 
 
 def _with_integer_keys(members: dict[str, Any]) -> dict[Any, Any]:

@@ -17,11 +17,14 @@ from typing import Any
 from uuid import UUID
 
 from telha_queue.job import JobRecord, JobSpec
+from telha_queue.workflows.large_arguments import is_small, sample
 from telha_queue.workflows.values import fields_of
 
 Call = tuple[object, tuple[Any, ...], Mapping[str, Any]]
 """A function and its arguments."""
 
+SAMPLED = "~"
+"""Begins the digest of a call that has a large argument."""
 DIGEST_BYTES = 8
 _new_hash = blake2b(digest_size=DIGEST_BYTES).copy
 
@@ -61,31 +64,55 @@ def canonical(value: Any) -> str:
         return "null"
 
 
+class Sample(str):
+    """The digest of part of a large argument, which takes its place."""
+
+    __slots__ = ()
+
+
+def bounded(value: Any) -> Any:
+    """Return a small argument itself, and otherwise its `Sample`."""
+    try:
+        return value if is_small(value) else Sample(value_digest(sample(value)))
+    except Exception:  # noqa: BLE001  # a field that cannot be read, or an object that another thread is changing
+        return None
+
+
 def call_digest(function: object, args: tuple[Any, ...], kwargs: Mapping[str, Any]) -> str:
-    """Return the digest of a call's plain-data arguments. The object of a method counts if it is immutable data."""
+    """Return the digest of a call's plain-data arguments, in a time that does not depend on their size."""
+    args, kwargs = arguments_of(function, args, kwargs)
+    arguments = [*map(bounded, args)]
+    is_sampled = Sample in map(type, arguments)
+    if kwargs:
+        arguments.append(named := {name: bounded(value) for name, value in kwargs.items()})
+        is_sampled |= Sample in map(type, named.values())
+    return SAMPLED + _digest(arguments) if is_sampled else _digest(arguments)
+
+
+def arguments_of(
+    function: object, args: tuple[Any, ...], kwargs: Mapping[str, Any]
+) -> tuple[tuple[Any, ...], Mapping[str, Any]]:
+    """Add the arguments that a `partial` has bound, or the object of a method if it is immutable data."""
     if type(function) is partial:
-        _, args, kwargs = without_partial(function, args, kwargs)
-    elif type(function) is MethodType and type(function.__self__).__hash__ not in (None, object.__hash__):
+        return function.args + args, {**function.keywords, **kwargs}
+    if type(function) is MethodType and type(function.__self__).__hash__ not in (None, object.__hash__):
         with suppress(Exception):  # it has a mutable member
-            hash(function.__self__)
+            hash(bounded(function.__self__))
             args = function.__self__, *args
-    if (text := canonical(arguments := (*args, kwargs) if kwargs else args)) == "null":
-        text = ",".join(map(canonical, arguments))
-    digest = _new_hash()
-    digest.update(text.encode())
-    return digest.hexdigest()
-
-
-def without_partial(function: object, args: tuple[Any, ...], kwargs: Mapping[str, Any]) -> Call:
-    """Add the arguments that a `partial` has bound."""
-    if type(function) is partial:
-        return None, function.args + args, {**function.keywords, **kwargs}
-    return function, args, kwargs
+    return args, kwargs
 
 
 def value_digest(value: object) -> str:
-    """Return the digest of one value."""
-    return call_digest(None, (value,), {})
+    """Return the digest of one whole value."""
+    return _digest([value])
+
+
+def _digest(values: list[Any]) -> str:
+    if (text := canonical(values)) == "null":
+        text = ",".join(map(canonical, values))
+    digest = _new_hash()
+    digest.update(text.encode())
+    return digest.hexdigest()
 
 
 def child_digest(child: JobSpec | JobRecord) -> bytes:
@@ -108,7 +135,8 @@ def match_children(given: Sequence[bytes], stored: Sequence[bytes | None]) -> li
     """Return, for each position of a gather, the index of its spec in this run.
 
     `given` has the digests of the specs, and `stored` those of the enqueued children, where known. A child that no
-    spec equals gets the spec at its own position. Returns None if that one belongs to another child.
+    spec equals gets the spec at its own position. If that one belongs to another child, it gets a remaining spec, as
+    when equal children are sent to random regions. Returns None instead if one item has gone and another is new.
     """
     indexes = {position: position for position, digest in enumerate(stored) if digest == given[position]}
     moved: dict[bytes | None, deque[int]] = defaultdict(deque)
@@ -116,9 +144,14 @@ def match_children(given: Sequence[bytes], stored: Sequence[bytes | None]) -> li
         if index not in indexes:
             moved[digest].append(index)
     for position, wanted in enumerate(stored):
-        if position not in indexes:
-            indexes[position] = moved[wanted].popleft() if moved[wanted] else position
-    taken = set(indexes.values())
-    if len(taken) < len(stored):
+        if position not in indexes and moved[wanted]:
+            indexes[position] = moved[wanted].popleft()
+    free = set(range(len(given))).difference(indexes.values())
+    for position in range(len(stored)):
+        if position not in indexes and position in free:
+            indexes[position] = position
+            free.remove(position)
+    if len(indexes) < len(stored) and set(stored).difference(given) and set(given).difference(stored):
         return None
-    return [*map(indexes.__getitem__, range(len(stored))), *(each for each in range(len(given)) if each not in taken)]
+    remaining = iter(sorted(free))
+    return [indexes[position] if position in indexes else next(remaining) for position in range(len(given))]

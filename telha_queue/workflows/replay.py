@@ -23,6 +23,7 @@ from telha_queue.worker.monitoring import tracing
 from telha_queue.worker.retry_classification import classify_exception
 from telha_queue.worker.typed import explain
 from telha_queue.workflows import older_releases
+from telha_queue.workflows.checkpoints import Checkpoints
 from telha_queue.workflows.children import cancel_children
 from telha_queue.workflows.clean_up import remember_stragglers
 from telha_queue.workflows.control import CLEAN_UP_HEADER, RECHECK_SECS, wake_after
@@ -76,7 +77,9 @@ class Replay:
     function thus sees only what is stored.
     """
 
-    def __init__(self, job: Job, follows_restart: bool = False) -> None:
+    def __init__(
+        self, job: Job, checkpoints: Checkpoints, *, retries_before_except: bool, follows_restart: bool = False
+    ) -> None:
         self.job = job
         self.queue = job.queue
         self.rows = Rows(job.queue, job.scope, job.job_id)
@@ -93,7 +96,8 @@ class Replay:
         """A step that was waiting when a deploy removed it."""
         self._halt: BaseException | None = None
         self._order = InputOrder(job)
-        self._failures = StepFailures(job)
+        self._failures = StepFailures(job, retries_before_except=retries_before_except)
+        self._checkpoints = checkpoints
         self.defer_counts: Counter[tuple[str, str]] = Counter()
         """How often this run has called `defer`, by name and input."""
         self._has_ordered_sets = self._has_stored = self._has_warned = False
@@ -104,6 +108,8 @@ class Replay:
         self.has_restarted = False
         """Whether this run has ended with a restart, so that another must follow under the same lease."""
         self._may_have_ended = job.record.lease_generation > 1 and not follows_restart
+        if not follows_restart:
+            checkpoints.load()
         if follows_restart or job.record.lease_generation > 1:
             if (rewind := self.rows.get(self.rows.rewind)) is not None:
                 self._discard_from(int.from_bytes(rewind))
@@ -119,6 +125,7 @@ class Replay:
         kept = [restart] if restart else read_steps(self.queue, self.job.scope, self.job.job_id)
         self._output.rewind(max((step.output for step in kept), default=0))
         remember_stragglers(self.job)
+        self._checkpoints.discard()
         keys = [self.rows.rewind]
         for key, row in self.rows.scan(self.rows.steps, PAGE_STEPS, self.rows.step(max(number - 1, 0))):
             keys.append(key)
@@ -195,24 +202,28 @@ class Replay:
             if self.job.lost:
                 raise Released("the lease has ended")
             self._order.excuse(name, digest, call)
-            step = self._match(step_type, name, digest) if self._ahead else self._create(step_type, name, digest)
+            step = self._match(step_type, name, digest, call) if self._ahead else self._create(step_type, name, digest)
             if step.ended_at is None:
                 if self._may_have_ended:
                     self._await_clean_up()
                 self._active, self.span = name, tracing.start_step_span(step_type, name, step.number)
                 self._order.before_step(call)
+                self._checkpoints.before_step(step.number, name)
                 self._progress.restore()
                 self.job._flush_progress()  # the step may run for long
                 step = step._replace(output=self._output.begin_step())
             return step
 
-    def _match(self, step_type: str, name: str, digest: str) -> Step:
+    def _match(self, step_type: str, name: str, digest: str, call: Call | None) -> Step:
         step = self._ahead[0]
         if (step.type, step.name) != (step_type, name):
             raise self._mismatch(f"reached {step_type} {name!r}")
         if step.input not in (digest, ""):
-            _reject_reordering(self._order.displace(step.number, name, step.input, digest))
-            self._report(f"{step_type} {name!r} has a different input than when it was stored as step {step.number}")
+            _reject_reordering(self._order.displace(step.number, name, step.input, digest, call))
+            if self._check is not None or not older_releases.may_be_same_input(step.input, digest):
+                self._report(
+                    f"{step_type} {name!r} has a different input than when it was stored as step {step.number}"
+                )
         return self._pop()
 
     def _pop(self) -> Step:
@@ -298,6 +309,11 @@ class Replay:
         """Whether to drop an emit, because an earlier run has made it final, or the function is being unwound."""
         return bool(self._ahead or self._halt is not None or self._output.is_at_checkpoint)
 
+    @property
+    def hides_checkpoint(self) -> bool:
+        """See `Checkpoints`."""
+        return self._checkpoints.is_hidden
+
     def filter_progress(self, update: tuple[float, str | None]) -> bool:
         """Hold back the reports that a replay repeats."""
         self._progress.record(update)
@@ -316,6 +332,7 @@ class Replay:
             step = self._failures.record(step, error, invalid_signal)
             try:
                 with self.writing() as tx:
+                    self._checkpoints.after_step(tx)
                     self.put_open(tx, step)
             except JobError as write_error:  # the step's own error matters more
                 if isinstance(write_error, LeaseConflict):
@@ -368,6 +385,7 @@ class Replay:
         try:
             with self.writing(is_progress=True) as tx:
                 tx.put(STEPS_FAMILY, self.rows.step(step.number), row)
+                self._checkpoints.after_step(tx)
                 if step.type == "restart":
                     tx.put(STEPS_FAMILY, self.rows.rewind, (2).to_bytes(4))
                 self._output.finalize(tx, step.output)

@@ -29,6 +29,8 @@ class Rows:
         """Holds the step that is waiting or has failed."""
         self.mailbox = self._job + b"m"
         """The prefix of all signals that no wait has consumed."""
+        self.checkpoint = self._job + b"p"
+        """Names the step that saved the job's durable checkpoint."""
         self.receipts = self._job + b"k"
         self.deferred = self._job + b"c"
         """The prefix of the rows that hold the idempotency keys of deferred jobs. They outlive the steps."""

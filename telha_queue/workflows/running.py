@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Awaitable, Callable, Mapping
+from functools import partial
 from typing import Any, TypeVar
 from weakref import ref
 
 from telha_queue.worker import Job
 from telha_queue.worker.execution.forks import ForkBoundary
+from telha_queue.workflows.checkpoints import Checkpoints
 from telha_queue.workflows.flow import AsyncFlow, Flow, outcome_of
 from telha_queue.workflows.replay import InvalidStep, Replay
 from telha_queue.workflows.restarts import current_arguments
@@ -16,23 +18,28 @@ from telha_queue.workflows.restarts import current_arguments
 R = TypeVar("R")
 
 
-def run_workflow(job: Job, function: Callable[..., R], arguments: Mapping[str, Any]) -> R | None:
+def run_workflow(
+    job: Job, function: Callable[..., R], arguments: Mapping[str, Any], *, retries_before_except: bool = True
+) -> R | None:
     """Call a workflow's function with a `Flow` and its arguments. Returns None if the job was released to wait."""
 
     def call() -> R:
         return function(Flow(replay), **current_arguments(replay, arguments))
 
-    replay = Replay(job)
-    while True:
-        value: R | None = replay.conclude(*outcome_of(call))
-        if not replay.has_restarted:
-            return value
-        replay = Replay(job, follows_restart=True)
+    with Checkpoints(job) as checkpoints:
+        begin_run = partial(Replay, job, checkpoints, retries_before_except=retries_before_except)
+        replay = begin_run()
+        while True:
+            value: R | None = replay.conclude(*outcome_of(call))
+            if not replay.has_restarted:
+                return value
+            replay = begin_run(follows_restart=True)
 
 
-async def run_workflow_async(job: Job, function: Callable[..., Awaitable[R]], arguments: Mapping[str, Any]) -> R | None:
+async def run_workflow_async(
+    job: Job, function: Callable[..., Awaitable[R]], arguments: Mapping[str, Any], *, retries_before_except: bool = True
+) -> R | None:
     """Like `run_workflow`, for an async function."""
-    replay = await asyncio.to_thread(Replay, job)
 
     async def outcome() -> tuple[Any, BaseException | None]:
         flow = _TrackedFlow(replay)
@@ -52,13 +59,16 @@ async def run_workflow_async(job: Job, function: Callable[..., Awaitable[R]], ar
         finally:
             del error  # its traceback refers to this frame
 
-    while True:
-        value: R | None = await conclude(*await outcome())
-        if not replay.has_restarted:
-            return value
-        if (task := asyncio.current_task()) and task.cancelling():  # the restart has hidden the exception
-            raise asyncio.CancelledError
-        replay = await asyncio.to_thread(Replay, job, follows_restart=True)
+    with Checkpoints(job) as checkpoints:
+        begin_run = partial(Replay, job, checkpoints, retries_before_except=retries_before_except)
+        replay = await asyncio.to_thread(begin_run)
+        while True:
+            value: R | None = await conclude(*await outcome())
+            if not replay.has_restarted:
+                return value
+            if (task := asyncio.current_task()) and task.cancelling():  # the restart has hidden the exception
+                raise asyncio.CancelledError
+            replay = await asyncio.to_thread(begin_run, follows_restart=True)
 
 
 def _tracked(method: Any) -> Any:

@@ -22,12 +22,13 @@ class StepFailures:
     step, the error is *handled*: it is stored, and later runs raise a copy instead of running the step.
     """
 
-    def __init__(self, job: Job) -> None:
+    def __init__(self, job: Job, *, retries_before_except: bool) -> None:
         self.invalid_signal: bytes | None = None
         """The row that caused the last failure. It is kept while a run after a crash would have to fail again."""
         self.has_ordered_sets = False
         """Whether an attribute of an error has had a set."""
         self._job = job
+        self._retries_before_except = retries_before_except
         self.held: tuple[Step, Exception] | None = None
         self._handled: list[tuple[Step, Exception]] = []
 
@@ -38,7 +39,9 @@ class StepFailures:
         return step._replace(error=error_message(error)[:_MAX_ERROR_CHARACTERS])
 
     def is_retried(self, error: Exception) -> bool:
-        """Whether the worker's rules name the error as transient, and the job would get another attempt."""
+        """Whether to retry before the function sees an error: the rules name it as transient, and attempts remain."""
+        if not self._retries_before_except:
+            return False
         job, limits = self._job, self._job._task.limits
         outcome = classify_exception(error, limits.rules._without_unknown_retries())
         max_attempts = job.record.max_attempts or limits.default_max_attempts or job.queue.config.max_attempts

@@ -68,6 +68,8 @@ class Step(NamedTuple):
     """Whether release 0.2.0 would replay the workflow differently, and so must not pass this step."""
     output: int = 0
     """The position of the job's output when the step ended; or, if it waits or has failed, when it began."""
+    unset: tuple[str, ...] = ()
+    """The paths of the fields in a signal's value that its sender omitted."""
 
 
 _FIELDS = frozenset(field_names(Step)) - {"value"}
@@ -92,7 +94,7 @@ def decode_step(row: bytes) -> Step:
         fields = {name: each for name, each in stored.items() if name in _FIELDS}
         if "first" in stored:
             fields["type"] = "first"
-        for field in fields.keys() & ("signals", "declared", "progress"):
+        for field in fields.keys() & ("signals", "declared", "progress", "unset"):
             fields[field] = tuple(fields[field])
         if fields.get("name", "").endswith(_EXCLUSION):
             fields.update(name=fields["name"].removesuffix(_EXCLUSION), excludes_0_2=True)
@@ -108,7 +110,7 @@ def _is_valid(step: Step) -> bool:
     """Any program can write to the family, and operators' views must not fail on what it wrote."""
     counts = step.number, step.children, step.enqueued, step.completed, step.retry_event
     large = step.started_at, step.ended_at or 0, step.until or 0, step.generation, step.output
-    texts = step.type, step.name, step.received or "", step.error or "", step.input, *step.signals
+    texts = step.type, step.name, step.received or "", step.error or "", step.input, *step.signals, *step.unset
     return (
         all(type(each) is int and 0 <= each < 2**32 for each in counts)
         and all(type(each) is int and 0 <= each < 2**64 for each in large)

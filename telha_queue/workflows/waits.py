@@ -18,6 +18,7 @@ from telha_queue.workflows.replay import InvalidStep, Replay, log
 from telha_queue.workflows.rows import MAX_NAME_BYTES
 from telha_queue.workflows.signal_keys import recipient
 from telha_queue.workflows.steps import Step
+from telha_queue.workflows.unset_fields import added_fields, unset
 
 if TYPE_CHECKING:
     from telha_queue.worker.codecs.typed_format import TypedFormat
@@ -83,7 +84,9 @@ def _with_defaults(replay: Replay, step: Step, value_format: TypedFormat) -> Ste
         value = value_format.decode_stored(step.value)
         log.warning("workflow %s ignores part of signal %r: %s", replay.job.job_id, step.received, explain(error))
     with suppress(Exception):  # serializers are user code
-        if replay.fits(completed := step._replace(value=value_format.with_defaults(step.value, value))):
+        encoded = value_format.with_defaults(step.value, value)
+        completed = step._replace(value=encoded, unset=added_fields(value, value_format.decode(encoded)))
+        if replay.fits(completed):
             return completed
     if not replay.fits(step):
         raise ValueError("it is too large to store")
@@ -99,7 +102,9 @@ def received(replay: Replay, step: Step, value_type: Any) -> tuple[str, Any] | N
         value_format = _signal_format(value_type)
     except InvalidArgument as error:
         replay.halt(InvalidStep(f"step {step.name!r}: {error}"))
-    return step.received, replay.value_of(step, value_format)
+    value = replay.value_of(step, value_format)
+    unset(value, step.unset)
+    return step.received, value
 
 
 def _signal_format(value_type: Any) -> TypedFormat:

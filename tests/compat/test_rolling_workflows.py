@@ -1,4 +1,4 @@
-"""Workers of release 0.2.0 and of this one run the same workflows on a shared directory."""
+"""Workers of this release and of 0.2.0 or 0.3.0 run the same workflows on a shared directory."""
 
 from itertools import count
 from random import Random
@@ -9,7 +9,7 @@ from tests.compat.released_code import ROOT, build_release
 from tests.seed import SEED
 from tests.workflows.program_driver import finish, worker_process
 from tests.workflows.program_worker import Run
-from tests.workflows.programs import PORTABLE, generate
+from tests.workflows.programs import FULL, PORTABLE, generate
 
 pytestmark = [pytest.mark.matrix, pytest.mark.timeout(600)]
 
@@ -46,7 +46,15 @@ ANSWERS = {
     "removed": "flow.removed('a')\nfor item in range(3): see(await flow.step('a', echo, item))",
 }
 """0.2.0 changes its answer when it resumes one of these."""
-PROGRAMS = SHARED | SETS | ANSWERS
+GRAMMAR_0_3 = FULL._replace(simple=[each for each in FULL.simple if "load" not in each])
+"""0.3.0 gives the checkpoint of one step to the next."""
+SHARED_WITH_0_3 = {
+    "checkpoint": "await flow.step('a', echo, 'a')\nsee(await flow.step('b', load, 'b'))",
+    "large arguments": "for item in 1, 2, 1, 3: see(await flow.step('a', sum, [item] * 5000))",
+    "signal defaults": "for _ in range(2): see(await flow.wait('review', Review))",
+    **{f"random full {number}": generate(Random(f"{SEED} {number}"), GRAMMAR_0_3) for number in range(3)},
+}
+PROGRAMS = SHARED | SETS | ANSWERS | SHARED_WITH_0_3
 
 
 @pytest.fixture(scope="module")
@@ -98,3 +106,26 @@ def test_the_old_release_refuses_a_workflow_that_it_would_replay_differently(wor
     assert finish(run, new) == expected
     assert "StepMismatch" in error
     assert later_effects == effects
+
+
+@pytest.fixture(scope="module")
+def workers_0_3(tmp_path_factory):
+    directory = tmp_path_factory.mktemp("rolling")
+    with worker_process(build_release("edc7009c"), directory, 1) as old, worker_process(ROOT, directory, 2) as new:
+        yield old, new
+
+
+@pytest.mark.parametrize("name", [*SHARED_WITH_0_3, "caught errors", "gathers"])
+def test_a_workflow_passes_between_0_3_and_this_release(workers_0_3, make_run, name):
+    old, new = workers_0_3
+    expected = finish(make_run(emits=True), old)
+    for order in (old, new), (new, old):
+        run = make_run(emits=True, interrupts=True)
+        assert finish(run, *order) == expected, run.source
+        assert "StepMismatch" not in (run.error or ""), run.source
+    for turns in 1, 2, 3, 5, 13:
+        run = make_run(emits=True, interrupts=True)
+        for _ in range(turns):
+            if not run.has_ended:
+                old(run)
+        assert finish(run, new) == expected, f"after {turns} turns of\n{run.source}"

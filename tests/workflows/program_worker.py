@@ -18,11 +18,13 @@ import pydantic
 
 import telha_queue
 from telha_queue import App, AsyncFlow, Flow, JobSpec, JobState, QueueConfig, current_job
+from telha_queue.search import JobFilter
 from telha_queue.testing import WorkerLost, run_due
 from telha_queue.worker import Permanent, Released
 from telha_queue.workflows import ChildFailed
 
 app = App(sys.argv[1] if __name__ == "__main__" else "unused", config=QueueConfig(durability="os"))
+INTERRUPTED = "waiting for an operator"
 OUTPUT = {"output": str} if hasattr(telha_queue, "Item") else {}
 
 
@@ -33,6 +35,8 @@ class Run:
     source: str
     is_async: bool
     interrupts: bool = False
+    operator: str | None = None
+    """Each interruption ends the workflow, and an operator retries it: "retry", "bulk" or "from step"."""
     emits: bool = False
     repeats_signals: bool = True
     max_attempts: int = 3
@@ -118,6 +122,17 @@ def flaky(label) -> str:
     return label
 
 
+def load(label) -> int:
+    """Process three rows with checkpoints. An interrupted run stops after the second."""
+    job = current_job()
+    for row in range(int(job.durable_continuation or 0), 3):
+        echo(f"{label} row {row}")
+        job.checkpoint(b"%d" % (row + 1), durable=True)
+        if run.interrupts and row == 1:
+            raise Released
+    return 3
+
+
 def fail(label, error) -> None:
     echo(label)
     raise {
@@ -195,7 +210,7 @@ def resumption(flow, seen_before_restart, *arguments):
     try:
         yield program(flow, lambda value: seen.append(repr(value)), again if is_first else None, *arguments), seen
     except Interrupted:
-        raise Released from None
+        raise (Permanent(INTERRUPTED) if run.operator else Released()) from None
 
 
 @app.workflow(backoff_base_secs=0.001, backoff_cap_secs=0.001, **OUTPUT)
@@ -227,6 +242,18 @@ def send_review(handle):
         handle.signal("review", {"number": number}, idempotency_key=f"{run.job_id} {number}")
 
 
+def retry(handle):
+    """Act as the operator. A retry from a `load` must process its rows again, so their effects are undone."""
+    last = handle.steps()[-1]
+    if run.operator == "bulk":
+        app.queue.bulk("retry", JobFilter(state=JobState.DEAD, error=INTERRUPTED), actor="operator")
+    elif run.operator == "from step" and last.value == b"3":
+        del run.effects[-3:]
+        handle.retry(from_step=last.number)
+    else:
+        handle.retry()
+
+
 def take_turn(current, run_jobs=run_one_job):
     """Run a job, or else send the signal that the workflow waits for. The first turn also enqueues the workflow."""
     global run
@@ -247,6 +274,9 @@ def take_turn(current, run_jobs=run_one_job):
             run.is_deployed = True
             handle.signal("deploy")
     record = handle.record()
+    if record.state is JobState.DEAD and INTERRUPTED in record.last_error:
+        retry(handle)
+        record = handle.record()
     run.error, run.has_ended = record.last_error, record.state in (JobState.COMPLETED, JobState.DEAD)
     if record.state is JobState.COMPLETED:
         run.result = handle.result(0)

@@ -62,6 +62,7 @@ FULL = Grammar(
         "see(await flow.first({name}, [JobSpec('idle'), child.spec({label}, 'x')], timeout_secs=3600))",
         "see(await flow.gather({name}, [child.spec({label}, each) for each in ('dead', 'x')], partial=True))",
         "see(await flow.gather({name}, [JobSpec('idle')], partial=True, timeout_secs=0.02))",
+        *["see(await flow.step({name}, load, {label}))"] * 4,
         *["if again: await flow.restart(again())"] * 2,
     ],
     failing=[

@@ -120,6 +120,9 @@ def test_nested_and_derived_sets_are_ordered():
         ("xby", "abc", [0, 1, 2]),
         ("cba", "a", [2, 0, 1]),
         ("bx", "ab", None),
+        ("bbcc", "aabb", None),
+        ("bca", "aab", [2, 1, 0]),
+        ("bcca", "acbb", [3, 1, 0, 2]),
     ],
 )
 def test_children_match_by_digest_and_then_by_position(given, stored, indexes):
@@ -184,4 +187,63 @@ def test_item_that_equals_a_changed_one_is_still_a_reordering(queue):
     run = Run(queue, lambda flow: [flow.step("bill", bill, {"n": n}, host) for n, host in orders.pop()], max_attempts=1)
     run.run()
     run.retry()
+    assert "another order" in run.run().last_error
+
+
+@pytest.mark.parametrize("padding", [0, 2000])
+@pytest.mark.parametrize("wrap", [lambda method: method, partial, lambda method: lambda: method() or None])
+def test_client_that_another_step_changes_is_not_taken_for_a_reordering(queue, clock, wrap, padding):
+    @dataclass
+    class Client:
+        table: list
+        calls: int = 0
+
+        def keep_alive(self):
+            self.calls += 1
+
+    def watch(flow):
+        client = Client([0] * padding)
+        for _ in range(3):
+            flow.step("keep alive", wrap(client.keep_alive))
+            flow.step("poll", bool, client)
+            flow.sleep("pause", 1)
+        return "done"
+
+    run = Run(queue, watch, max_attempts=1)
+    for _ in range(3):
+        run.run()
+        clock.advance(1)
+    assert run.result() == "done"
+
+
+def test_digest_reads_a_bounded_part_of_any_argument():
+    reads = []
+
+    @dataclass(frozen=True)
+    class Node:
+        children: tuple = ()
+
+        def __getattribute__(self, name):
+            if name == "children":
+                reads.append(name)
+            return object.__getattribute__(self, name)
+
+    shared = Node()
+    for _ in range(15):
+        shared = Node((shared, shared))
+    rows = [Node((number,)) for number in range(6000)]
+    for value in shared, rows, set(rows), dict(enumerate(rows)), dict.fromkeys(rows), [rows[:100]] * 100:
+        for call in (print, (value,), {}), (print, (), {"table": value}), (Node(value).__repr__, (), {}):
+            reads.clear()
+            assert call_digest(*call).startswith("~")
+            assert len(reads) < 3000
+
+
+@pytest.mark.parametrize("body", ["x" * 100_000, [0] * 5000], ids=["string", "list"])
+def test_reordered_large_arguments_run_nothing(queue, clock, body):
+    documents = [{"body": body, "id": number} for number in range(2)]
+    run = Run(queue, lambda flow: [bills(len, documents)(flow), flow.sleep("pause", 1)])
+    run.run()
+    documents.reverse()
+    clock.advance(1)
     assert "another order" in run.run().last_error

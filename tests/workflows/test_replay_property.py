@@ -34,6 +34,13 @@ def test_resuming_after_every_step_changes_nothing(workers, program):
     assert finish(Run(**program, interrupts=True), *workers) == expected, program["source"]
 
 
+def test_retries_by_an_operator_change_nothing(workers, program):
+    program["source"] = program["source"].replace("flow.defer", "flow.start")  # no retry passes a defer
+    operator = Random(program["source"]).choice(["retry", "bulk", "from step", "from step"])
+    expected = finish(Run(**program), workers[0])
+    assert finish(Run(**program, interrupts=True, operator=operator), *workers) == expected, program["source"]
+
+
 def test_replay_mode_accepts_a_deterministic_workflow(program):
     def outcome(**options):
         with app.testing(**options) as queue:

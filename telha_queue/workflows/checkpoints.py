@@ -1,0 +1,88 @@
+"""Keeps a step from finding the durable checkpoint of another step, which would make it skip work."""
+
+from __future__ import annotations
+
+from hashlib import blake2b
+from typing import Self
+
+from telha_queue.data import STEPS_FAMILY
+from telha_queue.errors import InvalidArgument
+from telha_queue.transaction import Transaction, checkpoint_hooks
+from telha_queue.worker import Job
+from telha_queue.workflows.rows import Rows
+
+_DIGEST_BYTES = 8
+_DISCARDED = bytes(4)
+"""An owner that no step equals."""
+
+
+class Checkpoints:
+    """Decides whether a workflow sees its job's checkpoint. It is entered once per lease, and so spans restarts.
+
+    A job has one checkpoint. A step that saves it becomes its *owner*: the same write stores a row with the
+    checkpoint's digest and the step's number and name. The checkpoint is hidden once its owner has ended or been
+    discarded, and from every other step. One that the row does not match was saved outside the steps or by an older
+    release, and is visible until a step replaces it.
+    """
+
+    def __init__(self, job: Job) -> None:
+        self.is_hidden = False
+        self._job = job
+        self._rows = Rows(job.queue, job.scope, job.job_id)
+        self._lease = job.job_id, job.record.lease_generation
+        self._output_hook = checkpoint_hooks.get(self._lease)
+        self._owner: bytes | None = None
+        self._running: bytes | None = None
+        self._unwritten: bytes | None = None
+
+    def __enter__(self) -> Self:
+        checkpoint_hooks[self._lease] = self._on_checkpoint
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        if checkpoint_hooks.pop(self._lease, None) and self._output_hook:  # a stopped writer has removed the entry
+            checkpoint_hooks[self._lease] = self._output_hook
+
+    def load(self) -> None:
+        """Read the owner of the checkpoint with which the job was leased. Blocks only if there is one."""
+        if (checkpoint := self._job.record.durable_continuation) is None:
+            return
+        row = self._rows.get(self._rows.checkpoint) or b""
+        if row.startswith(_digest(checkpoint)):
+            self._owner = row[_DIGEST_BYTES:]
+            owner_key = self._rows.step(int.from_bytes(self._owner[:4]))
+            self.is_hidden = self._owner == _DISCARDED or self._rows.get(owner_key) is not None
+
+    def discard(self) -> None:
+        """Hide a step's checkpoint for good, before a retry or a restart reuses the numbers of steps. May block."""
+        if self._owner is not None and (row := self._rows.get(self._rows.checkpoint)):
+            with self._job._fenced() as tx:
+                tx.put(STEPS_FAMILY, self._rows.checkpoint, row[:_DIGEST_BYTES] + _DISCARDED)
+            self.is_hidden = True
+
+    def before_step(self, number: int, name: str) -> None:
+        """Record that a step begins to run."""
+        self._running = number.to_bytes(4) + name.encode()
+        self.is_hidden |= self._owner not in (None, self._running)
+
+    def after_step(self, tx: Transaction) -> None:
+        """Record that it has returned or raised. `tx` stores that outcome."""
+        if self._unwritten is not None:
+            tx.put(STEPS_FAMILY, self._rows.checkpoint, self._unwritten)
+        self._running = self._unwritten = None
+        self.is_hidden |= self._owner is not None
+
+    def _on_checkpoint(self, tx: Transaction, checkpoint: bytes) -> None:
+        if self._output_hook is not None:
+            self._output_hook(tx, checkpoint)
+        row, self._unwritten = b"", None
+        if (running := self._running) is not None:
+            row, self._owner = _digest(checkpoint) + running, running
+        try:
+            tx.put(STEPS_FAMILY, self._rows.checkpoint, row)
+        except InvalidArgument:  # the application has filled its transaction
+            self._unwritten = row
+
+
+def _digest(checkpoint: bytes) -> bytes:
+    return blake2b(checkpoint, digest_size=_DIGEST_BYTES).digest()

@@ -1,0 +1,86 @@
+"""A durable checkpoint belongs to the step that saves it."""
+
+from contextlib import suppress
+
+import pytest
+
+from telha_queue.transaction import checkpoint_hooks
+from telha_queue.worker import Permanent, Released
+from telha_queue.workflows import retry_from
+from tests.workflows.harness import ACME, Run
+
+
+def save_directly(job):
+    job.checkpoint(b"saved", durable=True)
+
+
+def save_in_a_full_transaction(job):
+    with job.queue.transaction() as tx:
+        tx.checkpoint(job.record, b"saved", durable=True)
+        for number in range(1000):
+            tx.put("rows", b"%d" % number, b"")
+
+
+class Loader(list):
+    """A step that records the checkpoint it finds, saves one, and raises the next of `errors`."""
+
+    def __init__(self, *errors, save=save_directly):
+        super().__init__()
+        self.errors, self.save = [*errors], save
+
+    def __call__(self, job):
+        self.append(job.durable_continuation)
+        self.save(job)
+        if self.errors and (error := self.errors.pop(0)):
+            raise error
+
+
+@pytest.mark.parametrize("save", [save_directly, save_in_a_full_transaction])
+@pytest.mark.parametrize("error", [ConnectionError, Released])
+def test_only_its_own_step_finds_a_checkpoint(queue, clock, save, error):
+    load = Loader(None, error(), save=save)
+    run = Run(queue, lambda flow: [flow.step("load", load, flow.job) for _ in range(3)])
+    run.run()
+    clock.advance(10)
+    run.result()
+    assert load == [None, None, b"saved", None]
+    assert all(job_id != run.job_id for job_id, _ in checkpoint_hooks)
+
+
+@pytest.mark.parametrize("from_step", [1, 2])
+def test_retry_from_a_step_hides_the_checkpoint_from_all_later_attempts(queue, from_step):
+    load = Loader(Permanent(), Permanent())
+    run = Run(queue, lambda flow: [flow.step("open", int), flow.step("load", load, flow.job)])
+    run.run()
+    load.save = id
+    retry_from(queue, ACME, run.job_id, from_step)
+    assert run.run().durable_continuation == b"saved"
+    run.retry()
+    run.result()
+    assert load == [None] * 3
+
+
+def test_checkpoint_from_between_steps_stays_visible(queue, clock):
+    load, read = Loader(Permanent()), Loader(save=id)
+
+    def function(flow):
+        with suppress(Permanent):
+            flow.step("load", load, flow.job)
+        save_directly(flow.job)
+        flow.sleep("pause", 1)
+        return [flow.step("read", read, flow.job) for _ in range(2)]
+
+    run = Run(queue, function)
+    run.run()
+    clock.advance(1)
+    run.result()
+    assert read == [b"saved"] * 2
+
+
+def test_workflow_can_read_the_checkpoint_of_its_unfinished_step(queue):
+    load, seen = Loader(Permanent()), []
+    run = Run(queue, lambda flow: [seen.append(flow.job.durable_continuation), flow.step("load", load, flow.job)])
+    run.run()
+    run.retry()
+    run.result()
+    assert seen == [None, b"saved"]
