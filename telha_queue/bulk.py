@@ -1,24 +1,28 @@
 """Bulk actions: retry, cancel, archive or purge all jobs that match a filter.
 
 Memory use is bounded by one page of reads and one batch of writes. Writes are conditional: a job that changed state
-after it was read is skipped.
+after it was read is skipped. So is one that its workflow needs left alone; see `telha_queue.membership`.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
+from collections import Counter
+from collections.abc import Callable, Mapping
 from functools import partial
 from typing import NamedTuple
+from uuid import UUID
 
 from telha_queue._internal.clock import MAX_TIME_US, Clock
+from telha_queue._internal.named_tuples import attribute_only
 from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.data import STEPS_FAMILY, Data
 from telha_queue.engines.interface import Engine
 from telha_queue.errors import InvalidArgument, InvalidType, short_repr
 from telha_queue.facade import arguments as check
 from telha_queue.facade.waiting import sleep_until
-from telha_queue.job import FINISHED_STATES, KEY_BYTES, JobRecord, JobRecords, JobState, Outcomes
+from telha_queue.job import FINISHED_STATES, ID_BYTES, KEY_BYTES, JobRecord, JobRecords, JobState, Outcomes
+from telha_queue.membership import Membership
 from telha_queue.model.transitions import Operation
 from telha_queue.scope import SCOPE_BYTES, Scope, exact_text
 from telha_queue.search import CURSOR as SEARCH_CURSOR
@@ -35,6 +39,7 @@ _CURSOR = re.compile(r"(?:(?P<cutoff>[0-9]{1,19})\.)?(?P<place>.*)", re.DOTALL)
 """The first run's bound on `created_at`, and a job's key or position. The cursor of a search has no bound."""
 
 
+@attribute_only(after="first")
 class BulkReport(NamedTuple):
     """The result of a bulk action or a dry run."""
 
@@ -43,13 +48,15 @@ class BulkReport(NamedTuple):
     done: int
     """Jobs that were changed; 0 in a dry run."""
     refused: int
-    """Jobs that were skipped, typically because they changed state before the write."""
+    """Jobs that were skipped: those in `reasons`, and others, typically because they changed before the write."""
     after: str | None
     """A cursor to resume from if the limit was reached, or None if all jobs were scanned."""
     groups: dict[tuple[Scope, str], int]
     """The number of matches per (scope, kind), for the first 1,000 such pairs."""
     first: tuple[JobRecord, ...]
     """The first 10 matches, as they were before the action."""
+    reasons: Mapping[str, int] = {}
+    """The jobs that were skipped for their workflows' sake, by reason, also in a dry run. Unpacking omits this."""
 
 
 class Action(NamedTuple):
@@ -93,6 +100,7 @@ ACTIONS = {
     "purge": Action(FINISHED_STATES, _purge, is_for_archived=True),
 }
 """The bulk actions by name: "retry", "cancel", "archive" and "purge"."""
+_REFUSALS = {"retry": Membership.refuse_retry, "cancel": Membership.refuse_cancel, "purge": Membership.refuse_purge}
 
 
 def action_of(name: str) -> Action:
@@ -128,6 +136,10 @@ class Bulk:
         self._through = None if through is None else self._read_cursor("through", through)
         self._groups: dict[tuple[Scope, str], int] = {}
         self._first: list[JobRecord] = []
+        self._steps = Data(STEPS_FAMILY, engine)
+        names_job = which.idempotency_key is not None or len((which.id_prefix or "").replace("-", "")) == 2 * ID_BYTES
+        self._refuse = None if names_job else _REFUSALS.get(action)
+        self._reasons: Counter[str] = Counter()
 
     def run(self, told: str, dry_run: bool, limit: int | None, per_second: float | None) -> BulkReport:
         """Run the action. `told` is the detail to record in each job's event trail."""
@@ -138,12 +150,16 @@ class Bulk:
         due_us = 0
         batch: JobRecords = []
         jobs = self._matching()
+        is_whole = limit is None and self._after is None and self._through is None  # or it may not reach a workflow
+        membership = Membership(self._find, self._steps, lambda workflow: is_whole and self._includes(workflow))
         while matched < max_jobs:
             position, job = next(jobs, (b"", None))
             if job is not None:
                 matched += 1
                 self._add_to_report(job)
-                if not dry_run:
+                if self._refuse is not None and (reason := self._refuse(membership, job)):
+                    self._reasons[reason] += 1
+                elif not dry_run:
                     batch.append(job)
             if batch and (job is None or len(batch) == batch_size or matched == max_jobs):
                 if rate is not None:
@@ -153,14 +169,30 @@ class Bulk:
                 done += len(self._action.apply(self._engine, batch, told, now_us))
                 tried += len(batch)
                 batch = []
+                membership.forget()
             if job is None:
-                return BulkReport(matched, done, tried - done, None, self._groups, tuple(self._first))
+                return self._report(matched, done, tried, None)
         after = f"{self._selection.created_before_us}.{position.hex()}"
-        return BulkReport(matched, done, tried - done, after, self._groups, tuple(self._first))
+        return self._report(matched, done, tried, after)
+
+    def _report(self, matched: int, done: int, tried: int, after: str | None) -> BulkReport:
+        refused = tried - done + self._reasons.total()
+        return BulkReport(matched, done, refused, after, self._groups, tuple(self._first), dict(self._reasons))
+
+    def _find(self, job_id: UUID) -> JobRecord:
+        """Stays in the filter's scope, which may be the only one that a server's caller may read."""
+        scope = self._selection.scope
+        return self._engine.find(job_id.bytes) if scope is None else self._engine.get(scope, job_id.bytes)
+
+    def _includes(self, job: JobRecord) -> bool:
+        """Whether the action applies to a job that was looked up, and so has not passed the listing's conditions."""
+        selection = self._selection
+        is_listed = job.is_archived == selection.archived
+        return is_listed and selection.matches(job, self._steps) and self._action.applies_to(job)
 
     def _matching(self) -> Candidates:
         """Yield the matching jobs, each with the position or key from which a later run can resume."""
-        selection, steps = self._selection, Data(STEPS_FAMILY, self._engine)
+        selection = self._selection
         if selection.reads_newest_first:
             jobs = selection.candidates(self._engine, self._after, _PAGE_JOBS)
         else:
@@ -168,7 +200,7 @@ class Bulk:
         for position, job in jobs:
             if self._is_past_end(position):
                 return
-            if selection.matches(job, steps) and self._action.applies_to(job):
+            if selection.matches(job, self._steps) and self._action.applies_to(job):
                 yield position, job
 
     def _is_past_end(self, position: bytes) -> bool:

@@ -865,6 +865,11 @@ class Queue(QueueBase):
         "retry" applies to dead jobs, "cancel" to pending and leased jobs, and "archive" and "purge" to finished jobs.
         Retry and purge also apply to archived jobs, if the filter selects them.
 
+        Some jobs of workflows are skipped, and counted in the report's `refused` and `reasons`, unless the filter has
+        a whole id or an idempotency key. A retry skips the losers of `flow.first`, and other children that a workflow
+        has replaced or given up on. A cancellation skips deferred jobs, and the control jobs of workflows that go on.
+        A purge skips children whose outcomes a remaining workflow has not collected.
+
         Jobs are changed in atomic batches of up to 1,000; jobs enqueued meanwhile are ignored. If an error interrupts
         the call, earlier batches stay applied and repeating the call processes the rest.
 

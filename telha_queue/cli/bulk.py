@@ -76,13 +76,15 @@ class BulkRequest:
             filters.print_next_page(which, report.after)
 
     def _print(self, report: BulkReport, names: scopes.ScopeNames) -> None:
+        reasons = dict(report.reasons)
+        if others := report.refused - sum(reasons.values()):
+            reasons["they changed concurrently" + _OTHER_SKIP_REASONS.get(self.action, "")] = others
+        skipped = "".join(f", {count} skipped because {reason}" for reason, count in reasons.items())
         if self.options["dry_run"]:
-            click.echo(f"{report.matched} would be {describe.PAST_TENSES[self.action]}")
+            click.echo(f"{report.matched - report.refused} would be {describe.PAST_TENSES[self.action]}{skipped}")
             if report.matched:
                 tables.show(_groups_table(report, names), _first_matches_table(report))
             return
-        reason = "they changed concurrently" + _OTHER_SKIP_REASONS.get(self.action, "")
-        skipped = f", {report.refused} skipped because {reason}" if report.refused else ""
         click.echo(f"{report.done} {describe.PAST_TENSES[self.action]}{skipped}")
 
     def _as_json(self, report: BulkReport, names: scopes.ScopeNames) -> dict[str, Any]:
@@ -90,6 +92,7 @@ class BulkRequest:
             "matched": report.matched,
             "done": report.done,
             "refused": report.refused,
+            **({"reasons": report.reasons} if report.reasons else {}),
             "after": report.after,
             "groups": [
                 {**scopes.as_json(names[scope]), "kind": kind, "jobs": count}

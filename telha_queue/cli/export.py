@@ -18,8 +18,10 @@ from telha_queue.cli.connection import open_queue
 from telha_queue.cli.options import limit_option, queue_options
 from telha_queue.cli.progress import ProgressBar
 from telha_queue.config import SCHEDULE_KIND, SIGNAL_KIND, WAKE_KIND
+from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import CorruptRecord, JobError, JobNotFound, UnsupportedByEngine
 from telha_queue.job import FINISHED_STATES, JobRecord, JobState
+from telha_queue.membership import Membership, is_deferred
 from telha_queue.render.limits import covers
 from telha_queue.render.text import plural, size
 from telha_queue.search import JobFilter
@@ -89,7 +91,7 @@ def export(
     if exporter.has_workflows:
         click.echo(
             "warning: the export has unfinished workflows or signals; after an import, the workflows start again "
-            "from their first arguments and keep their deferred jobs, and the signals are not delivered; "
+            "from their first arguments and repeat their finished steps; a signal needs its workflow in the target; "
             "telha copy moves them whole",
             err=True,
         )
@@ -148,6 +150,13 @@ def _waits_for(queue: Queue, job: JobRecord) -> list[UUID]:
     return blockers
 
 
+def _is_exportable(queue: Queue, job: JobRecord, dependency: UUID) -> bool:
+    try:
+        return _is_current(queue.get(job.scope, dependency))
+    except JobNotFound:
+        return False
+
+
 def _newest_first(queue: Queue, which: JobFilter) -> Iterator[JobRecord]:
     after = None
     while True:
@@ -176,6 +185,7 @@ class _Exporter:
         self._jobs = self._payload_bytes = 0
         self._states: Counter[JobState] = Counter()
         self._queue = queue
+        self._membership = Membership(queue.find, queue.data(STEPS_FAMILY))
         self._stream = stream
         self._now_us = now_us
 
@@ -186,9 +196,12 @@ class _Exporter:
         for job in jobs:
             try:
                 waits_for, workflow = _waits_for(self._queue, job), _workflow_status(self._queue, job)
+                if waits_for and is_deferred(job):  # an import would reject it for want of its wake job
+                    waits_for = [each for each in waits_for if _is_exportable(self._queue, job, each)]
                 if self._stream is not None:
                     keeps_delay = workflow is None or not workflow.is_suspended  # the copy starts before its wait
-                    self._stream.write(format_line(job, self._now_us, waits_for, keeps_delay))
+                    is_superseded = job.state is JobState.DEAD and bool(self._membership.refuse_retry(job))
+                    self._stream.write(format_line(job, self._now_us, waits_for, keeps_delay, is_superseded))
             except JobNotFound:  # purged since it was listed
                 continue
             except CorruptRecord as error:

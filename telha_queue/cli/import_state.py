@@ -29,6 +29,7 @@ _SCHEMA = """
 CREATE TABLE IF NOT EXISTS copy (line INTEGER PRIMARY KEY, scope BLOB, source_id BLOB, job_id BLOB, is_new INTEGER);
 CREATE INDEX IF NOT EXISTS copy_by_source ON copy (source_id);
 CREATE INDEX IF NOT EXISTS copy_by_job ON copy (job_id) WHERE is_new;
+CREATE TABLE IF NOT EXISTS left_to_workflow (source_id BLOB PRIMARY KEY);
 CREATE TEMP TABLE postponed (line INTEGER PRIMARY KEY, scope BLOB, source_id BLOB, position BLOB, text TEXT);
 CREATE INDEX postponed_by_source ON postponed (source_id);
 CREATE INDEX postponed_in_order ON postponed (position);
@@ -101,7 +102,7 @@ class ImportState:
 
     def has_copies(self) -> bool:
         """Whether the outcome of any line is recorded."""
-        return self._first("SELECT 1 FROM copy") is not None
+        return self._first("SELECT 1 FROM copy UNION ALL SELECT 1 FROM left_to_workflow") is not None
 
     def has_line(self, number: int) -> bool:
         """Whether the outcome of a line is recorded."""
@@ -112,6 +113,19 @@ class ImportState:
         query = "SELECT line, job_id, is_new FROM copy WHERE source_id = ? AND scope = ? ORDER BY line"
         row = self._first(query, source_id.bytes, scope.key)
         return None if row is None else Copy(row[0], scope, source_id, row[1] and UUID(bytes=row[1]), row[2])
+
+    def new_id_of(self, source_id: UUID) -> UUID | None:
+        """Return the id of an exported job's first copy in any scope."""
+        row = self._first("SELECT job_id FROM copy WHERE source_id = ? ORDER BY line", source_id.bytes)
+        return UUID(bytes=row[0]) if row and row[0] else None
+
+    def leave_to_workflow(self, source_id: UUID) -> None:
+        """Record that an exported job was skipped, because its workflow will enqueue it again."""
+        self._first("INSERT OR IGNORE INTO left_to_workflow VALUES (?)", source_id.bytes)
+
+    def is_left_to_workflow(self, source_id: UUID) -> bool:
+        """Whether `leave_to_workflow` was called for an exported job."""
+        return self._first("SELECT 1 FROM left_to_workflow WHERE source_id = ?", source_id.bytes) is not None
 
     def was_created_for_another(self, job_id: UUID, source_id: UUID) -> bool:
         """Whether this import created a job as the copy of an exported job other than `source_id`."""
@@ -124,10 +138,10 @@ class ImportState:
         position = bytes([not is_pending]) + (source or LAST_ID) + line.number.to_bytes(8)
         self._first("INSERT INTO postponed VALUES (?, ?, ?, ?, ?)", line.number, scope.key, source, position, line.text)
 
-    def is_postponed(self, scope: Scope, source_id: UUID) -> bool:
-        """Whether the line of an exported job is postponed."""
-        query = "SELECT 1 FROM postponed WHERE source_id = ? AND scope = ?"
-        return self._first(query, source_id.bytes, scope.key) is not None
+    def is_postponed(self, scope: Scope | None, source_id: UUID) -> bool:
+        """Whether the line of an exported job is postponed. None stands for any scope."""
+        query = "SELECT 1 FROM postponed WHERE source_id = ? AND scope = coalesce(?, scope)"
+        return self._first(query, source_id.bytes, None if scope is None else scope.key) is not None
 
     def postponed(self) -> Iterator[list[Line]]:
         """Yield the postponed lines in batches of at most one line plus 1 MiB.

@@ -2,7 +2,7 @@
 
 An exported job names its dependencies by their old ids, and can be enqueued only after their copies. From the first
 line whose dependencies have not all been seen, lines are postponed until the input ends. Postponing only that line
-would change the order of the jobs.
+would change the order of the jobs. A job that belongs to a workflow waits for that workflow's line in the same way.
 """
 
 from __future__ import annotations
@@ -12,6 +12,7 @@ import json
 import os
 import shlex
 import stat
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, closing, contextmanager, suppress
 from typing import TYPE_CHECKING, Any, NamedTuple
@@ -27,7 +28,8 @@ from telha_queue.cli.import_state import Copy, ImportState
 from telha_queue.cli.interrupts import Interrupts
 from telha_queue.cli.line_reader import Line, LineReader
 from telha_queue.cli.progress import ProgressBar
-from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS, SCHEDULE_KIND, QueueConfig
+from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS, SCHEDULE_KIND, SIGNAL_KIND, QueueConfig
+from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import (
     BacklogFull,
     CorruptRecord,
@@ -41,6 +43,7 @@ from telha_queue.errors import (
 )
 from telha_queue.facade.arguments import new_job
 from telha_queue.job import JobRecord, JobSpec, JobState, Outcomes
+from telha_queue.membership import ENQUEUED_AGAIN, SUPERSEDED, Membership, place_of, workflow_id_of
 from telha_queue.render import scopes
 from telha_queue.render.text import plural
 from telha_queue.schedules.changes import merge_schedule
@@ -108,6 +111,11 @@ class _Job(NamedTuple):
         """The original ids of an exported job's dependencies."""
         return [] if self.source is None else self.source.depends_on
 
+    @property
+    def workflow_id(self) -> UUID | None:
+        """The original id of the workflow that an exported job belongs to."""
+        return None if self.source is None else workflow_id_of(self.spec)
+
 
 class _Importer:
     """One run of an import. `queue` is None in a dry run for a queue that does not exist yet."""
@@ -117,6 +125,8 @@ class _Importer:
     ) -> None:
         self.rejected = 0
         self._created = self._existed = self._updated = 0
+        self._refused: Counter[str] = Counter()
+        self._membership = None if queue is None else Membership(queue.find, queue.data(STEPS_FAMILY))
         self._queue = queue
         self._prediction = EnqueuePredictor(queue, state) if dry_run else None
         self._now_us = tables.now_us if queue is None else queue.now_us
@@ -150,21 +160,24 @@ class _Importer:
             self._finish_postponed(interrupts, bar)
             self._last_line = last_line
 
-    def report(self) -> dict[str, int]:
+    def report(self) -> dict[str, Any]:
         """Return the counts so far."""
-        counts = {"created": self._created, "existed": self._existed}
+        counts: dict[str, Any] = {"created": self._created, "existed": self._existed}
         if self._updated:
             counts["schedules_updated"] = self._updated
         if self._prediction:
             counts = {"valid": self._created + self._existed}
+        if self._refused:
+            counts.update(refused=self._refused.total(), reasons=self._refused)
         return {**counts, "rejected": self.rejected, "last_line": self._last_line}
 
     def summary(self) -> str:
         """Describe the counts so far."""
+        skipped = "".join(f", {count} skipped because {reason}" for reason, count in self._refused.items())
         if self._prediction:
-            return f"{self._created + self._existed} valid, {self.rejected} rejected; nothing was enqueued"
+            return f"{self._created + self._existed} valid, {self.rejected} rejected{skipped}; nothing was enqueued"
         updated = f"; {plural(self._updated, 'schedule')} updated" if self._updated else ""
-        return f"{self._created} created, {self._existed} already existed, {self.rejected} rejected{updated}"
+        return f"{self._created} created, {self._existed} already existed, {self.rejected} rejected{skipped}{updated}"
 
     def stop_notice(self) -> str:
         """Say how far the import got, and how to continue it. Saves the ids that the rest of the import needs."""
@@ -202,9 +215,10 @@ class _Importer:
         for line in batch:
             is_skipped = line.number <= self._last_line or (self._is_resumed and self._state.has_line(line.number))
             if not is_skipped and (line.problem or line.text.strip()) and (job := self._parse(line, now_us)):
-                if self._is_postponing or not all(self._has_seen(job.scope, old) for old in job.dependencies):
+                if self._is_postponing or self._needs_unseen(job):
                     self._is_postponing = True
                     is_pending = job.source is not None and job.source.state == "pending"
+                    is_pending |= job.spec.kind == SIGNAL_KIND  # delivered or not, signals keep their order
                     self._state.postpone(line, job.scope, job.source_id, is_pending)
                 else:
                     self._add(job)
@@ -231,7 +245,7 @@ class _Importer:
         is_progressing = False
         for line in batch:
             job = self._parse(line, now_us)
-            if job is None or not any(self._state.is_postponed(job.scope, old) for old in job.dependencies):
+            if job is None or not self._needs_postponed(job):
                 is_progressing = True
                 self._state.remove_postponed(line.number)
                 if job is not None:
@@ -256,6 +270,16 @@ class _Importer:
             return None
         return job
 
+    def _needs_unseen(self, job: _Job) -> bool:
+        if (workflow_id := job.workflow_id) is not None and not self._has_seen(job.scope, workflow_id):
+            return True
+        return not all(self._has_seen(job.scope, old) for old in job.dependencies)
+
+    def _needs_postponed(self, job: _Job) -> bool:
+        if (workflow_id := job.workflow_id) is not None and self._state.is_postponed(None, workflow_id):
+            return True  # `flow.start` can enqueue into another scope
+        return any(self._state.is_postponed(job.scope, old) for old in job.dependencies)
+
     def _has_seen(self, scope: Scope, source_id: UUID) -> bool:
         return source_id in self._unsent_ids or self._state.copy_of(scope, source_id) is not None
 
@@ -263,9 +287,17 @@ class _Importer:
         """Add a job to the next write, with the ids and times that apply in the target."""
         if job.spec.kind == SCHEDULE_KIND and self._merge_schedule(job):
             return
-        if not self._unsent_ids.isdisjoint(job.dependencies):
+        spec, source, workflow_id = job.spec, job.source, job.workflow_id
+        if not self._unsent_ids.isdisjoint(job.dependencies) or (workflow_id and workflow_id in self._unsent_ids):
             self._send()
-        spec, source = job.spec, job.source
+        if source and workflow_id:
+            if reason := self._refusal(spec, source):
+                self._refused[reason] += 1
+                if reason == ENQUEUED_AGAIN:
+                    self._state.leave_to_workflow(source.job_id)
+                return
+            if spec.kind == SIGNAL_KIND and (new_id := self._state.new_id_of(workflow_id)):
+                spec = _readdressed(spec, workflow_id, new_id)
         if source and source.depends_on:
             restored = [self._dependency(job, old, old in source.waits_for) for old in source.depends_on]
             job_ids = dict.fromkeys([*(spec.depends_on or ()), *filter(None, restored)])
@@ -275,6 +307,17 @@ class _Importer:
             spec = spec._replace(unique=spec.unique._replace(until=left_us / 1_000_000) if left_us > 0 else None)
         self._unsent.setdefault(job.scope, []).append(job if spec is job.spec else job._replace(spec=spec))
         self._unsent_ids.add(job.source_id)
+
+    def _refusal(self, spec: JobSpec, source: job_lines.Source) -> str | None:
+        """Return the reason to skip a workflow's job. A workflow's copy has no steps, and so starts again."""
+        if (place := place_of(spec)) is None:
+            return None
+        old_id = place.workflow_id
+        if self._state.new_id_of(old_id) not in (None, old_id) or self._state.is_left_to_workflow(old_id):
+            return ENQUEUED_AGAIN
+        if source.is_superseded:
+            return SUPERSEDED
+        return None if self._membership is None else self._membership.refuse_import(spec, source.job_id)
 
     def _merge_schedule(self, job: _Job) -> bool:
         """Apply an exported schedule to the target's. Returns False if the line must be enqueued like any other."""
@@ -377,6 +420,13 @@ class _Importer:
         if source is None or unique is None or source.state not in ("pending", "leased"):
             return False
         return job.spec.kind != SCHEDULE_KIND and self._state.was_created_for_another(holder.job_id, source.job_id)
+
+
+def _readdressed(signal: JobSpec, old_id: UUID, new_id: UUID) -> JobSpec:
+    """Direct a signal to its workflow's copy. The id precedes the sender's data in both the payload and the key."""
+    old, new, key = str(old_id), str(new_id), signal.idempotency_key
+    payload = signal.payload.replace(old.encode(), new.encode(), 1)
+    return signal._replace(payload=payload, idempotency_key=key and key.replace(old, new, 1))
 
 
 def _describe(job: _Job, error: JobError) -> str:

@@ -37,6 +37,8 @@ class Source(NamedTuple):
     """When a timed unique key is released."""
     created_at: int | None
     """Read only for a schedule's job."""
+    is_superseded: bool
+    """Whether the job is a dead child that a bulk retry would skip."""
 
 
 def max_line_chars(max_payload_bytes: int) -> int:
@@ -73,6 +75,7 @@ def _source_of(document: Any, is_schedule: bool) -> Source | None:
             if "unique_until" in fields
             else None,
             created_at,
+            fields.get("superseded") is True,
         )
     except InvalidArgument as error:
         if fields.keys() >= {"job_id", "waits_for"}:  # ignoring it would run the job too early
@@ -97,7 +100,9 @@ def _decode(text: str) -> dict[str, Any]:
     return document
 
 
-def format_line(job: JobRecord, now_us: int, waits_for: Iterable[UUID] = (), keeps_delay: bool = True) -> bytes:
+def format_line(
+    job: JobRecord, now_us: int, waits_for: Iterable[UUID] = (), keeps_delay: bool = True, is_superseded: bool = False
+) -> bytes:
     """Return the ASCII line that enqueues a copy of a job. `source` holds its history and whatever refers to old ids.
 
     `waits_for` names the dependencies without which the copy must not run.
@@ -114,6 +119,7 @@ def format_line(job: JobRecord, now_us: int, waits_for: Iterable[UUID] = (), kee
         "attempts": job.attempts,
         "dead_reason": job.dead_reason,
         "last_error": shown_error(job),
+        "superseded": is_superseded or None,
         "depends_on": [str(job_id) for job_id in job.depends_on] or None,
         "waits_for": [str(job_id) for job_id in waits_for] or None,
         "unique_until": iso_time(job.unique_until or 0) if unique and unique["until"] not in UNTIL else None,

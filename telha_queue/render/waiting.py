@@ -14,6 +14,7 @@ from telha_queue.render import pauses, scopes, workers
 from telha_queue.render.source import Source
 from telha_queue.render.text import duration, plural
 
+_SAMPLED_JOBS = 10
 _NOTE_PREFIXES = {"oversized": "oversized for", "cooldown": "in cooldown of"}
 _DELAY_EVENTS = ("enqueued", "failed", "reaped", "released", "rescheduled", "coalesced", "retried")
 """The events that can set a job's due time."""
@@ -152,6 +153,18 @@ def notes(queue: Source, jobs: Iterable[JobRecord]) -> dict[UUID, str]:
             cache[key] = _note(reasons_of(queue, job) or [])
         by_job[job.job_id] = cache[key]
     return by_job
+
+
+def shared_obstacles(queue: Source, jobs: Iterable[JobRecord]) -> list[Wait]:
+    """Return each limit and pause that holds back any of these jobs, from a sample of the dissimilar ones."""
+    samples = {(job.kind, job.group, job.cost): job for job in jobs if job.state == JobState.PENDING}
+    found: dict[tuple[str, str | None], Wait] = {}
+    for job in [*samples.values()][:_SAMPLED_JOBS]:
+        for each in reasons_of(queue, job) or ():
+            if each.limit or each.reason == "pause":
+                wait = Wait(each.reason, explain(each, queue.now_us()), each.limit, each.until, each.jobs)
+                found.setdefault((each.reason, each.limit), wait)
+    return [*found.values()]
 
 
 def _note(reasons: list[WaitReason]) -> str:

@@ -31,7 +31,7 @@ class BatchResult(NamedTuple):
 
     report: BulkReport
     skipped: int
-    """Jobs that were previewed, or without a preview matched, but were not changed. 0 in a dry run."""
+    """Jobs that were previewed, or without a preview matched, but were not changed. In a dry run, the refused ones."""
     preview: str | None
     """The token that confirms a dry run; None after an action."""
     next: str | None
@@ -76,7 +76,7 @@ class Batch(NamedTuple):
         following = last and f"{self.as_of_us}~{last}"
         if dry_run:
             return BatchResult(
-                report, 0, f"{self.as_of_us}~{self.after or ''}~{last or ''}~{report.matched}", following
+                report, report.refused, f"{self.as_of_us}~{self.after or ''}~{last or ''}~{report.matched}", following
             )
         return BatchResult(report, expected - report.done, None, following)
 

@@ -32,13 +32,14 @@ from telha_queue.render.workflows import (
 from telha_queue.workflows.children import child_of
 from telha_queue.workflows.control import is_released
 from telha_queue.workflows.rows import MAX_NAME_BYTES, Rows
-from telha_queue.workflows.steps import Step, decode_step
+from telha_queue.workflows.steps import Step, decode_step, last_retry
 from telha_queue.workflows.waits import MAX_SIGNALS
 
 if TYPE_CHECKING:
     from telha_queue.render.source import Source
 
 _LISTED_SIGNALS = 20
+_SEARCHED_STEPS = 1000
 _VALUE_BYTES = 65 * 1024
 """More than any preview needs."""
 _ERROR_CHARS = 1000
@@ -65,6 +66,19 @@ def read_children(queue: Source, job: JobRecord, number: int, start: int = 0, li
 def read_value(queue: Source, job: JobRecord, number: int) -> bytes:
     """Return the whole JSON value of a step, empty if it has none. Raises InvalidArgument for an unknown step."""
     return _Reader(queue, job).require_step(number).value
+
+
+def count_enqueued(queue: Source, job: JobRecord, number: int) -> int | None:
+    """Return how many children a step has enqueued, or None if the step no longer exists."""
+    try:
+        return _Reader(queue, job).require_step(number).enqueued
+    except InvalidArgument:
+        return None
+
+
+def first_defer(queue: Source, job: JobRecord) -> StepStatus | None:
+    """Return the `defer` step at which a plain retry would stop, if there is one among the first 1,000 steps."""
+    return _Reader(queue, job).first_defer()
 
 
 class _Reader:
@@ -103,6 +117,12 @@ class _Reader:
         return WorkflowStatus(
             activity, is_suspended, last_step, steps, next_step, open_step, children, listed, has_more
         )
+
+    def first_defer(self) -> StepStatus | None:
+        if not self._data.scan(self._rows.deferred, limit=1) and not last_retry(self._job):
+            return None  # only a retry deletes those rows
+        steps = islice(self._stored(1, _SEARCHED_STEPS // 10), _SEARCHED_STEPS)
+        return next((step for step in steps if step.type == "defer" and step.state == "completed"), None)
 
     def require_step(self, number: int) -> Step:
         for key in (self._rows.open_step, self._rows.step(number)) if 1 <= number <= MAX_STEP else ():

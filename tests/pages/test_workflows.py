@@ -6,10 +6,12 @@ import re
 
 import pytest
 
-from telha_queue import JobState, Scope
+from telha_queue import JobSpec, JobState, Scope
 from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
+from telha_queue.worker import Permanent
 from tests.sample_workflow import ACME, Ingest, hostile_workflow, long_workflow
+from tests.workflows.harness import Calls, Run
 
 
 def test_signal_and_retry_from_the_page(client, queue, clock):
@@ -107,3 +109,52 @@ def test_controls_follow_the_token(client, queue, clock, directory):
     assert "page-0.png" in client.text_of(page)
     assert not re.search("Retry|Send signal", client.text_of(page))
     assert (run.job.state, queue.counts(ACME)[JobState.PENDING]) == (JobState.DEAD, 0)
+
+
+def test_dead_workflow_offers_a_retry_from_its_defer(client, queue):
+    calls = Calls(pay=[Permanent("down")])
+
+    def function(flow):
+        flow.step("reserve", calls, "reserve")
+        flow.defer("release", JobSpec("release"))
+        return flow.step("pay", calls, "pay")
+
+    run = Run(queue, function)
+    page = f"/jobs/{run.run().job_id}"
+    queue.complete(queue.lease_next(ACME, "release", worker_id="w"))
+    assert "Retry from step 2" in client.text_of(page)
+    run.retry()
+    assert run.run().state is JobState.DEAD
+    assert "Retry from step 2" in client.text_of(page)
+    client.submit_form(page, f"{page}/steps/2/retry")
+    assert (run.result(), calls) == ("pay", ["reserve", "pay", "pay"])
+
+
+@pytest.mark.parametrize(
+    ("rule", "text"),
+    [
+        ({"ordered": True, "running": 1}, "under ordered limit one .* That job is this workflow"),
+        ({"waiting": 3}, "for room"),
+    ],
+)
+def test_page_shows_the_limit_that_blocks_children(client, queue, rule, text):
+    queue.set_limit("one", **rule)
+    run = Run(queue, lambda flow: flow.gather("all", [JobSpec("part")] * 5))
+    assert re.search(f"Children are waiting {text}", client.text_of(f"/jobs/{run.run().job_id}"))
+
+
+def test_losers_neither_hide_failures_nor_are_retried(client, queue, clock, make_dead_job, monkeypatch):
+    monkeypatch.setattr("telha_queue.server.pages.overview._MAX_DEAD_JOBS", 3)
+    make_dead_job("charge", "the card was declined")
+    clock.advance(1)
+    run = Run(queue, lambda flow: flow.first("race", [JobSpec("quote")] * 10)[0])
+    run.run()
+    queue.complete(queue.lease_next(ACME, "quote", worker_id="w"))
+    run.result()
+    failures, cancelled = client.text_of("/").split("All cancelled jobs")
+    assert "the card was declined" in failures
+    assert "completed first" not in failures
+    assert "completed first" in cancelled
+    assert re.search("9 of these jobs will be skipped, because .* Retry 1 job", client.text_of("/bulk/retry"))
+    result = client.post("/v1/bulk/retry", json={"all": True}).json()
+    assert (result["done"], result["skipped"], [*result["reasons"].values()]) == (1, 9, [9])

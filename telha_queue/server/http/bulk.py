@@ -85,6 +85,7 @@ def _run(session: Session, action: str, body: BulkRequest) -> JSONResponse:
             "matched": report.matched,
             "done": report.done,
             "skipped": result.skipped,
+            **({"reasons": report.reasons} if report.reasons else {}),
             "preview": result.preview,
             "next": result.next,
             "groups": [

@@ -153,6 +153,7 @@ class BulkResult(BaseModel):
     matched: int = Field(description="Jobs that matched the filter, at most `limit`.")
     done: int = Field(description="Jobs that were changed; 0 in a dry run.")
     skipped: int = Field(description="Previewed or matching jobs that had changed, or could not be changed.")
+    reasons: dict[str, int] = Field({}, description="The jobs skipped for their workflows' sake, by reason, if any.")
     preview: str | None = Field(description="The token that confirms this dry run; null if it was not a dry run.")
     next: str | None = Field(description="Cursor to pass as `after` if `limit` was reached; null when finished.")
     groups: list[BulkGroup] = Field(description="The matches by scope and kind, for the first 1,000 such pairs.")

@@ -16,6 +16,7 @@ from telha_queue.facade.unfinished import is_retrying
 from telha_queue.job import JobRecord, JobState, listed_at
 from telha_queue.render.paging import jobs_within_budget
 from telha_queue.scope import Scope
+from telha_queue.search import MAX_SCANNED_JOBS
 from telha_queue.server.pages import plots
 from telha_queue.server.pages.buckets import PERIODS, Period
 from telha_queue.server.pages.causes import Cause, causes_of
@@ -27,7 +28,7 @@ from telha_queue.worker.monitoring.status_client import WorkerUnreachable, fetch
 MAX_ROWS = 12
 """Rows per table. Kinds and scopes are sorted by dead jobs, then by unfinished jobs."""
 _MAX_DEAD_JOBS = 500
-"""Limit on the dead jobs that are grouped by cause."""
+"""Limit on the failed jobs, and on the cancelled ones, that are grouped by cause."""
 _SAMPLED_JOBS = 500
 """The size of each of the three samples in which retrying jobs are sought."""
 _SAMPLED_SCOPES = 10
@@ -46,7 +47,8 @@ def overview(ctx: PageContext) -> Page:
     kinds = ctx.counts.derived("by urgency", lambda: sorted(by_kind.items(), key=lambda row: _urgency(row[1])))
     now_us = session.now_us()
     buckets = ctx.histories.buckets(scope, period, now_us)
-    dead = _newest_dead(ctx, now_us - _DAY_US) if counts[JobState.DEAD] else []
+    dead = _newest_dead(ctx, now_us - _DAY_US) if counts[JobState.DEAD] else _Dead([], [])
+    deaths_us = [listed_at(job) for job in dead.failed + dead.cancelled if job.kind not in CONTROL_KINDS]
     scopes = _scopes(ctx)
     retrying, is_retrying_sample = _retrying(ctx, scopes, now_us)
     return Page(
@@ -68,10 +70,12 @@ def overview(ctx: PageContext) -> Page:
             "fleet": fleet_of(ctx),
             "max_rows": MAX_ROWS,
             "lanes": list(fetch_lanes(ctx.workers)) if session.principal.scopes is None and scope is None else [],
-            "causes": causes_of(dead[:_MAX_DEAD_JOBS], now_us),
-            "dead_read": min(len(dead), _MAX_DEAD_JOBS),
-            "is_dead_sample": len(dead) > _MAX_DEAD_JOBS,
-            "last_death_us": next((listed_at(job) for job in dead if job.kind not in CONTROL_KINDS), None),
+            "causes": causes_of(dead.failed, now_us),
+            "cancellations": causes_of(dead.cancelled, now_us),
+            "dead_read": dead.read,
+            "is_dead_sample": dead.is_sample,
+            "is_cancelled_sample": dead.is_sample or dead.read > len(dead.failed) + len(dead.cancelled),
+            "last_death_us": max(deaths_us, default=None),
             "paused": session.paused(),
             "warnings": [(CHECKS[result.check].title, result) for result in session.warnings()],
         },
@@ -86,10 +90,38 @@ def _period(ctx: PageContext) -> Period:
     return periods[name]
 
 
-def _newest_dead(ctx: PageContext, since_us: int) -> list[JobRecord]:
-    """Return the jobs that died since a time, or older ones if there are none. One more than the limit is read."""
-    dead = ctx.session.list(ctx.scope, state=JobState.DEAD, limit=_MAX_DEAD_JOBS + 1, newest=True)
-    return [job for job in dead if listed_at(job) >= since_us] or dead
+class _Dead(NamedTuple):
+    """The newest dead jobs. `read` also counts the cancelled ones beyond the limit."""
+
+    failed: list[JobRecord]
+    cancelled: list[JobRecord]
+    read: int = 0
+    is_sample: bool = False
+
+
+def _newest_dead(ctx: PageContext, since_us: int) -> _Dead:
+    """Return the jobs that died since a time, and older ones if none has failed since.
+
+    Workflows cancel children routinely, so cancelled jobs do not count toward the sample of failures.
+    """
+    failed: list[JobRecord] = []
+    cancelled: list[JobRecord] = []
+    read, after = 0, None
+    while True:
+        page = ctx.session.list(ctx.scope, state=JobState.DEAD, limit=_MAX_DEAD_JOBS + 1, newest=True, after=after)
+        for job in page:
+            if failed and listed_at(job) < since_us <= listed_at(failed[0]):
+                return _Dead(failed, cancelled, read)
+            if len(failed) == _MAX_DEAD_JOBS or read == MAX_SCANNED_JOBS:
+                return _Dead(failed, cancelled, read, is_sample=True)
+            read += 1
+            if job.dead_reason != "cancelled":
+                failed.append(job)
+            elif len(cancelled) < _MAX_DEAD_JOBS:
+                cancelled.append(job)
+        if len(page) <= _MAX_DEAD_JOBS:
+            return _Dead(failed, cancelled, read)
+        after = page[-1]
 
 
 def _retrying(ctx: PageContext, scopes: list[tuple[Scope, Counts]], now_us: int) -> tuple[list[Cause], bool]:

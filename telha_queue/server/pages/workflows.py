@@ -8,13 +8,13 @@ from uuid import uuid4
 
 from telha_queue.errors import InvalidArgument, JobNotFound
 from telha_queue.job import JobRecord, JobState
-from telha_queue.render import parse
-from telha_queue.render.workflows import MAX_STEP, PAGE_STEPS, StepStatus
+from telha_queue.render import parse, waiting
+from telha_queue.render.workflows import MAX_STEP, PAGE_STEPS, StepStatus, WorkflowStatus
 from telha_queue.server.pages.context import ACTOR, Download, PageContext, Redirect
 from telha_queue.server.pages.paging import page_of
 from telha_queue.server.pages.timeline import Segment, segments_of
 from telha_queue.workflows import retry_from, send_signal
-from telha_queue.workflows.status import read_children, read_status, read_value
+from telha_queue.workflows.status import count_enqueued, first_defer, read_children, read_status, read_value
 
 PARAMETERS = ("steps_from", "gather", "children_from", "children_page", "sent")
 """The query parameters of the job's page that this module reads."""
@@ -34,6 +34,8 @@ def variables_of(ctx: PageContext, job: JobRecord) -> dict[str, Any]:
     first = status.steps[0].number if status.steps else status.last_step + 1
     return {
         "workflow": status,
+        "defer_step": first_defer(ctx.session, job) if job.state is JobState.DEAD else None,
+        "child_waits": _child_waits(ctx, job, status),
         "bars": _bars(status.steps),
         "earlier_step": max(first - PAGE_STEPS, 1) if first > 1 else None,
         "children": children,
@@ -64,6 +66,20 @@ def download_value(ctx: PageContext) -> Download:
     """Download a step's full value."""
     job, number = ctx.job(), ctx.integer("number") or 0
     return Download(f"{job.job_id}.step-{number}.json", read_value(ctx.session, job, number))
+
+
+def _child_waits(ctx: PageContext, job: JobRecord, status: WorkflowStatus) -> list[waiting.Wait]:
+    """Return the limits and pauses that block the children of a waiting workflow."""
+    if (children := status.children) is None or not status.is_suspended:
+        return []
+    rows, enqueued = children.rows, count_enqueued(ctx.session, job, children.step.number)
+    if children.next is not None and enqueued:  # the first page may have finished long before the last child starts
+        with suppress(InvalidArgument):
+            rows = rows + read_children(ctx.session, job, children.step.number, enqueued - 1, 1).rows
+    waits = waiting.shared_obstacles(ctx.session, [row.job for row in rows if row.job])
+    if enqueued is not None and enqueued < children.step.children:
+        waits.append(waiting.Wait("backlog", "for room in the backlog, which a waiting limit bounds"))
+    return waits
 
 
 def _bars(steps: list[StepStatus]) -> list[Segment]:

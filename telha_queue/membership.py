@@ -1,0 +1,217 @@
+"""Which jobs belong to a workflow, and which of them an action on many jobs must skip.
+
+A job that a step has enqueued names its workflow in its idempotency key, and a control job does so in its payload. An
+action skips such a job only if it would repeat a child's effect, lose a child's outcome, or strand a workflow or its
+clean-up. Other jobs cost no read. docs/internals/format.md specifies the rows that are read here.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Callable
+from contextlib import suppress
+from typing import Any, NamedTuple
+from uuid import UUID
+
+from telha_queue.config import SIGNAL_KIND, WAKE_KIND
+from telha_queue.data import Data
+from telha_queue.errors import CorruptRecord, JobNotFound, PermissionDenied, UnsupportedByEngine
+from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec, JobState, shown_error
+
+# Why a workflow cancels a child. These texts are stored, so they must not change.
+PARENT_ENDED = "its workflow has ended"
+DEADLINE_PASSED = "it did not complete by its workflow's deadline"
+RACE_LOST = "another child completed first"
+
+# Why jobs are skipped. Each completes "skipped because ...".
+SUPERSEDED = "their workflows have replaced or given up on them"
+UNCOLLECTED = "their workflows have not collected their outcomes"
+CLEANS_UP = "they clean up after workflows"
+WAKES = "unfinished workflows need them to wake"
+ENQUEUED_AGAIN = "their workflows will enqueue them again"
+
+_KEY = re.compile(
+    r"child ([0-9]{1,9}) of ([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}) step ([0-9]{1,9}) lease ([0-9]+)"
+)
+_REWIND, _OPEN_STEP = 0, 2**32 - 1
+_UNREADABLE = (CorruptRecord, JobNotFound, PermissionDenied, UnsupportedByEngine)
+_CACHED_STEPS = 100
+
+
+class Place(NamedTuple):
+    """Where a workflow enqueued a child, or the job of a `start` or `defer`."""
+
+    workflow_id: UUID
+    step: int
+    generation: int
+    position: int
+
+    @property
+    def key(self) -> str:
+        """The job's idempotency key. Every release must derive the same key."""
+        return f"child {self.position} of {self.workflow_id} step {self.step} lease {self.generation}"
+
+
+def place_of(job: JobRecord | JobSpec) -> Place | None:
+    """Return the place of a job that a step has enqueued, or None."""
+    match = _KEY.fullmatch(job.idempotency_key or "")
+    return None if match is None else Place(UUID(match[2]), int(match[3]), int(match[4]), int(match[1]))
+
+
+def workflow_id_of(job: JobRecord | JobSpec) -> UUID | None:
+    """Return the id of the workflow that a job belongs to, or None."""
+    if job.kind in (SIGNAL_KIND, WAKE_KIND):
+        try:
+            return UUID(json.loads(job.payload).get("job_id", ""))
+        except (ValueError, TypeError, AttributeError, RecursionError):
+            return None
+    place = place_of(job)
+    return None if place is None else place.workflow_id
+
+
+def is_deferred(job: JobRecord) -> bool:
+    """Whether this is the job of a `defer`."""
+    place = place_of(job)
+    return place is not None and place.workflow_id in job.depends_on
+
+
+def cancelled_for(job: JobRecord, *reasons: str) -> bool:
+    """Whether a job was cancelled for one of these reasons."""
+    return job.dead_reason == "cancelled" and (shown_error(job) or "").endswith(reasons)
+
+
+class _Origin(NamedTuple):
+    """The present state of the step that enqueued a job."""
+
+    workflow: JobRecord
+    step: dict[str, Any]
+    """Its stored fields. Empty if it has been discarded, or if this copy of the workflow has not reached it."""
+    is_open: bool
+    """Whether the workflow will read the step's jobs when it next runs."""
+    restarted_at: int
+    """If `step` is empty and the workflow has restarted, the time of that. Otherwise -1."""
+
+
+class Membership:
+    """The rules of one action. Each `refuse_` method returns the reason to skip a job, or None.
+
+    `find` looks up a workflow by id, and `is_included` says whether the action also changes that workflow.
+    """
+
+    def __init__(
+        self, find: Callable[[UUID], JobRecord], steps: Data, is_included: Callable[[JobRecord], bool] = lambda _: False
+    ) -> None:
+        self._find = find
+        self._steps = steps
+        self._is_included = is_included
+        self._origins: dict[Place, _Origin | None] = {}
+
+    def refuse_retry(self, job: JobRecord) -> str | None:
+        """A dead job must not run if another has taken its place, or if its workflow has stopped it for good."""
+        if (place := place_of(job)) is None or is_deferred(job):
+            return None
+        if cancelled_for(job, RACE_LOST):
+            return SUPERSEDED
+        is_stopped = cancelled_for(job, PARENT_ENDED, DEADLINE_PASSED)
+        if (origin := self._origin(place, job.job_id)) is None:
+            is_superseded = is_stopped
+        elif not origin.step:  # a retry from an earlier step replaces the jobs, but a restart does not
+            is_superseded = is_stopped or (_may_have_rewound(origin.workflow) and origin.restarted_at < job.created_at)
+        elif origin.is_open:  # only a live workflow cancels the losers of a race
+            is_superseded = is_stopped and "first" in origin.step and self._stays_dead(origin.workflow)
+        else:
+            is_superseded = is_stopped or ("first" in origin.step and "error" not in origin.step)
+        return SUPERSEDED if is_superseded else None
+
+    def refuse_cancel(self, job: JobRecord) -> str | None:
+        """A workflow notices the cancellation of a child, but not that of its clean-up or its control jobs."""
+        if job.kind not in (SIGNAL_KIND, WAKE_KIND):
+            return CLEANS_UP if is_deferred(job) else None
+        if job.kind == WAKE_KIND and job.has_dependents:  # it holds back a deferred job until the work has stopped
+            return CLEANS_UP
+        with suppress(*_UNREADABLE):
+            if (workflow_id := workflow_id_of(job)) is not None:
+                workflow = self._find(workflow_id)
+                if workflow.state not in FINISHED_STATES and not self._is_included(workflow):
+                    return WAKES
+        return None
+
+    def refuse_purge(self, job: JobRecord) -> str | None:
+        """A finished job holds its outcome until the workflow has stored that."""
+        if (
+            (place := place_of(job)) is None
+            or (origin := self._origin(place, job.job_id)) is None
+            or not origin.is_open
+        ):
+            return None
+        workflow = origin.workflow
+        if workflow.state is JobState.DEAD and (job.state is JobState.DEAD or self._is_included(workflow)):
+            return None  # a retry runs a dead child again in any case
+        outcome = _prefix(workflow) + b"r" + place.step.to_bytes(4) + place.position.to_bytes(4)
+        return None if self._steps.scan(outcome, limit=1) else UNCOLLECTED
+
+    def refuse_import(self, job: JobSpec, job_id: UUID) -> str | None:
+        """A workflow that was restored to an earlier state enqueues its later jobs itself. The id is the old one."""
+        if (place := place_of(job)) is None or (origin := self._origin(place, job_id)) is None:
+            return None
+        # The step of a `start` or `defer` does not count its one job.
+        is_known = origin.step and place.position < _integer(origin.step, "enqueued", 1)
+        return None if is_known or origin.workflow.state is JobState.COMPLETED else ENQUEUED_AGAIN
+
+    def forget(self) -> None:
+        """Read the workflows again from now on."""
+        self._origins.clear()
+
+    def _stays_dead(self, workflow: JobRecord) -> bool:
+        return workflow.state is JobState.DEAD and not self._is_included(workflow)
+
+    def _origin(self, place: Place, job_id: UUID) -> _Origin | None:
+        """Return None if the workflow is purged or cannot be read. Siblings share the reads."""
+        place = place._replace(position=0)
+        if place not in self._origins:
+            if len(self._origins) == _CACHED_STEPS:
+                self.forget()
+            try:
+                self._origins[place] = self._read_origin(place, job_id)
+            except _UNREADABLE:
+                self._origins[place] = None
+        return self._origins[place]
+
+    def _read_origin(self, place: Place, job_id: UUID) -> _Origin:
+        workflow = self._find(place.workflow_id)
+        rewind = self._row(workflow, _REWIND)
+        if not rewind or place.step < int.from_bytes(rewind[:4]):
+            for number in _OPEN_STEP, place.step:  # in this order, a step that ends meanwhile is still found
+                step = _fields(row := self._row(workflow, number))
+                # Once a `start` or `defer` has ended, it holds its job's id instead of the generation.
+                has_job = step.get("generation") == place.generation or row.endswith(f'\n"{job_id}"'.encode())
+                if has_job and step.get("number") == place.step:
+                    is_open = number == _OPEN_STEP and workflow.state is not JobState.COMPLETED
+                    return _Origin(workflow, step, is_open, -1)
+        first = _fields(self._row(workflow, 1))
+        return _Origin(workflow, {}, False, _integer(first, "ended_at", -1) if first.get("type") == "restart" else -1)
+
+    def _row(self, workflow: JobRecord, number: int) -> bytes:
+        return self._steps.get(_prefix(workflow) + b"s" + number.to_bytes(4)) or b""
+
+
+def _may_have_rewound(workflow: JobRecord) -> bool:
+    return workflow.events_dropped > 0 or any(event.transition == "retried" for event in workflow.events)
+
+
+def _prefix(workflow: JobRecord) -> bytes:
+    return workflow.scope.key + workflow.job_id.bytes
+
+
+def _fields(row: bytes) -> dict[str, Any]:
+    """Any program can write the rows, so a malformed one counts as missing."""
+    try:
+        return dict(json.loads(row.partition(b"\n")[0]))
+    except (ValueError, TypeError, RecursionError):
+        return {}
+
+
+def _integer(fields: dict[str, Any], name: str, default: int) -> int:
+    value = fields.get(name)
+    return value if isinstance(value, int) else default

@@ -1,0 +1,110 @@
+"""An import runs each job of a workflow once."""
+
+import json
+from contextlib import ExitStack
+
+import pytest
+
+from telha_queue import JobSpec, Queue, connect
+from telha_queue.server import Server, ServerSettings
+from telha_queue.testing import run_due
+from telha_queue.worker import JSON, task
+from telha_queue.workflows import CONTROL_TASKS
+from tests.conftest import FAST_CONFIG
+from tests.workflows.harness import ACME, Calls, Run, child, workflow_task
+
+
+class Payroll:
+    """A workflow with a deferred job, a started job and a nested workflow, which then waits for a signal."""
+
+    def __init__(self):
+        self.calls = Calls()
+        self.pay = task("pay", codec=JSON, keeps_result=True)(lambda job, name: self.calls(name))
+        self.team = workflow_task(lambda flow: flow.gather("pay", [child(self.pay, "ada")]), "team")
+
+    def __call__(self, flow):
+        flow.defer("refund", child(self.pay, "deposit"))
+        flow.start("tax", child(self.pay, "tax"))
+        flow.gather("teams", [child(self.team)])
+        return flow.wait("approved")
+
+    def begin(self, queue):
+        run = Run(queue, self)
+        run.run(tasks=[self.team])
+        run.signal("approved", True, idempotency_key="once")
+        return run
+
+    def finish(self, queue):
+        run_due(queue, [workflow_task(self), self.team, self.pay, *CONTROL_TASKS], scope=ACME)
+        return sorted(self.calls)
+
+
+@pytest.fixture(params=["directory", "server", "postgresql"])
+def target(request, tmpfs_path):
+    """The options that name an empty queue, and a function that opens it."""
+    directory = tmpfs_path / "target"
+    if request.param == "directory":
+        yield ["--path", str(directory), "--create"], lambda: Queue.open(directory, FAST_CONFIG)
+        return
+    with ExitStack() as stack:
+        if request.param == "server":
+            queue = stack.enter_context(Queue.open(directory, FAST_CONFIG))
+            stack.enter_context(Server(queue, directory, ServerSettings(http=None)))
+            address = f"unix:{directory}/telha.sock"
+        else:
+            address = request.getfixturevalue("postgres_url")
+            connect(address).close()  # creates the schema
+        yield ["--server", address], lambda: connect(address)
+
+
+@pytest.fixture
+def load(telha, tmp_path):
+    def load(lines, *options):
+        (file := tmp_path / "jobs.jsonl").write_text(lines)
+        result = telha("jobs", "enqueue", "--jsonl", str(file), "--json", *options)
+        assert result.exit_code == 0, result.stderr
+        return json.loads(result.stdout)
+
+    return load
+
+
+@pytest.mark.parametrize("order", [[], ["--newest"]], ids=["queue", "newest"])
+def test_imported_workflow_enqueues_its_own_jobs(telha, open_queue, load, target, order):
+    payroll, (options, open_target) = Payroll(), target
+    with open_queue() as queue:
+        payroll.begin(queue)
+    lines = telha("jobs", "export", *order).stdout
+    assert load(lines, *options, "--dry-run")["refused"] == load(lines, *options)["refused"] == 4
+    with open_target() as queue:
+        assert payroll.finish(queue) == ["ada", "deposit", "tax"]
+
+
+def test_restored_workflow_enqueues_its_own_jobs(telha, open_queue, load, tmp_path):
+    payroll = Payroll()
+    with open_queue() as queue:
+        run = Run(queue, payroll)
+        queue.snapshot(tmp_path / "snapshot")
+        run.run(tasks=[payroll.team])
+        run.signal("approved", True)
+    telha("restore", str(tmp_path / "snapshot"), str(tmp_path / "new"))
+    lines = telha("jobs", "export", "--kind", "pay", "--kind", "te").stdout
+    assert load(lines)["existed"] == 4  # the original workflow knows them
+    assert load(lines, "--path", str(tmp_path / "new"))["refused"] == 4
+    with Queue.open(tmp_path / "new") as queue:
+        assert payroll.finish(queue) == ["ada", "deposit", "tax"]
+
+
+def test_jobs_of_an_ended_workflow_are_imported_except_losers(telha, open_queue, load, tmp_path):
+    def function(flow):
+        flow.defer("refund", JobSpec("pay"))
+        flow.first("race", [JobSpec("sms"), JobSpec("pay")])
+
+    with open_queue() as queue:
+        run = Run(queue, function)
+        run.run()
+        queue.complete(queue.lease_next(ACME, "sms", worker_id="w"))
+        queue.reschedule(ACME, run.job_id, delay_secs=0)
+        run.run(tasks=[])
+    assert "0 retried, 1 skipped because their workflows" in telha("jobs", "retry", "--all").stdout
+    report = load(telha("jobs", "export", "--kind", "pay").stdout, "--path", str(tmp_path / "new"), "--create")
+    assert (report["created"], report["refused"]) == (1, 1)
