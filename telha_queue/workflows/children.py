@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 import secrets
 import time
 from collections.abc import Callable, Iterable
@@ -13,7 +12,8 @@ from uuid import UUID
 from telha_queue._internal.skip_locked import LOCKED_RETRY_SECS, skipping_locked
 from telha_queue.errors import InvalidTransition, JobFailed, JobNotFound
 from telha_queue.facade.batching import batches
-from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec, shown_error
+from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec
+from telha_queue.membership import PARENT_ENDED, Place, cancelled_for, place_of
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.worker import Permanent
@@ -24,11 +24,6 @@ if TYPE_CHECKING:
 
 R = TypeVar("R")
 R_co = TypeVar("R_co", covariant=True)
-
-_KEY = re.compile(r"child [0-9]+ of ([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}) step [0-9]+ lease [0-9]+")
-_PARENT_ENDED = "its workflow has ended"
-DEADLINE_PASSED = "it did not complete by its workflow's deadline"
-RACE_LOST = "another child completed first"
 
 
 class ChildFailed(JobFailed, Permanent):
@@ -66,8 +61,8 @@ def new_generation() -> int:
 
 
 def child_key(parent: UUID, step: Step, position: int) -> str:
-    """Return the idempotency key of a child. Every release must derive the same key."""
-    return f"child {position} of {parent} step {step.number} lease {step.generation}"
+    """Return the idempotency key of a child."""
+    return Place(parent, step.number, step.generation, position).key
 
 
 def child_of(queue: Source, parent: JobRecord, step: Step, position: int) -> JobRecord | None:
@@ -77,11 +72,11 @@ def child_of(queue: Source, parent: JobRecord, step: Step, position: int) -> Job
 
 def parent_id(job: JobRecord) -> UUID | None:
     """Return the id of the workflow that a job is a child of, or None."""
-    match = _KEY.fullmatch(job.idempotency_key or "")
-    return None if match is None else UUID(match[1])
+    place = place_of(job)
+    return None if place is None else place.workflow_id
 
 
-def cancel_children(queue: Queue, scope: Scope, parent: UUID, step: Step, reason: str = _PARENT_ENDED) -> None:
+def cancel_children(queue: Queue, scope: Scope, parent: UUID, step: Step, reason: str = PARENT_ENDED) -> None:
     """Cancel a gather's unfinished children, and end its timer."""
 
     def cancel(positions: Iterable[int]) -> bool:
@@ -110,6 +105,6 @@ def end_timer(queue: Queue, scope: Scope, parent: UUID, step: Step) -> None:
             queue.reschedule(scope, timer.job_id, delay_secs=0)
 
 
-def was_cancelled(child: JobRecord, reason: str = _PARENT_ENDED) -> bool:
+def was_cancelled(child: JobRecord, reason: str = PARENT_ENDED) -> bool:
     """Whether `cancel_children` ended this child for this reason."""
-    return child.dead_reason == "cancelled" and (shown_error(child) or "").endswith(reason)
+    return cancelled_for(child, reason)

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 from telha_queue.job import JobRecord, JobSpec, JobState, Unique
-from telha_queue.workflows.children import RACE_LOST
+from telha_queue.membership import RACE_LOST
 from telha_queue.workflows.control import wake_after
 from telha_queue.workflows.gather import Gather
 from telha_queue.workflows.replay import InvalidStep, Replay

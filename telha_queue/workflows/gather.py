@@ -13,11 +13,11 @@ from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import BacklogFull, IdempotencyConflict, InvalidTransition
 from telha_queue.facade.batching import batches
 from telha_queue.job import MAX_DEPENDENCIES, JobRecord, JobSpec, JobState, shown_error
+from telha_queue.membership import DEADLINE_PASSED
 from telha_queue.scope import Scope
 from telha_queue.transaction import Transaction
 from telha_queue.worker.typed import explain
 from telha_queue.workflows.children import (
-    DEADLINE_PASSED,
     ChildFailed,
     TaskSpec,
     cancel_children,

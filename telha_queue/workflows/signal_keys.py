@@ -12,7 +12,7 @@ from uuid import UUID
 from telha_queue.config import MAX_IDEMPOTENCY_KEY_BYTES, SIGNAL_KIND, QueueConfig
 from telha_queue.errors import IdempotencyConflict
 from telha_queue.job import JobRecord, JobSpec
-from telha_queue.worker import JSON
+from telha_queue.membership import workflow_id_of
 from telha_queue.workflows.inputs import child_digest
 from telha_queue.workflows.rows import Rows
 
@@ -39,10 +39,7 @@ def key_of(signal: JobRecord, workflow: UUID) -> str | None:
 
 def recipient(job: JobRecord) -> UUID | None:
     """Return the workflow to which a job carries a signal, if any."""
-    try:
-        return UUID(JSON.decode(job.payload).get("job_id", "")) if job.kind == SIGNAL_KIND else None
-    except (ValueError, TypeError, AttributeError, RecursionError):
-        return None
+    return workflow_id_of(job) if job.kind == SIGNAL_KIND else None
 
 
 def encode_receipt(signal: JobRecord, config: QueueConfig) -> bytes:
