@@ -18,6 +18,7 @@ from telha_queue.config import SIGNAL_KIND, WAKE_KIND
 from telha_queue.data import Data
 from telha_queue.errors import CorruptRecord, JobNotFound, PermissionDenied, UnsupportedByEngine
 from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec, JobState, shown_error
+from telha_queue.model.record import RecordFields
 
 # Why a workflow cancels a child. These texts are stored, so they must not change.
 PARENT_ENDED = "its workflow has ended"
@@ -53,7 +54,7 @@ class Place(NamedTuple):
         return f"child {self.position} of {self.workflow_id} step {self.step} lease {self.generation}"
 
 
-def place_of(job: JobRecord | JobSpec) -> Place | None:
+def place_of(job: JobRecord | JobSpec | RecordFields) -> Place | None:
     """Return the place of a job that a step has enqueued, or None."""
     match = _KEY.fullmatch(job.idempotency_key or "")
     return None if match is None else Place(UUID(match[2]), int(match[3]), int(match[4]), int(match[1]))
@@ -79,6 +80,18 @@ def is_deferred(job: JobRecord) -> bool:
 def cancelled_for(job: JobRecord, *reasons: str) -> bool:
     """Whether a job was cancelled for one of these reasons."""
     return job.dead_reason == "cancelled" and (shown_error(job) or "").endswith(reasons)
+
+
+def is_uncollected(place: Place, scope: bytes, read_row: Callable[[bytes], bytes | None]) -> bool:
+    """Whether a job belongs to its workflow's open step, which has not stored its outcome. Retention keeps such a job.
+
+    ext/ops/owned_rows.hpp has the same rule.
+    """
+    workflow = scope + place.workflow_id.bytes
+    if _fields(read_row(workflow + b"s" + _OPEN_STEP.to_bytes(4)) or b"").get("generation") != place.generation:
+        return False
+    outcome = workflow + b"r" + place.step.to_bytes(4) + place.position.to_bytes(4)
+    return read_row(outcome) is None and read_row(outcome + b"dead") is None
 
 
 class _Origin(NamedTuple):
@@ -148,8 +161,7 @@ class Membership:
         workflow = origin.workflow
         if workflow.state is JobState.DEAD and (job.state is JobState.DEAD or self._is_included(workflow)):
             return None  # a retry runs a dead child again in any case
-        outcome = _prefix(workflow) + b"r" + place.step.to_bytes(4) + place.position.to_bytes(4)
-        return None if self._steps.scan(outcome, limit=1) else UNCOLLECTED
+        return UNCOLLECTED if is_uncollected(place, workflow.scope.key, self._steps.get) else None
 
     def refuse_import(self, job: JobSpec, job_id: UUID) -> str | None:
         """A workflow that was restored to an earlier state enqueues its later jobs itself. The id is the old one."""

@@ -73,6 +73,8 @@ cdef extern from "ops/owned_rows.hpp" namespace "telha" nogil:
     cdef cppclass OwnedRows:
         Status stage_deletion(Store* store, WriteBatch* batch, const Row& job) noexcept
 
+    bint is_uncollected(Store* store, const Row& job, const char* key_data, size_t key_bytes) noexcept
+
 cdef enum:
     # Limits per write.
     RETENTION_BATCH_JOBS = 256
@@ -288,12 +290,14 @@ cdef inline bint _load(RetentionPass* run, const char* key, Bytes value, DueJob*
 
 
 cdef inline bint _should_purge(Store* store, const DueJob* due, int64_t now_us) noexcept nogil:
-    """Whether a finished job is old enough to purge and does not block any dependent."""
+    """Whether a finished job is old enough to purge, and neither a dependent nor its workflow needs it."""
+    cdef Bytes key = due.job.idempotency_key
     cdef int64_t purge_us = store.job_settings.get().purge_after_us
     return (
         purge_us > 0
         and add_saturating(due.finished_us, purge_us) <= now_us
         and not _has_blocked_dependents(store, &due.job)
+        and (is_nil(key) or not is_uncollected(store, due.row, key.data, key.size))
     )
 
 
@@ -305,7 +309,7 @@ cdef inline bint _is_due(Store* store, RetentionPass* run, const DueJob* due) no
         return False
     if _archives(store, run) or _should_purge(store, due, run.now_us):
         return True
-    run.scan.observe_due(run.now_us)  # it blocks dependents; check again next round
+    run.scan.observe_due(run.now_us)  # it is still needed; check again next round
     return False
 
 

@@ -1,6 +1,8 @@
-// Deletes the application data that a job owns: the rows of STEPS_FAMILY whose key starts with its scope and id.
+// The application data that a job owns: the rows of STEPS_FAMILY whose key starts with its scope and id.
 #pragma once
 
+#include <cstdint>
+#include <cstdio>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -9,6 +11,34 @@
 #include "store/store.hpp"
 
 namespace telha {
+
+constexpr std::string_view kFamilyPrefix = "\013telha.steps";
+
+// Whether a job is a child of its workflow's open step, which has not stored its outcome. Also true if a read fails.
+// Must match `is_uncollected` in telha_queue/membership.py.
+inline bool is_uncollected(Store* store, const Row& job, const char* key_data, size_t key_bytes) noexcept {
+  if (!std::string_view(key_data, key_bytes).starts_with("child ")) return false;
+  unsigned position = 0, step = 0;
+  char uuid[37], generation[21];
+  const std::string key(key_data, key_bytes);
+  const char* const form = "child %9u of %36[-0-9a-f] step %9u lease %20[0-9]";
+  if (std::sscanf(key.c_str(), form, &position, uuid, &step, generation) != 4) return false;
+
+  std::string hex = uuid, workflow = std::string(kFamilyPrefix).append(job.key(), kScopeBytes);
+  std::erase(hex, '-');
+  for (size_t i = 0; i < hex.size(); i += 2) workflow += static_cast<char>(std::stoi(hex.substr(i, 2), nullptr, 16));
+  std::string outcome = workflow + 'r', row;
+  for (const unsigned number : {step, position}) {
+    for (int shift = 24; shift >= 0; shift -= 8) outcome += static_cast<char>(number >> shift);
+  }
+
+  const auto read = [&](const std::string& row_key) {
+    return store->database.db()->Get({}, store->database.family(ColumnFamily::kData), row_key, &row);
+  };
+  if (const rocksdb::Status open = read(workflow + "s\xff\xff\xff\xff"); !open.ok()) return !open.IsNotFound();
+  if (row.find(std::string("\"generation\":") + generation) == std::string::npos) return false;
+  return !read(outcome).ok() && !read(outcome + "dead").ok();
+}
 
 // Serves one batch of purged jobs, which must all be locked before the first call.
 class OwnedRows {
@@ -33,7 +63,6 @@ class OwnedRows {
   }
 
  private:
-  static constexpr std::string_view kFamilyPrefix = "\013telha.steps";
   // A range tombstone bounds the size of the batch, but each one slows the reads of its memtable.
   static constexpr size_t kMaxPointDeletes = 1024;
   static constexpr uint64_t kMaxTombstones = 64;

@@ -7,6 +7,7 @@ import pytest
 from telha_queue import JobSpec, JobState, Scope
 from telha_queue.config import WAKE_KIND
 from telha_queue.data import STEPS_FAMILY
+from telha_queue.engines.postgres import reaping
 from telha_queue.render.workflows import listed_wait
 from telha_queue.testing import run_due
 from telha_queue.worker import JSON, Permanent, task
@@ -136,6 +137,23 @@ def test_results_are_stored_before_retention_purges_them(make_queue, clock, call
         queue.reap_expired()
     assert states(queue, "echo") == ["pending"]
     assert (run.result(), calls) == (["fast", "slow"], ["fast", "slow"])
+
+
+def test_retention_keeps_children_until_they_are_collected(make_queue, clock, calls, echo, monkeypatch):
+    monkeypatch.setattr(reaping, "PAGE_JOBS", 2)
+    monkeypatch.setattr(reaping, "SCAN_JOBS", 2)
+    queue = make_queue(purge_after_secs=100)
+    run = Run(queue, gathers(echo, "abc"), echo)
+    run.run(tasks=[])
+    run_due(queue, [echo], scope=ACME)
+    clock.advance(1)
+    queue.enqueue(ACME, "other")
+    queue.complete(queue.lease_next(ACME, "other", worker_id="w"))
+    clock.advance(1000)
+    assert (queue.reap_expired().purged, states(queue, "other")) == (1, [])
+    assert (run.result(), calls) == ([*"abc"], [*"abc"])
+    queue.reap_expired(), queue.reap_expired()
+    assert states(queue, "echo") == []
 
 
 def test_child_that_was_purged_too_early_runs_again_on_request(queue, calls, echo):

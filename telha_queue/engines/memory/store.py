@@ -162,6 +162,9 @@ class MemoryStore:
     def put_result(self, job_id: bytes, result: bytes) -> None:
         self._set(self._results, job_id, result)
 
+    def get_data(self, key: bytes) -> bytes | None:
+        return self.data.get(key)
+
     def put_data(self, key: bytes, value: bytes | None) -> None:
         if key.startswith(owned_rows.FAMILY_PREFIX):
             self._owned_keys.setdefault(key[: owned_rows.OWNER_END], set()).add(key)

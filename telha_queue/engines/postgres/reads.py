@@ -20,6 +20,7 @@ from telha_queue.engines.postgres.parameters import kind_bounds
 from telha_queue.engines.postgres.ready_jobs import ReadyJobs
 from telha_queue.engines.postgres.rows import ROW_COLUMNS, read_row
 from telha_queue.engines.postgres.scope_names import STORE_NAME
+from telha_queue.engines.postgres.working_set import DATA_ROW
 from telha_queue.errors import CorruptRecord, JobError, JobNotFound, PermissionDenied
 from telha_queue.job import FINISHED_STATES, ID_BYTES, JobRecord, JobState, LeaseStatus, id_range, position_at
 from telha_queue.scope import SCOPE_BYTES, Scope, scope_as_stored, warn_if_lookalike
@@ -155,7 +156,7 @@ class Reads(EngineBase):
         return self._load_blob(job_id, is_result=True)
 
     def data_get(self, key: bytes) -> bytes | None:
-        rows = self.database.read("SELECT value FROM {schema}.data WHERE key = $1", (key,))
+        rows = self.database.read(DATA_ROW, (key,))
         return rows[0][0] if rows else None
 
     def data_scan(self, prefix: bytes, after: bytes, limit: int, max_bytes: int) -> builtins.list[tuple[bytes, bytes]]:

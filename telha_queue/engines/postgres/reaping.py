@@ -126,14 +126,18 @@ class ReaperPass:
         if not (first := database.read(_FIRST_FINISHED, (cutoff_us, 1, is_archived, int(state), 0))):
             return True
         [(from_us,)] = first
-        for done in range(0, most_jobs, PAGE_JOBS):
+        done = 0
+        while done < most_jobs:
             self._settings.reload_if_stale()  # a pass over a backlog is long
             size = min(PAGE_JOBS, most_jobs - done)
             page, counts = database.transaction_once(self._engine._new_call(), partial(retire_page, size, from_us))
             yield from counts
             if len(page) < size:
                 return True
-            _, from_us = page[-1]  # skips the dead index entries of earlier pages
+            # The children that a workflow still needs must not crowd out the jobs behind them.
+            retired = sum(map(sum, counts))
+            done += size if query == _AWAITED else retired
+            from_us = max(page[-1][1], from_us if retired else from_us + 1)  # skips earlier pages' dead index entries
         return False
 
     def _scan(self, query: str, cutoff_us: int) -> Iterator[list[bytes]]:

@@ -39,6 +39,7 @@ _LOCK_KEYS = """
     WHERE (scope, is_unique, key) IN (SELECT * FROM unnest($1::bytea[], $2::boolean[], $3::bytea[]))
     ORDER BY scope, is_unique, key FOR UPDATE
 """
+DATA_ROW = "SELECT value FROM {schema}.data WHERE key = $1"
 _LOCK_JOBS = "SELECT 1 FROM {schema}.job WHERE id = ANY($1::bytea[]) ORDER BY id FOR NO KEY UPDATE"
 
 
@@ -256,6 +257,10 @@ class WorkingSet:
 
     def put_result(self, job_id: bytes, result: bytes) -> None:
         self._write.blobs[job_id, True] = result
+
+    def get_data(self, key: bytes) -> bytes | None:
+        rows = self._context.database.read(DATA_ROW, (key,))
+        return rows[0][0] if rows else None
 
     def put_data(self, key: bytes, value: bytes | None) -> None:
         self._write.data[key] = value

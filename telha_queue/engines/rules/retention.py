@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from functools import cache
 
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import Outcomes
-from telha_queue.engines.rules import dependencies, keys, updates
+from telha_queue.engines.rules import dependencies, keys, owned_rows, updates
 from telha_queue.engines.rules.store import Store, StoredJob, get
 from telha_queue.errors import CorruptRecord, InvalidTransition, JobAwaited, JobError, JobNotFound
 from telha_queue.job import FINISHED_STATES, JobRecord
+from telha_queue.membership import is_uncollected, place_of
 from telha_queue.model.record import RecordFields
 from telha_queue.model.transitions import log_event
 
@@ -44,11 +46,17 @@ def apply(store: Store, config: QueueConfig, job_ids: Iterable[bytes], now_us: i
     """Archive and purge those of the jobs that finished long enough ago, and return the two counts."""
     archived = purged = 0
     archive_cutoff_us, purge_cutoff_us = cutoffs_us(config, now_us)
+    read_row = cache(lambda key: store.get_data(owned_rows.FAMILY_PREFIX + key))
+
+    def is_needed(job: StoredJob) -> bool:
+        place = place_of(job.fields)
+        return dependencies.is_awaited(store, job) or (place is not None and is_uncollected(place, job.scope, read_row))
+
     for job in map(store.find, job_ids):
         if job is None or job.fields.state not in FINISHED_STATES:
             continue
         finished_us = _finished_at_us(job.fields)
-        if finished_us <= purge_cutoff_us and not dependencies.is_awaited(store, job):
+        if finished_us <= purge_cutoff_us and not is_needed(job):
             _purge(store, job)
             purged += 1
         elif finished_us <= archive_cutoff_us and not job.is_archived:

@@ -102,6 +102,9 @@ class Store(Protocol):
     def put_result(self, job_id: bytes, result: bytes) -> None:
         """Store an external result."""
 
+    def get_data(self, key: bytes) -> bytes | None:
+        """Return a stored application data row, or None."""
+
     def put_data(self, key: bytes, value: bytes | None) -> None:
         """Write an application data row, or delete it if `value` is None."""
 

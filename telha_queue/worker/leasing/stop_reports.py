@@ -10,6 +10,7 @@ from contextlib import suppress
 from telha_queue.config import WAKE_KIND
 from telha_queue.errors import JobError
 from telha_queue.job import JobRecord
+from telha_queue.membership import place_of
 from telha_queue.queue import Queue
 from telha_queue.worker.codecs import JSON
 
@@ -19,7 +20,7 @@ STOPPED_HEADER = "telha-stopped"
 
 def report_stop(queue: Queue, job: JobRecord, lease_generation: int, *, is_workflow: bool) -> None:
     """Report the stop, if the job is a workflow or a child. After an error, the clean-up waits for one TTL."""
-    if is_workflow or (job.idempotency_key or "").startswith("child "):
+    if is_workflow or place_of(job) is not None:
         payload = JSON.encode({"job_id": str(job.job_id)})
         with suppress(JobError):  # for example, the token may only lease
             queue.enqueue(job.scope, WAKE_KIND, payload, priority=0, headers={STOPPED_HEADER: str(lease_generation)})
