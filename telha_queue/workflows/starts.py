@@ -22,6 +22,7 @@ from telha_queue.workflows.inputs import spec_digest, value_digest
 from telha_queue.workflows.replay import POLL_SECS, InvalidStep, Replay
 from telha_queue.workflows.steps import Step, last_retry
 
+_ORIGINAL_ERROR = "; before the retry, it ended with: "
 _STARTED_HEADER = "telha-started"
 """Marks a job whose own idempotency key takes the place of the one that names its workflow."""
 
@@ -125,5 +126,13 @@ def _reject_retry(workflow: JobRecord, step: Step) -> None:
         child = f" on child {workflow.job_id}, then retry its parent if that is dead" if parent_id(workflow) else ""
         raise InvalidStep(
             f"the job of defer {step.name!r} may have run when the workflow ended; "
-            f"to defer another, retry from step {step.number} or earlier{child}"
+            f"to defer another, retry from step {step.number} or earlier{child}{_original_error(workflow)}"
         )
+
+
+def _original_error(workflow: JobRecord) -> str:
+    """Quote the error that the retry has cleared, so that a search finds the job, after any number of retries."""
+    endings = (event.detail for event in reversed(workflow.events) if event.transition in ("dead", "cancelled"))
+    lines = (next(endings, None) or "").rpartition(_ORIGINAL_ERROR)[2].splitlines()
+    without_frames = "\n".join(line for line in lines if not line.startswith(("  ", "...")))
+    return without_frames and _ORIGINAL_ERROR + without_frames
