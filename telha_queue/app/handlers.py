@@ -134,7 +134,7 @@ def tolerate_removed_fields(task: Task[..., Any], *, is_workflow: bool) -> None:
                 return {}  # the run takes its arguments from that step
             if isinstance(task.codec, TypedCodec) and any(read_steps(job.queue, job.scope, job.job_id)):
                 with suppress(ValueError, TypeError):
-                    return decode_arguments(task, job.payload)
+                    return decode_arguments(task, job.payload, is_accepted=True)
             return _child_arguments(task, job, error)
 
     vars(task)["_arguments"] = arguments

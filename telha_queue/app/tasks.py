@@ -23,6 +23,7 @@ from telha_queue.scope import Scope
 from telha_queue.worker.codecs import ResultCodec
 from telha_queue.worker.monitoring import tracing
 from telha_queue.worker.task import Task, TaskWrapper
+from telha_queue.worker.typed import TypedCodec
 from telha_queue.workflows import AsyncFlow, Flow, TaskSpec
 
 P = ParamSpec("P")
@@ -243,6 +244,8 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
     def _decode_result(self, result: bytes) -> R:
         if not result and may_return_none(self.task):  # a gather stores a missing result as an empty one
             return cast("R", None)
+        if isinstance(self.task.codec, TypedCodec):
+            return cast("R", self.task.codec.result_format.decode_accepted(result))
         return cast("R", cast("ResultCodec", self.task.codec).decode_result(result))
 
     def _enter_process(self, state: Location) -> None:

@@ -87,6 +87,9 @@ class Flow(_BaseFlow):
     A wait, a retry, a stop or a cancellation unwinds it with an exception that `except Exception` does not catch.
     So do a restart, InvalidStep and StepMismatch. No step then runs in its `finally` blocks.
 
+    Arguments and values that the workflow has accepted stay valid: if a constraint or a pydantic validator rejects one
+    on resuming, as for a date that has passed, it is skipped. Types, constructors and plain validators still apply.
+
     The sets in a workflow's arguments and values are a subclass that iterates in the same order in every process, as
     does `items - done` with such a set on the left. Sort any other set before looping over it, including
     `mapping.keys() - done` and those of `model_dump()`. For a library that accepts no subclass, pass `set(items)`.

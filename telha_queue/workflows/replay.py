@@ -278,7 +278,7 @@ class Replay:
         if step.exception is not None:
             self.raise_stored(step)
         try:
-            value = value_format.decode_stored(step.value)
+            value = value_format.decode_accepted(step.value)
         except Exception as error:  # noqa: BLE001  # validators are user code
             reason = explain(error) if isinstance(error, ValueError) else summarize(error)
             self.halt(StepMismatch(f"the stored value of step {step.name!r} does not match its annotation: {reason}"))

@@ -34,19 +34,23 @@ def current_arguments(replay: Replay, enqueued: Mapping[str, Any]) -> dict[str, 
     """Return the arguments of the last restart, if any, or else those of the job. Does not block."""
     if replay.last_restart is not None:
         try:
-            enqueued = decode_arguments(replay.job._task, replay.last_restart.value)
+            enqueued = decode_arguments(replay.job._task, replay.last_restart.value, is_accepted=True)
         except (ValueError, TypeError) as error:
             raise StepMismatch(f"the stored arguments of restart do not fit {replay.job.kind}: {error}") from None
     return replay.ordered(dict(enqueued))
 
 
-def decode_arguments(task: Any, payload: bytes) -> dict[str, Any]:
-    """Decode a payload, without the parameters and fields that a deploy has removed. Raises ValueError or TypeError."""
+def decode_arguments(task: Any, payload: bytes, *, is_accepted: bool = False) -> dict[str, Any]:
+    """Decode a payload, without the parameters and fields that a deploy has removed. Raises ValueError or TypeError.
+
+    `is_accepted` means that the workflow has already run with it; see `TypedFormat.decode_accepted`.
+    """
     try:
         arguments: dict[str, Any] = task.codec.decode(payload)
     except ValueError:
         if not isinstance(task.codec, TypedCodec):
             raise
-        arguments = task.codec._arguments.decode_stored(payload)
+        typed = task.codec._arguments
+        arguments = typed.decode_accepted(payload) if is_accepted else typed.decode_stored(payload)
     task._binder.check(arguments)
     return arguments

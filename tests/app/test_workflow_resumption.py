@@ -1,12 +1,15 @@
 """What an App's workflow sees after an error, a wait or a retry, on each kind of queue."""
 
+from datetime import date
+from ipaddress import IPv4Address
 from uuid import UUID, uuid4
 
 import pytest
-from pydantic import BaseModel, Field
+from pydantic import BaseModel, Field, FilePath, FutureDate, field_validator
 
 from telha_queue.errors import ConfigError, JobFailed
-from telha_queue.worker import Permanent, Released
+from telha_queue.worker import BadPayload, Permanent, Released
+from telha_queue.worker.typed import format_of
 from tests.polling import TIMEOUT_SECS
 
 
@@ -67,3 +70,66 @@ def test_signal_keeps_its_generated_defaults_and_its_unset_fields(live_app):
         run.result(TIMEOUT_SECS)
     assert seen[0] == seen[1]
     assert [each.model_dump(mode="json", exclude_unset=True) for each in seen] == [sent] * 2
+
+
+def test_accepted_values_stay_valid(live_app, tmp_path):
+    (file := tmp_path / "upload").touch()
+
+    class Upload(BaseModel):
+        path: FilePath
+        pattern: str = ""
+
+        @field_validator("pattern", mode="wrap")
+        @classmethod
+        def check(cls, value, handler):
+            assert file.exists()
+            return handler(value)
+
+    upload = Upload(path=file, pattern="*")
+
+    def find() -> Upload:
+        return upload
+
+    child = live_app.task(find)
+
+    @live_app.workflow(max_attempts=1)
+    def ingest(flow, given: Upload) -> bool:
+        values = [given, flow.step("find", find), flow.wait("sent", Upload), *flow.gather("all", [child.spec()])]
+        if file.exists():
+            file.unlink()
+            raise Released
+        with pytest.raises(BadPayload):  # this one was never accepted
+            flow.wait("late", Upload)
+        return values == [upload] * 4
+
+    run = ingest.enqueue(upload)
+    for name in "sent", "late":
+        run.signal(name, upload)
+    with live_app.worker():
+        assert run.result(TIMEOUT_SECS)
+
+
+def test_accepted_value_must_still_have_its_type():
+    assert format_of(FutureDate).decode_accepted(b'"2001-02-03"') == date(2001, 2, 3)
+    for annotation in FutureDate, IPv4Address, Section:
+        with pytest.raises(ValueError, match="validation error"):
+            format_of(annotation).decode_accepted(b'"soon"')
+
+
+def test_retry_that_stops_at_a_defer_keeps_the_original_error(live_app):
+    release = live_app.task("release")(lambda: None)
+
+    @live_app.workflow
+    def ship(flow):
+        flow.defer("release", release.spec())
+        raise Permanent("not paid") from ConnectionError("gateway is down")
+
+    run, errors = ship.enqueue(), []
+    with live_app.worker():
+        for _ in range(3):
+            with pytest.raises(JobFailed):
+                run.result(TIMEOUT_SECS)
+            errors.append(run.record().last_error)
+            run.retry()
+    assert errors[1] == errors[2]
+    assert all(part in errors[2] for part in ("retry from step 1", "Permanent: not paid", "gateway is down"))

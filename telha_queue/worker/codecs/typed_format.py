@@ -25,6 +25,7 @@ from telha_queue.worker.codecs.typed_schemas import (
     build_validator,
     ignoring_unknown_fields,
     schema_nodes,
+    without_checks,
 )
 
 _CONFIG = ConfigDict(extra="forbid", ser_json_bytes="base64", val_json_bytes="base64", ser_json_inf_nan="strings")
@@ -138,6 +139,20 @@ class TypedFormat:
             return self.decode(encoded)
         except ValidationError:
             return self._decode_known_fields(encoded)
+
+    def decode_accepted(self, encoded: bytes) -> Any:
+        """Like `decode_stored`, but also waive the checks that the value once passed, such as for a future date."""
+        try:
+            return self.decode_stored(encoded)
+        except ValidationError:
+            with suppress(Exception):  # validators are user code, and the first error says more
+                return self._decode_unchecked(encoded)
+            raise
+
+    @cached_property
+    def _decode_unchecked(self) -> Callable[..., Any]:
+        schema = without_checks(ignoring_unknown_fields(self._schema))
+        return self._decoder_of(build_validator(schema, _CORE_CONFIG).validate_json)
 
     @cached_property
     def _decode_known_fields(self) -> Callable[..., Any]:

@@ -20,6 +20,9 @@ from telha_queue.worker.codecs.typed_items import Items, UnionItems, items_of
 UNIONS = ("union", "tagged-union")
 _STRINGS = {"str", "bytes", "literal"}
 _NOT_ITERABLE = {"int", "float", "bool", "none"}
+_CONSTRAINTS = ("now_op", "gt", "ge", "lt", "le", "multiple_of", "min_length", "max_length", "pattern")
+_PARSING_MODULES = ("pydantic._internal", "pydantic.networks")
+"""Their validators build the values of types, such as paths and URLs."""
 _DATA_KEYS = ("default", "metadata", "expected", "members", "config")
 """The entries of a schema that hold the application's values."""
 
@@ -49,6 +52,36 @@ def ignoring_unknown_fields(schema: Any) -> Any:
     """Copy a schema, so that it ignores the fields that it would forbid. Those that it allows are still kept."""
     keys = "extra_behavior", "extra_fields_behavior"
     return _rewritten(schema, lambda node: {key: "ignore" for key in keys if node.get(key) == "forbid"})
+
+
+def without_checks(node: Any) -> Any:
+    """Copy a schema, so that only types can reject a value. A validator still runs, and is skipped if it raises."""
+    if type(node) in (list, tuple):
+        return type(node)(map(without_checks, node))
+    if type(node) is not dict:
+        return node
+    if not isinstance(kind := node.get("type"), str):  # a map of fields, or of a tagged union's members
+        return {name: without_checks(each) for name, each in node.items()}
+    kept = (key for key in node if key not in _CONSTRAINTS)
+    copied = {key: node[key] if key in (*_DATA_KEYS, "serialization") else without_checks(node[key]) for key in kept}
+    if kind in ("function-before", "function-after", "function-wrap"):
+        validator = node["function"]["function"]
+        is_parser = isinstance(validator, type) or str(getattr(validator, "__module__", "")).startswith(
+            _PARSING_MODULES
+        )
+        if not is_parser:
+            copied["function"]["function"] = _skipped_on_error(validator, is_wrap=kind == "function-wrap")
+    return copied
+
+
+def _skipped_on_error(validator: Callable[..., Any], *, is_wrap: bool) -> Callable[..., Any]:
+    def validate(value: Any, *arguments: Any) -> Any:
+        try:
+            return validator(value, *arguments)
+        except (ValueError, AssertionError):
+            return arguments[0](value) if is_wrap else value
+
+    return validate
 
 
 def build_validator(schema: Any, config: CoreConfig) -> SchemaValidator:
