@@ -137,8 +137,7 @@ class Bulk:
         self._groups: dict[tuple[Scope, str], int] = {}
         self._first: list[JobRecord] = []
         self._steps = Data(STEPS_FAMILY, engine)
-        names_job = which.idempotency_key is not None or len((which.id_prefix or "").replace("-", "")) == 2 * ID_BYTES
-        self._refuse = None if names_job else _REFUSALS.get(action)
+        self._refuse = _refusal_rule(action, which)
         self._reasons: Counter[str] = Counter()
 
     def run(self, told: str, dry_run: bool, limit: int | None, per_second: float | None) -> BulkReport:
@@ -151,29 +150,39 @@ class Bulk:
         batch: JobRecords = []
         jobs = self._matching()
         is_whole = limit is None and self._after is None and self._through is None  # or it may not reach a workflow
-        membership = Membership(self._find, self._steps, lambda workflow: is_whole and self._includes(workflow))
         while matched < max_jobs:
             position, job = next(jobs, (b"", None))
             if job is not None:
                 matched += 1
                 self._add_to_report(job)
-                if self._refuse is not None and (reason := self._refuse(membership, job)):
-                    self._reasons[reason] += 1
-                elif not dry_run:
-                    batch.append(job)
+                batch.append(job)
             if batch and (job is None or len(batch) == batch_size or matched == max_jobs):
-                if rate is not None:
+                if rate is not None and not dry_run:
                     sleep_until(due_us, self._engine, self._now_us)
-                now_us = self._now_us()
-                due_us = now_us + round(len(batch) / (rate or 1) * 1_000_000)
-                done += len(self._action.apply(self._engine, batch, told, now_us))
-                tried += len(batch)
-                batch = []
-                membership.forget()
+                allowed, batch = self._without_refused(batch, is_whole), []
+                if allowed and not dry_run:
+                    now_us = self._now_us()
+                    due_us = now_us + round(len(allowed) / (rate or 1) * 1_000_000)
+                    done += len(self._action.apply(self._engine, allowed, told, now_us))
+                    tried += len(allowed)
             if job is None:
                 return self._report(matched, done, tried, None)
         after = f"{self._selection.created_before_us}.{position.hex()}"
         return self._report(matched, done, tried, after)
+
+    def _without_refused(self, batch: JobRecords, is_whole: bool) -> JobRecords:
+        """Count and leave out the jobs that their workflows need left alone."""
+        if self._refuse is None:
+            return batch
+        keys = {job.key for job in batch}
+
+        def is_included(workflow: JobRecord) -> bool:
+            return workflow.key in keys or (is_whole and self._includes(workflow))
+
+        membership = Membership(self._find, self._steps, is_included)
+        reasons = [self._refuse(membership, job) for job in batch]
+        self._reasons.update(filter(None, reasons))
+        return [job for job, reason in zip(batch, reasons, strict=True) if reason is None]
 
     def _report(self, matched: int, done: int, tried: int, after: str | None) -> BulkReport:
         refused = tried - done + self._reasons.total()
@@ -248,6 +257,22 @@ class Bulk:
             return SEARCH_CURSOR.fullmatch(text) is not None
         key = bytes.fromhex(text) if _KEY.fullmatch(text) else None
         return key is not None and key[SCOPE_BYTES] in selection.states and selection.scope in (None, key[:SCOPE_BYTES])
+
+
+def _refusal_rule(action: str, which: JobFilter) -> Callable[[Membership, JobRecord], str | None] | None:
+    """Return the rule by which an action skips jobs of workflows. A job that the filter names is never skipped."""
+    if which.idempotency_key is not None or len((which.id_prefix or "").replace("-", "")) == 2 * ID_BYTES:
+        return None
+    if action == "cancel" and _selects_whole_scopes(which):
+        return Membership.refuse_cancel_all
+    return _REFUSALS.get(action)
+
+
+def _selects_whole_scopes(which: JobFilter) -> bool:
+    """Whether a filter has no condition but a scope, a state and the time of its preview."""
+    if which.as_of is not None and which.until is not None and which.until > which.as_of:
+        which = which._replace(until=None)  # implied by `as_of`
+    return which._replace(scope=None, state=None, as_of=None, kinds=which.kinds or None) == JobFilter()
 
 
 def _rate(per_second: float) -> float:

@@ -107,7 +107,7 @@ class _Origin(NamedTuple):
 
 
 class Membership:
-    """The rules of one action. Each `refuse_` method returns the reason to skip a job, or None.
+    """The rules of one action, with cached reads. Each `refuse_` method returns the reason to skip a job, or None.
 
     `find` looks up a workflow by id, and `is_included` says whether the action also changes that workflow.
     """
@@ -139,15 +139,17 @@ class Membership:
 
     def refuse_cancel(self, job: JobRecord) -> str | None:
         """A workflow notices the cancellation of a child, but not that of its clean-up or its control jobs."""
-        if job.kind not in (SIGNAL_KIND, WAKE_KIND):
-            return CLEANS_UP if is_deferred(job) else None
-        if job.kind == WAKE_KIND and job.has_dependents:  # it holds back a deferred job until the work has stopped
-            return CLEANS_UP
+        return CLEANS_UP if _is_clean_up(job) else self.refuse_cancel_all(job)
+
+    def refuse_cancel_all(self, job: JobRecord) -> str | None:
+        """Cancelling a whole scope leaves nothing to run, except what the workflows that go on need."""
+        if job.kind not in (SIGNAL_KIND, WAKE_KIND) and not is_deferred(job):
+            return None
         with suppress(*_UNREADABLE):
             if (workflow_id := workflow_id_of(job)) is not None:
                 workflow = self._find(workflow_id)
                 if workflow.state not in FINISHED_STATES and not self._is_included(workflow):
-                    return WAKES
+                    return CLEANS_UP if _is_clean_up(job) else WAKES
         return None
 
     def refuse_purge(self, job: JobRecord) -> str | None:
@@ -171,10 +173,6 @@ class Membership:
         is_known = origin.step and place.position < _integer(origin.step, "enqueued", 1)
         return None if is_known or origin.workflow.state is JobState.COMPLETED else ENQUEUED_AGAIN
 
-    def forget(self) -> None:
-        """Read the workflows again from now on."""
-        self._origins.clear()
-
     def _stays_dead(self, workflow: JobRecord) -> bool:
         return workflow.state is JobState.DEAD and not self._is_included(workflow)
 
@@ -183,7 +181,7 @@ class Membership:
         place = place._replace(position=0)
         if place not in self._origins:
             if len(self._origins) == _CACHED_STEPS:
-                self.forget()
+                self._origins.clear()
             try:
                 self._origins[place] = self._read_origin(place, job_id)
             except _UNREADABLE:
@@ -206,6 +204,11 @@ class Membership:
 
     def _row(self, workflow: JobRecord, number: int) -> bytes:
         return self._steps.get(_prefix(workflow) + b"s" + number.to_bytes(4)) or b""
+
+
+def _is_clean_up(job: JobRecord) -> bool:
+    """Whether this is a deferred job, or the wake job that holds it back until the work has stopped."""
+    return is_deferred(job) or (job.kind == WAKE_KIND and job.has_dependents)
 
 
 def _may_have_rewound(workflow: JobRecord) -> bool:

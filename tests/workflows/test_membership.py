@@ -20,8 +20,8 @@ def send(calls):
     return task("send", codec=JSON, keeps_result=True)(lambda job, name: calls(name))
 
 
-def bulk(queue, action, dry_run=False, **fields):
-    report = queue.bulk(action, JobFilter(ACME, **fields), actor="operator", dry_run=dry_run)
+def bulk(queue, action, dry_run=False, limit=None, **fields):
+    report = queue.bulk(action, JobFilter(ACME, **fields), actor="operator", dry_run=dry_run, limit=limit)
     assert report.refused == sum(report.reasons.values())
     return report.done, report.reasons
 
@@ -87,8 +87,29 @@ def test_purge_keeps_uncollected_results(queue, send, calls, is_cancelled):
     assert bulk(queue, "purge", kinds="send") == (1, {})
 
 
-def test_tenant_can_be_purged(queue, send):
-    Run(queue, lambda flow: flow.gather("all", [child(send, "pay")]), send).run(tasks=[])
+@pytest.fixture
+def waiting_run(queue, send):
+    """A workflow with a deferred job and an uncollected result."""
+
+    def function(flow):
+        flow.defer("undo", child(send, "refund"))
+        return flow.gather("all", [child(send, "pay")])
+
+    run = Run(queue, function, send)
+    run.run(tasks=[])
     run_due(queue, [send], scope=ACME)
-    assert bulk(queue, "cancel")[1] == bulk(queue, "purge")[1] == {}
+    return run
+
+
+@pytest.mark.parametrize("limit", [None, 100])
+def test_tenant_can_be_purged(queue, waiting_run, limit):
+    assert bulk(queue, "cancel", limit=limit)[1] == bulk(queue, "purge", limit=limit)[1] == {}
     assert queue.list(ACME) == []
+
+
+def test_cancelling_part_of_a_tenant_spares_the_clean_up(queue, waiting_run, calls):
+    assert bulk(queue, "cancel", text="refund") == (0, {membership.CLEANS_UP: 1})
+    assert bulk(queue, "cancel", kinds=["flow", "send"]) == (1, {membership.CLEANS_UP: 1})
+    assert bulk(queue, "cancel", text="refund") == (0, {membership.CLEANS_UP: 1})
+    waiting_run.run()
+    assert calls == ["pay", "refund"]
