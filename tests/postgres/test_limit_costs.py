@@ -16,6 +16,7 @@ from tests.postgres.test_plans import rows_read
 ENTRIES = """
 SELECT sum(pg_stat_get_xact_tuples_returned(oid))::bigint FROM pg_class WHERE relnamespace = $1::text::regnamespace
 """
+UPDATE_ENTRIES = ENTRIES + "AND relname ~ '^(lane_update|freed_)'"
 LANE_WRITES = """
 SELECT sum(n_tup_upd)::bigint FROM pg_stat_xact_user_tables WHERE schemaname = $1 AND relname IN ('lane', 'scope_head')
 """
@@ -32,6 +33,14 @@ def old_snapshot(postgres, queue):
     with postgres.connect() as reader:
         reader.execute("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1")
         yield
+
+
+def leave_dead_updates(queue):
+    """Under an old snapshot, make writers switch to `freed_slot`."""
+    database = queue._engine.database
+    database.write("INSERT INTO {schema}.lane_update SELECT '', '', '' FROM generate_series(1, 200)")
+    for _ in range(2):
+        database.write("SELECT {schema}.update_lanes_v1(0)")
 
 
 def rows_in(queue, table):
@@ -113,7 +122,80 @@ def test_passing_full_keys_rarely_rewrites_their_lanes(queue, old_snapshot, by):
     assert sum(writes[-8:]) <= 16
 
 
-def test_an_ordered_key_that_is_freed_during_a_lease_keeps_its_order(postgres, queue):
+def test_fair_leases_stop_rewriting_the_heads_of_full_scopes(postgres_url, old_snapshot):
+    with open_queue(postgres_url, fairness="fair") as queue:
+        queue.set_limit("one", by="scope", running=1)
+        scopes = sorted(map(Scope.named, "abc"), key=lambda scope: scope.key)
+        backlogs = [add(queue, "a" * 30, scope=scope) for scope in scopes]
+        writes, leased = [], []
+        for firsts in zip(*backlogs, strict=True):
+            leased.clear()
+            writes.append(rows_read(queue._engine, lambda: leased.extend(lease(queue, 10, None)), LANE_WRITES))
+            assert ids_of(leased) == ids_of(firsts)
+            queue.complete_many(leased)
+        assert sum(writes[-8:]) <= 8
+
+
+@pytest.mark.parametrize("rule", [{"running": 1, "ordered": True}, {"cost_rate": (1000, 60)}], ids=str)
+def test_a_lease_does_not_reread_freed_slots(postgres, queue, rule):
+    queue.set_limit("each", by="group", **rule)
+    add(queue, "a" * 30)
+    reads = []
+    with postgres.connect(autocommit=False) as writer:
+        writer.execute("SELECT pg_current_xact_id()")
+        leave_dead_updates(queue)
+        for _ in range(30):
+            reads.append(rows_read(queue._engine, lambda: queue.complete(*lease(queue, 1)), UPDATE_ENTRIES))
+    assert min(reads[-5:]) <= max(reads[:5])
+    assert rows_in(queue, "freed_slot") == 1
+
+    queue._engine.database.write("TRUNCATE {schema}.lane_update")  # a vacuum would depend on other tests' snapshots
+    add(queue, "a")
+    queue.complete(*lease(queue))
+    assert rows_in(queue, "freed_slot") == 0
+
+
+@pytest.mark.parametrize("leases_first", [False, True])
+def test_a_slot_that_an_older_transaction_frees_is_used(queue, old_snapshot, leases_first):
+    leave_dead_updates(queue)
+    queue.set_limit("one", by="group", running=1, ordered=True)
+    *_, waiting = add(queue, "aba")
+    slow, quick = lease(queue)
+    database = queue._engine.database
+
+    def finish_slowly():
+        database.read("SELECT pg_current_xact_id()::text")
+        with ThreadPoolExecutor(1) as pool:
+            pool.submit(queue.complete, quick).result()
+            assert not (lease(queue) if leases_first else pool.submit(lease, queue).result())
+        queue.complete(slow)
+
+    database.transaction(finish_slowly)
+    assert ids_of(lease(queue)) == ids_of([waiting])
+
+
+def test_the_watermark_of_another_cluster_is_ignored(queue, old_snapshot):
+    leave_dead_updates(queue)
+    queue.set_limit("one", by="group", running=1, ordered=True)
+    _, second = add(queue, "aa")
+    queue.complete_many(lease(queue))
+    queue._engine.database.write("UPDATE {schema}.freed_watermark SET server_start = 'epoch', next_xid = 1e15")
+    assert ids_of(lease(queue)) == ids_of([second])
+    assert rows_in(queue, "freed_slot") == 0
+
+
+def test_a_fair_lease_does_not_read_earlier_turns(postgres_url, old_snapshot):
+    with open_queue(postgres_url, fairness="fair") as queue:
+        add(queue, "aa")
+        lease(queue, 1, None)
+        queue._engine.database.write("DO 'BEGIN FOR i IN 1..500 LOOP UPDATE {schema}.turn SET at = at; END LOOP; END'")
+        assert rows_read(queue._engine, lambda: lease(queue, 1, None), ENTRIES + "AND relname = 'turn_pkey'") == 1
+
+
+@pytest.mark.parametrize("table", ["lane_update", "freed_slot"])
+def test_an_ordered_key_that_is_freed_during_a_lease_keeps_its_order(postgres, queue, old_snapshot, table):
+    if table == "freed_slot":
+        leave_dead_updates(queue)
     queue.set_limit("one", by="group", running=1, ordered=True)
     queue.set_limit("rate", kinds="slow", rate=(100, 60))
     _, second = add(queue, "aa")
@@ -125,6 +207,7 @@ def test_an_ordered_key_that_is_freed_during_a_lease_keeps_its_order(postgres, q
         leased = pool.submit(lease, queue)
         wait_until_blocked(postgres)
         queue.complete(running)
+        assert rows_in(queue, table) > 0
     assert ids_of(leased.result() + lease(queue)) == ids_of([*between, second])
 
 

@@ -173,7 +173,7 @@ BEGIN
             ORDER BY scope DESC, place DESC LIMIT 1
         ),
         -- Anything that update_lanes_v1 would apply may open a lane.
-        (SELECT false FROM {schema}.lane_update ORDER BY scope DESC LIMIT 1),
+        (SELECT false FROM {schema}.pending_updates_v1(NULL) LIMIT 1),
         (SELECT false FROM {schema}.lane WHERE closed_until <= p_now ORDER BY closed_until DESC LIMIT 1),
         (SELECT false FROM {schema}.scope_head WHERE closed_until <= p_now ORDER BY closed_until DESC LIMIT 1),
         (SELECT false FROM {schema}.reserved_slot WHERE ends_at <= p_now LIMIT 1),

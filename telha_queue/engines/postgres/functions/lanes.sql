@@ -7,14 +7,23 @@ BEGIN
     PERFORM pg_advisory_xact_lock(tableoid::integer, 1818324581) FROM {schema}.meta;  -- "lane"
 END $$;
 
--- Applies one batch of lane_update and of ended reservations, and opens rows whose time has come. Returns false if
--- more may remain. Requires the scheduler lock.
+-- The updates for a write of these jobs. The planner inlines this function.
+CREATE OR REPLACE FUNCTION {schema}.lane_updates_v1(p_jobs {schema}.job_v1[], p_limited_kinds bytea[])
+RETURNS SETOF {schema}.lane_update LANGUAGE sql IMMUTABLE AS $$
+    SELECT DISTINCT ON (1, 2, 3) scope, kind, job_group, CASE WHEN ready THEN place END FROM unnest(p_jobs)
+    WHERE state <> 1 AND NOT archived AND width_bucket(kind, p_limited_kinds) % 2 = 1 ORDER BY 1, 2, 3, 4
+$$;
+
+-- Applies one batch of lane_update, of freed_slot and of ended reservations, and opens rows whose time has come.
+-- Returns false if more may remain. Requires the scheduler lock.
 CREATE OR REPLACE FUNCTION {schema}.update_lanes_v1(p_now bigint) RETURNS boolean LANGUAGE plpgsql
 SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_bitmapscan = off SET enable_sort = off
 SET jit = off AS $$
 DECLARE
     v_batch CONSTANT integer := 10000;
     v_many CONSTANT integer := 100;
+    v_max_dead CONSTANT integer := 128;
+    v_dead bigint := {schema}.dead_reads_v1('{schema}.lane_update_live');
     v_updates {schema}.lane_update[];
     v_opened {schema}.lane_update[];
     v_empty tid[];
@@ -31,6 +40,10 @@ BEGIN
         RETURNING (scope, kind, job_group, NULL)::{schema}.lane_update
     )
     SELECT array_agg(u) INTO v_updates FROM (TABLE taken UNION ALL TABLE ended) updates;
+    v_dead := {schema}.dead_reads_v1('{schema}.lane_update_live') - v_dead;
+    IF v_dead > v_max_dead OR {schema}.may_have_freed_slots_v1() THEN
+        v_updates := v_updates || {schema}.take_freed_slots_v1(v_batch, v_dead > v_max_dead);
+    END IF;
     IF cardinality(v_updates) >= v_many THEN  -- a lease would correct these lanes one at a time
         WITH touched AS MATERIALIZED (
             SELECT l.*,

@@ -173,7 +173,7 @@ BEGIN
     DELETE FROM {schema}.key_setting
     WHERE ctid = ANY (v_rows) AND num_nonnulls(running, rate_count, cost_count, waiting) = 0;
     UPDATE {schema}.key_setting SET cooldown_until = NULL WHERE ctid = ANY (v_rows);
-    IF NOT EXISTS (SELECT FROM {schema}.lane_update) AND NOT EXISTS (SELECT FROM {schema}.limit_start)
+    IF NOT EXISTS (SELECT FROM {schema}.pending_updates_v1(NULL)) AND NOT EXISTS (SELECT FROM {schema}.limit_start)
         AND NOT EXISTS (SELECT FROM {schema}.limit_total) AND NOT EXISTS (SELECT FROM {schema}.lease_list)
         AND NOT EXISTS (SELECT FROM {schema}.turn WHERE at < v_unused_before)
     THEN

@@ -141,11 +141,7 @@ CREATE OR REPLACE FUNCTION {schema}.open_lanes_v1(p_scope bytea, p_kind bytea, p
 RETURNS SETOF {schema}.lane_update LANGUAGE plpgsql STABLE AS $$
 BEGIN
     RETURN QUERY WITH updates AS MATERIALIZED (
-        (
-            SELECT * FROM {schema}.lane_update
-            WHERE scope BETWEEN coalesce(p_scope, '') AND coalesce(p_scope, decode(repeat('ff', 33), 'hex'))
-            ORDER BY scope LIMIT 32 * p_n
-        )
+        (SELECT * FROM {schema}.pending_updates_v1(p_scope) LIMIT 32 * p_n)
         UNION ALL SELECT scope, kind, job_group, NULL FROM {schema}.reserved_slot
         WHERE p_n IS NULL AND ends_at <= p_now AND scope = coalesce(p_scope, scope)
         UNION ALL SELECT scope, kind, job_group, place FROM {schema}.job

@@ -151,9 +151,12 @@ END $$;
 
 -- Returns the place of the first job that may be leased, among kinds with and without limits.
 CREATE OR REPLACE FUNCTION {schema}.first_eligible_v2(
-    s {schema}.search_v1, p_scope bytea, p_limited bytea[], p_free bytea[], p_bound {schema}.scan_bound_v2
+    s {schema}.search_v1, p_scope bytea, p_limited bytea[], p_free bytea[], p_bound {schema}.scan_bound_v2,
+    p_max_versions integer = NULL  -- a full head of p_scope stays open if it has more dead versions
 ) RETURNS bytea LANGUAGE plpgsql AS $$
 DECLARE
+    v_never CONSTANT bigint := 9223372036854775807;
+    v_versions bigint;
     v_best bytea;
     v_kind bytea;
     v_after bytea := '';
@@ -178,10 +181,15 @@ BEGIN
                 SELECT ctid, h, place, closed_until INTO v_head FROM {schema}.scope_head h
                 WHERE closed_until IS NULL AND kind = v_kind AND place > v_after ORDER BY place LIMIT 1;
             ELSE
+                v_versions := {schema}.dead_reads_v1('{schema}.scope_head_pkey');
                 SELECT ctid, h, place, closed_until INTO v_head FROM {schema}.scope_head h
                 WHERE scope = p_scope AND kind = v_kind;
+                v_versions := {schema}.dead_reads_v1('{schema}.scope_head_pkey') - v_versions;
             END IF;
             EXIT WHEN NOT FOUND OR v_head.closed_until IS NOT NULL OR v_head.place >= v_best;
+            IF v_versions > p_max_versions THEN
+                EXIT WHEN ({schema}.check_limits_v1(s, 1, p_scope, v_kind, '')).closed_until = v_never;
+            END IF;
             v_after := v_head.place;
             v_best := least(v_best, coalesce(
                 CASE WHEN p_scope IS NOT NULL THEN {schema}.open_near_head_v1(s, v_head.h) END,
@@ -225,10 +233,16 @@ BEGIN
 END $$;
 
 -- Like first_eligible_v2, in the first scope from p_from on that has such a job.
+--
+-- Closing and reopening a full head leaves two versions, which every search reads while an old snapshot keeps them.
+-- Leaving it open costs every search a check instead. So the more scopes a search has passed, the more versions it
+-- accepts, which bounds both costs by the number of scopes.
 CREATE OR REPLACE FUNCTION {schema}.first_in_turn_v2(
     s {schema}.search_v1, p_from bytea, p_limited bytea[], p_free bytea[], p_bound {schema}.scan_bound_v2
 ) RETURNS bytea LANGUAGE plpgsql AS $$
 DECLARE
+    v_versions_per_scope CONSTANT integer := 8;
+    v_visited integer := 0;
     v_scope bytea;
     v_place bytea;
     v_kind bytea;
@@ -256,7 +270,8 @@ BEGIN
             );
         END IF;
         EXIT WHEN v_scope IS NULL;
-        v_place := {schema}.first_eligible_v2(s, v_scope, p_limited, p_free, p_bound);
+        v_visited := v_visited + 1;
+        v_place := {schema}.first_eligible_v2(s, v_scope, p_limited, p_free, p_bound, v_visited * v_versions_per_scope);
         EXIT WHEN v_place IS NOT NULL;
         p_from := v_scope || decode('00', 'hex');
     END LOOP;
@@ -277,12 +292,14 @@ BEGIN
     FOREACH l IN ARRAY s.limits LOOP
         CONTINUE WHEN NOT l.ordered OR NOT {schema}.limit_matches_v1(l, p_scope, p_kind, p_group <> '');
         v_key := {schema}.limit_key_v1(l.per, p_scope, p_kind, p_group);
-        SELECT bool_or(place < p_place), count(*) > 0 INTO v_has_arrived, v_may_be_freed FROM (
-            SELECT place FROM {schema}.lane_update
-            WHERE {schema}.limit_matches_v1(l, scope, kind, job_group <> '')
-                AND {schema}.limit_key_v1(l.per, scope, kind, job_group) = v_key
-            ORDER BY scope
-        ) updates;
+        IF NOT {schema}.may_have_freed_slots_v1() THEN  -- usually nothing is pending, which this finds sooner
+            PERFORM FROM {schema}.lane_update ORDER BY scope LIMIT 1;
+            EXIT WHEN NOT FOUND;
+        END IF;
+        SELECT bool_or(place < p_place), count(*) > 0 INTO v_has_arrived, v_may_be_freed
+        FROM {schema}.pending_updates_v1(CASE WHEN l.per IN ('group', 'scope') THEN p_scope END)
+        WHERE {schema}.limit_matches_v1(l, scope, kind, job_group <> '')
+            AND {schema}.limit_key_v1(l.per, scope, kind, job_group) = v_key;
         IF v_has_arrived THEN
             RETURN true;
         END IF;
@@ -321,6 +338,7 @@ DECLARE
     v_free bytea[] := '{}';
     v_kind bytea;
     v_turn {schema}.turn;
+    v_turn_row tid;
     v_stays boolean;
     v_front bytea[];  -- NULL once the lanes are searched instead
     v_merges boolean;  -- whether v_front was rebuilt with one job per lane; NULL until that is tried
@@ -354,7 +372,9 @@ BEGIN
         END IF;
     END LOOP;
     IF p_filter IS NOT NULL THEN
-        SELECT * INTO v_turn FROM {schema}.turn WHERE filter = p_filter;
+        -- A backward scan usually reaches the live version before the dead ones. With `=`, it would run forward.
+        SELECT ctid, scope, used INTO v_turn_row, v_turn.scope, v_turn.used FROM {schema}.turn
+        WHERE filter BETWEEN p_filter AND p_filter ORDER BY filter DESC LIMIT 1;
     ELSE
         v_front := {schema}.front_v1(p_scope, p_kinds, p_bound, '', least(p_n, v_max_jobs), p_now, p_has_pauses);
     END IF;
@@ -515,9 +535,10 @@ BEGIN
         INSERT INTO {schema}.count_delta
         SELECT scope, kind, unnest('{0,1}'::smallint[]), unnest(ARRAY[-count(*), count(*)]), p_now
         FROM unnest(v_leased) GROUP BY scope, kind;
-        IF p_filter IS NOT NULL THEN
-            INSERT INTO {schema}.turn VALUES (p_filter, v_turn.scope, v_turn.used, p_now)
-            ON CONFLICT (filter) DO UPDATE SET scope = excluded.scope, used = excluded.used, at = excluded.at;
+        IF v_turn_row IS NOT NULL THEN
+            UPDATE {schema}.turn SET scope = v_turn.scope, used = v_turn.used, at = p_now WHERE ctid = v_turn_row;
+        ELSIF p_filter IS NOT NULL THEN
+            INSERT INTO {schema}.turn VALUES (p_filter, v_turn.scope, v_turn.used, p_now);
         END IF;
     END IF;
 END $$;

@@ -247,10 +247,16 @@ BEGIN
     END IF;
 
     IF v_meta.limited_kinds IS NOT NULL THEN
-        INSERT INTO {schema}.lane_update
-        SELECT DISTINCT ON (1, 2, 3) scope, kind, job_group, CASE WHEN ready THEN place END
-        FROM unnest(v_jobs)
-        WHERE state <> 1 AND NOT archived AND width_bucket(kind, v_meta.limited_kinds) % 2 = 1 ORDER BY 1, 2, 3, 4;
+        -- A single ready job has no use for freed_slot, so it skips the lookup.
+        IF (cardinality(v_jobs) = 1 AND v_jobs[1].ready) OR NOT {schema}.uses_freed_slots_v1() THEN
+            INSERT INTO {schema}.lane_update SELECT * FROM {schema}.lane_updates_v1(v_jobs, v_meta.limited_kinds);
+        ELSE
+            WITH updates AS (SELECT * FROM {schema}.lane_updates_v1(v_jobs, v_meta.limited_kinds)), freed AS (
+                INSERT INTO {schema}.freed_slot (scope, kind, job_group)
+                SELECT scope, kind, job_group FROM updates WHERE place IS NULL
+            )
+            INSERT INTO {schema}.lane_update SELECT * FROM updates WHERE place IS NOT NULL;
+        END IF;
     END IF;
     IF v_meta.changes_kept > 0 THEN
         INSERT INTO {schema}.change (scope, id, kind, state, at, transition)

@@ -949,10 +949,12 @@ CREATE FUNCTION stored_queue.first_eligible_v1(s stored_queue.search_v1, p_scope
 BEGIN
     RETURN "stored_queue".first_eligible_v2($1, $2, $3, $4, NULL);
 END $_$;
-CREATE FUNCTION stored_queue.first_eligible_v2(s stored_queue.search_v1, p_scope bytea, p_limited bytea[], p_free bytea[], p_bound stored_queue.scan_bound_v2) RETURNS bytea
+CREATE FUNCTION stored_queue.first_eligible_v2(s stored_queue.search_v1, p_scope bytea, p_limited bytea[], p_free bytea[], p_bound stored_queue.scan_bound_v2, p_max_versions integer DEFAULT NULL::integer) RETURNS bytea
     LANGUAGE plpgsql
     AS $$
 DECLARE
+    v_never CONSTANT bigint := 9223372036854775807;
+    v_versions bigint;
     v_best bytea;
     v_kind bytea;
     v_after bytea := '';
@@ -977,10 +979,15 @@ BEGIN
                 SELECT ctid, h, place, closed_until INTO v_head FROM "stored_queue".scope_head h
                 WHERE closed_until IS NULL AND kind = v_kind AND place > v_after ORDER BY place LIMIT 1;
             ELSE
+                v_versions := "stored_queue".dead_reads_v1('"stored_queue".scope_head_pkey');
                 SELECT ctid, h, place, closed_until INTO v_head FROM "stored_queue".scope_head h
                 WHERE scope = p_scope AND kind = v_kind;
+                v_versions := "stored_queue".dead_reads_v1('"stored_queue".scope_head_pkey') - v_versions;
             END IF;
             EXIT WHEN NOT FOUND OR v_head.closed_until IS NOT NULL OR v_head.place >= v_best;
+            IF v_versions > p_max_versions THEN
+                EXIT WHEN ("stored_queue".check_limits_v1(s, 1, p_scope, v_kind, '')).closed_until = v_never;
+            END IF;
             v_after := v_head.place;
             v_best := least(v_best, coalesce(
                 CASE WHEN p_scope IS NOT NULL THEN "stored_queue".open_near_head_v1(s, v_head.h) END,
@@ -1001,6 +1008,8 @@ CREATE FUNCTION stored_queue.first_in_turn_v2(s stored_queue.search_v1, p_from b
     LANGUAGE plpgsql
     AS $$
 DECLARE
+    v_versions_per_scope CONSTANT integer := 8;
+    v_visited integer := 0;
     v_scope bytea;
     v_place bytea;
     v_kind bytea;
@@ -1028,7 +1037,8 @@ BEGIN
             );
         END IF;
         EXIT WHEN v_scope IS NULL;
-        v_place := "stored_queue".first_eligible_v2(s, v_scope, p_limited, p_free, p_bound);
+        v_visited := v_visited + 1;
+        v_place := "stored_queue".first_eligible_v2(s, v_scope, p_limited, p_free, p_bound, v_visited * v_versions_per_scope);
         EXIT WHEN v_place IS NOT NULL;
         p_from := v_scope || decode('00', 'hex');
     END LOOP;
@@ -1105,6 +1115,17 @@ BEGIN
         ) leaving WHERE freed >= b.used + p_cost - b.cost_count OR n = p_max_rows LIMIT 1
     );
 END $$;
+CREATE FUNCTION stored_queue.freed_slots_v1() RETURNS TABLE(location tid, scope bytea, kind bytea, job_group bytea)
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT freed.* FROM (SELECT) always LEFT JOIN (
+        SELECT * FROM "stored_queue".freed_watermark ORDER BY number DESC LIMIT 1
+    ) w ON server_start = pg_postmaster_start_time(), LATERAL (
+        (SELECT ctid, scope, kind, job_group FROM "stored_queue".freed_slot WHERE xid = ANY (running_xids) ORDER BY xid)
+        UNION ALL
+        (SELECT ctid, scope, kind, job_group FROM "stored_queue".freed_slot WHERE xid >= coalesce(next_xid, 0) ORDER BY xid)
+    ) freed
+$$;
 CREATE FUNCTION stored_queue.front_v1(p_scope bytea, p_kinds bytea[], p_bound stored_queue.scan_bound_v2, p_after bytea, p_n bigint, p_now bigint, p_has_pauses boolean) RETURNS bytea[]
     LANGUAGE plpgsql STABLE
     AS $$
@@ -1141,7 +1162,7 @@ BEGIN
             ORDER BY scope DESC, place DESC LIMIT 1
         ),
         -- Anything that update_lanes_v1 would apply may open a lane.
-        (SELECT false FROM "stored_queue".lane_update ORDER BY scope DESC LIMIT 1),
+        (SELECT false FROM "stored_queue".pending_updates_v1(NULL) LIMIT 1),
         (SELECT false FROM "stored_queue".lane WHERE closed_until <= p_now ORDER BY closed_until DESC LIMIT 1),
         (SELECT false FROM "stored_queue".scope_head WHERE closed_until <= p_now ORDER BY closed_until DESC LIMIT 1),
         (SELECT false FROM "stored_queue".reserved_slot WHERE ends_at <= p_now LIMIT 1),
@@ -1707,6 +1728,12 @@ BEGIN
         EXIT WHEN v_room < 0 OR v_most < 0;
     END LOOP;
 END $$;
+CREATE FUNCTION stored_queue.lane_updates_v1(p_jobs stored_queue.job_v1[], p_limited_kinds bytea[]) RETURNS SETOF stored_queue.lane_update
+    LANGUAGE sql IMMUTABLE
+    AS $$
+    SELECT DISTINCT ON (1, 2, 3) scope, kind, job_group, CASE WHEN ready THEN place END FROM unnest(p_jobs)
+    WHERE state <> 1 AND NOT archived AND width_bucket(kind, p_limited_kinds) % 2 = 1 ORDER BY 1, 2, 3, 4
+$$;
 CREATE FUNCTION stored_queue.lease_limits_v1() RETURNS SETOF stored_queue.job_limit
     LANGUAGE sql STABLE
     AS $$
@@ -2163,6 +2190,11 @@ CREATE FUNCTION stored_queue.max_cost_v1(p_scope bytea, p_kind bytea, p_group by
 BEGIN
     RETURN (SELECT min(cost_count) FROM "stored_queue".lane_budgets_v1(p_scope, p_kind, p_group));
 END $$;
+CREATE FUNCTION stored_queue.may_have_freed_slots_v1() RETURNS boolean
+    LANGUAGE sql
+    AS $$
+    SELECT pg_relation_size('"stored_queue".freed_slot'::regclass, 'main') > 0
+$$;
 CREATE FUNCTION stored_queue.may_keep_v1(p_place bytea, p_oversized bytea[]) RETURNS boolean
     LANGUAGE sql STABLE
     RETURN CASE WHEN (p_oversized IS NULL) THEN (NOT stored_queue.is_oversized_v1(p_place)) ELSE (p_place <> ALL (p_oversized)) END;
@@ -2706,11 +2738,7 @@ CREATE FUNCTION stored_queue.open_lanes_v1(p_scope bytea, p_kind bytea, p_now bi
     AS $$
 BEGIN
     RETURN QUERY WITH updates AS MATERIALIZED (
-        (
-            SELECT * FROM "stored_queue".lane_update
-            WHERE scope BETWEEN coalesce(p_scope, '') AND coalesce(p_scope, decode(repeat('ff', 33), 'hex'))
-            ORDER BY scope LIMIT 32 * p_n
-        )
+        (SELECT * FROM "stored_queue".pending_updates_v1(p_scope) LIMIT 32 * p_n)
         UNION ALL SELECT scope, kind, job_group, NULL FROM "stored_queue".reserved_slot
         WHERE p_n IS NULL AND ends_at <= p_now AND scope = coalesce(p_scope, scope)
         UNION ALL SELECT scope, kind, job_group, place FROM "stored_queue".job
@@ -2905,6 +2933,15 @@ CREATE FUNCTION stored_queue.pending_kinds_v1(p_scope bytea, p_kinds bytea[]) RE
         GROUP BY scope, kind HAVING sum(delta) > 0 OFFSET 0
     ) c, (VALUES (false), (true)) g (grouped)
     WHERE NOT "stored_queue".is_paused_v1(c.scope, c.kind)
+$$;
+CREATE FUNCTION stored_queue.pending_updates_v1(p_scope bytea) RETURNS SETOF stored_queue.lane_update
+    LANGUAGE sql STABLE
+    AS $$
+    (
+        SELECT * FROM "stored_queue".lane_update
+        WHERE scope BETWEEN coalesce(p_scope, '') AND coalesce(p_scope, decode(repeat('ff', 33), 'hex')) ORDER BY scope
+    )
+    UNION ALL SELECT scope, kind, job_group, NULL FROM "stored_queue".freed_slots_v1() WHERE scope = coalesce(p_scope, scope)
 $$;
 CREATE FUNCTION stored_queue.place_at_v1(p_place bytea, p_at bigint) RETURNS bytea
     LANGUAGE sql IMMUTABLE
@@ -3159,6 +3196,7 @@ DECLARE
     v_free bytea[] := '{}';
     v_kind bytea;
     v_turn "stored_queue".turn;
+    v_turn_row tid;
     v_stays boolean;
     v_front bytea[];  -- NULL once the lanes are searched instead
     v_merges boolean;  -- whether v_front was rebuilt with one job per lane; NULL until that is tried
@@ -3192,7 +3230,9 @@ BEGIN
         END IF;
     END LOOP;
     IF p_filter IS NOT NULL THEN
-        SELECT * INTO v_turn FROM "stored_queue".turn WHERE filter = p_filter;
+        -- A backward scan usually reaches the live version before the dead ones. With `=`, it would run forward.
+        SELECT ctid, scope, used INTO v_turn_row, v_turn.scope, v_turn.used FROM "stored_queue".turn
+        WHERE filter BETWEEN p_filter AND p_filter ORDER BY filter DESC LIMIT 1;
     ELSE
         v_front := "stored_queue".front_v1(p_scope, p_kinds, p_bound, '', least(p_n, v_max_jobs), p_now, p_has_pauses);
     END IF;
@@ -3350,9 +3390,10 @@ BEGIN
         INSERT INTO "stored_queue".count_delta
         SELECT scope, kind, unnest('{0,1}'::smallint[]), unnest(ARRAY[-count(*), count(*)]), p_now
         FROM unnest(v_leased) GROUP BY scope, kind;
-        IF p_filter IS NOT NULL THEN
-            INSERT INTO "stored_queue".turn VALUES (p_filter, v_turn.scope, v_turn.used, p_now)
-            ON CONFLICT (filter) DO UPDATE SET scope = excluded.scope, used = excluded.used, at = excluded.at;
+        IF v_turn_row IS NOT NULL THEN
+            UPDATE "stored_queue".turn SET scope = v_turn.scope, used = v_turn.used, at = p_now WHERE ctid = v_turn_row;
+        ELSIF p_filter IS NOT NULL THEN
+            INSERT INTO "stored_queue".turn VALUES (p_filter, v_turn.scope, v_turn.used, p_now);
         END IF;
     END IF;
 END $$;
@@ -3629,6 +3670,36 @@ BEGIN
     PERFORM "stored_queue".update_lanes_v1(s.now);
     PERFORM "stored_queue".first_eligible_v2(s, p_scope, ARRAY[kind], '{}', NULL) FROM unnest(p_kinds) kind;
 END $$;
+CREATE FUNCTION stored_queue.take_freed_slots_v1(p_n integer, p_is_active boolean) RETURNS stored_queue.lane_update[]
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_seen CONSTANT pg_snapshot := pg_current_snapshot();  -- no newer than that of the DELETE
+    v_next_xid bigint;
+    v_running_xids bigint[];
+    v_updates "stored_queue".lane_update[];
+BEGIN
+    WITH taken AS (
+        DELETE FROM "stored_queue".freed_slot
+        WHERE ctid = ANY (ARRAY(SELECT location FROM "stored_queue".freed_slots_v1() LIMIT p_n)) RETURNING *
+    )
+    SELECT array_agg((scope, kind, job_group, NULL)::"stored_queue".lane_update) INTO v_updates FROM taken;
+    IF (v_updates IS NULL AND p_is_active = "stored_queue".uses_freed_slots_v1()) OR cardinality(v_updates) = p_n THEN
+        RETURN v_updates;
+    END IF;
+    -- A snapshot does not list its own transaction, which may free more slots.
+    v_next_xid := least(pg_snapshot_xmax(v_seen), pg_current_xact_id())::text::bigint;
+    v_running_xids := ARRAY(SELECT x::text::bigint FROM pg_snapshot_xip(v_seen) x WHERE x < pg_current_xact_id());
+    UPDATE "stored_queue".freed_watermark SET
+        number = number + 1, server_start = pg_postmaster_start_time(), next_xid = v_next_xid,
+        running_xids = v_running_xids, is_active = p_is_active
+    WHERE ctid = (SELECT ctid FROM "stored_queue".freed_watermark ORDER BY number DESC LIMIT 1);
+    IF NOT FOUND THEN
+        INSERT INTO "stored_queue".freed_watermark
+        VALUES ("stored_queue".clock_v1(), pg_postmaster_start_time(), v_next_xid, v_running_xids, p_is_active);
+    END IF;
+    RETURN v_updates;
+END $$;
 CREATE FUNCTION stored_queue.taken_slots_v1(p_now bigint) RETURNS TABLE(scope bytea, kind bytea, job_group bytea, grouped boolean)
     LANGUAGE sql STABLE
     AS $$
@@ -3660,7 +3731,7 @@ BEGIN
     DELETE FROM "stored_queue".key_setting
     WHERE ctid = ANY (v_rows) AND num_nonnulls(running, rate_count, cost_count, waiting) = 0;
     UPDATE "stored_queue".key_setting SET cooldown_until = NULL WHERE ctid = ANY (v_rows);
-    IF NOT EXISTS (SELECT FROM "stored_queue".lane_update) AND NOT EXISTS (SELECT FROM "stored_queue".limit_start)
+    IF NOT EXISTS (SELECT FROM "stored_queue".pending_updates_v1(NULL)) AND NOT EXISTS (SELECT FROM "stored_queue".limit_start)
         AND NOT EXISTS (SELECT FROM "stored_queue".limit_total) AND NOT EXISTS (SELECT FROM "stored_queue".lease_list)
         AND NOT EXISTS (SELECT FROM "stored_queue".turn WHERE at < v_unused_before)
     THEN
@@ -3886,6 +3957,8 @@ CREATE FUNCTION stored_queue.update_lanes_v1(p_now bigint) RETURNS boolean
 DECLARE
     v_batch CONSTANT integer := 10000;
     v_many CONSTANT integer := 100;
+    v_max_dead CONSTANT integer := 128;
+    v_dead bigint := "stored_queue".dead_reads_v1('"stored_queue".lane_update_live');
     v_updates "stored_queue".lane_update[];
     v_opened "stored_queue".lane_update[];
     v_empty tid[];
@@ -3902,6 +3975,10 @@ BEGIN
         RETURNING (scope, kind, job_group, NULL)::"stored_queue".lane_update
     )
     SELECT array_agg(u) INTO v_updates FROM (TABLE taken UNION ALL TABLE ended) updates;
+    v_dead := "stored_queue".dead_reads_v1('"stored_queue".lane_update_live') - v_dead;
+    IF v_dead > v_max_dead OR "stored_queue".may_have_freed_slots_v1() THEN
+        v_updates := v_updates || "stored_queue".take_freed_slots_v1(v_batch, v_dead > v_max_dead);
+    END IF;
     IF cardinality(v_updates) >= v_many THEN  -- a lease would correct these lanes one at a time
         WITH touched AS MATERIALIZED (
             SELECT l.*,
@@ -3977,6 +4054,12 @@ BEGIN
         END IF;
     END LOOP;
 END $$;
+CREATE FUNCTION stored_queue.uses_freed_slots_v1() RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    RETURN (SELECT is_active FROM "stored_queue".freed_watermark ORDER BY number DESC LIMIT 1) IS TRUE;
+END $$;
 CREATE FUNCTION stored_queue.would_overtake_v1(s stored_queue.search_v1, p_scope bytea, p_kind bytea, p_group bytea, p_place bytea) RETURNS boolean
     LANGUAGE plpgsql STABLE
     AS $$
@@ -3989,12 +4072,14 @@ BEGIN
     FOREACH l IN ARRAY s.limits LOOP
         CONTINUE WHEN NOT l.ordered OR NOT "stored_queue".limit_matches_v1(l, p_scope, p_kind, p_group <> '');
         v_key := "stored_queue".limit_key_v1(l.per, p_scope, p_kind, p_group);
-        SELECT bool_or(place < p_place), count(*) > 0 INTO v_has_arrived, v_may_be_freed FROM (
-            SELECT place FROM "stored_queue".lane_update
-            WHERE "stored_queue".limit_matches_v1(l, scope, kind, job_group <> '')
-                AND "stored_queue".limit_key_v1(l.per, scope, kind, job_group) = v_key
-            ORDER BY scope
-        ) updates;
+        IF NOT "stored_queue".may_have_freed_slots_v1() THEN  -- usually nothing is pending, which this finds sooner
+            PERFORM FROM "stored_queue".lane_update ORDER BY scope LIMIT 1;
+            EXIT WHEN NOT FOUND;
+        END IF;
+        SELECT bool_or(place < p_place), count(*) > 0 INTO v_has_arrived, v_may_be_freed
+        FROM "stored_queue".pending_updates_v1(CASE WHEN l.per IN ('group', 'scope') THEN p_scope END)
+        WHERE "stored_queue".limit_matches_v1(l, scope, kind, job_group <> '')
+            AND "stored_queue".limit_key_v1(l.per, scope, kind, job_group) = v_key;
         IF v_has_arrived THEN
             RETURN true;
         END IF;
@@ -4141,10 +4226,16 @@ BEGIN
         INSERT INTO "stored_queue".count_delta SELECT scope, kind, state, delta, p_now FROM unnest(p_counts);
     END IF;
     IF v_meta.limited_kinds IS NOT NULL THEN
-        INSERT INTO "stored_queue".lane_update
-        SELECT DISTINCT ON (1, 2, 3) scope, kind, job_group, CASE WHEN ready THEN place END
-        FROM unnest(v_jobs)
-        WHERE state <> 1 AND NOT archived AND width_bucket(kind, v_meta.limited_kinds) % 2 = 1 ORDER BY 1, 2, 3, 4;
+        -- A single ready job has no use for freed_slot, so it skips the lookup.
+        IF (cardinality(v_jobs) = 1 AND v_jobs[1].ready) OR NOT "stored_queue".uses_freed_slots_v1() THEN
+            INSERT INTO "stored_queue".lane_update SELECT * FROM "stored_queue".lane_updates_v1(v_jobs, v_meta.limited_kinds);
+        ELSE
+            WITH updates AS (SELECT * FROM "stored_queue".lane_updates_v1(v_jobs, v_meta.limited_kinds)), freed AS (
+                INSERT INTO "stored_queue".freed_slot (scope, kind, job_group)
+                SELECT scope, kind, job_group FROM updates WHERE place IS NULL
+            )
+            INSERT INTO "stored_queue".lane_update SELECT * FROM updates WHERE place IS NOT NULL;
+        END IF;
     END IF;
     IF v_meta.changes_kept > 0 THEN
         INSERT INTO "stored_queue".change (scope, id, kind, state, at, transition)
@@ -4227,6 +4318,30 @@ CREATE TABLE stored_queue.feed (
     newest bigint DEFAULT 0 NOT NULL,
     CONSTRAINT feed_is_only_row_check CHECK (is_only_row)
 );
+CREATE TABLE stored_queue.freed_slot (
+    xid bigint DEFAULT ((pg_current_xact_id())::text)::bigint NOT NULL,
+    number bigint NOT NULL,
+    scope bytea NOT NULL,
+    kind bytea NOT NULL,
+    job_group bytea NOT NULL
+)
+WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='0');
+ALTER TABLE stored_queue.freed_slot ALTER COLUMN number ADD GENERATED ALWAYS AS IDENTITY (
+    SEQUENCE NAME stored_queue.freed_slot_number_seq
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1
+);
+CREATE TABLE stored_queue.freed_watermark (
+    number bigint NOT NULL,
+    server_start timestamp with time zone NOT NULL,
+    next_xid bigint NOT NULL,
+    running_xids bigint[] NOT NULL,
+    is_active boolean NOT NULL
+)
+WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='10000', vacuum_truncate='false');
 CREATE TABLE stored_queue.job_cost (
     id bytea NOT NULL,
     cost bigint NOT NULL
@@ -4385,52 +4500,52 @@ CREATE TABLE stored_queue.worker (
     details bytea NOT NULL
 )
 WITH (fillfactor='50', vacuum_truncate='false');
-INSERT INTO stored_queue.access_tokens VALUES (true, '\x7b0a202276657273696f6e223a20312c0a2022746f6b656e73223a205b0a20207b0a20202022746f6b656e5f6964223a20226630373730633662222c0a202020226e616d65223a2022726561646572222c0a20202022736861323536223a202266383931316366653438393438653466653131386239663964646562623437303837363939653734643134333566356533643539343435396235393931363766222c0a2020202273636f706573223a205b0a202020202261636d65220a2020205d2c0a202020227065726d697373696f6e73223a205b0a2020202022726561643a776f726b5f6974656d220a2020205d2c0a20202022637265617465645f6174223a20313739383633333436353636313532332c0a20202022657870697265735f6174223a206e756c6c0a20207d0a205d0a7d', '\xd03b285d54c948f58854ab0caea57f19', '\x0000000000000000000000000000000000000000000000000000000000000000');
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (727, 1, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x800006379da05b600001977420dc007000ab48462b8914aab880ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (993, 2, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x800006379da05b600101977420dc00700194b9b0b126b16c1b80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (996, 3, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x800006379da05b600201977420dc007002bc9b727287d3fff780ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (999, 4, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x800006379da05b600301977420dc00700385d0ecc0df8c25e180ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1002, 5, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x800006379da05b600401977420dc007004bfe0156891c7097380ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1008, 6, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x800006379da05b600601977420dc007006b67cc9fa0e6348a680ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1010, 7, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x800006379da05b600701977420dc007007a125575d97e3065880ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1011, 8, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x800006379da05b600801977420dc00700886f05ba73939051480ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1013, 9, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x800006379da05b600901977420dc00700981bfc26f27cb031b80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1016, 10, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', NULL, 1750000012000000);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1022, 11, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x800006379da079e48001977420e3d0700082fe7a0f7070481d80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1027, 12, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', '\x800006379da079e48101977420e3d07001b1a786ba35c9917480ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1031, 13, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x800006379da079e48201977420e3d07002865059c326e1950180ff', NULL);
+INSERT INTO stored_queue.access_tokens VALUES (true, '\x7b0a202276657273696f6e223a20312c0a2022746f6b656e73223a205b0a20207b0a20202022746f6b656e5f6964223a20226331393165626665222c0a202020226e616d65223a2022726561646572222c0a20202022736861323536223a202233343565626561616232646434353162373863653637393331626363353766373365313666313231336538656265653864653362343633633533356636376236222c0a2020202273636f706573223a205b0a202020202261636d65220a2020205d2c0a202020227065726d697373696f6e73223a205b0a2020202022726561643a776f726b5f6974656d220a2020205d2c0a20202022637265617465645f6174223a20313739383633343737323030303734322c0a20202022657870697265735f6174223a206e756c6c0a20207d0a205d0a7d', '\xaa0d40b61256407c9f22b2ab489529f2', '\x0000000000000000000000000000000000000000000000000000000000000000');
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (727, 1, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x800006379da05b600001977420dc0070009bc90ade4e7824ee80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (992, 2, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x800006379da05b600101977420dc007001a3baed408d876ccc80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (996, 3, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x800006379da05b600201977420dc00700286ed5e9472edb28880ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1000, 4, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x800006379da05b600301977420dc007003846bb5aabded7ce080ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1003, 5, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x800006379da05b600401977420dc0070048ecee331526b47c280ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1008, 6, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x800006379da05b600601977420dc007006bdcfae31bbc1f1c780ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1010, 7, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x800006379da05b600701977420dc007007a167a6b9785ee76c80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1011, 8, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x800006379da05b600801977420dc007008898f6691dd1887d680ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1013, 9, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x800006379da05b600901977420dc0070099a9ed48178be0e4980ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1017, 10, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', NULL, 1750000012000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1022, 11, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x800006379da079e48001977420e3d07000a8336f4033cb195b80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1027, 12, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', '\x800006379da079e48101977420e3d070018406597e869d24f080ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1031, 13, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x800006379da079e48201977420e3d07002930ccd489e868d5380ff', NULL);
 INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1033, 14, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', NULL, 1750003602000000);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1034, 15, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x800006379da079e48401977420e3d07004b4f836cedd29a7dc80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1036, 16, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x800006379da079e48501977420e3d070058e91fdb3761470ae80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1038, 17, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x800006379da079e48601977420e3d07006861a0284f0a2136880ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1040, 18, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x800006379da079e48701977420e3d070079a2b6406a353ef7380ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1042, 19, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x800006379da079e48801977420e3d07008b1643b2ed49d5c4580ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1043, 20, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x030006379da079e48801977420e3d07008b1643b2ed49d5c45030006379da079e48801977420e3d07008b1643b2ed49d5c45', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1044, 21, '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\xff0006379da079e48901977420e3d0700987aa38667cedebcdffff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1046, 22, '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x800006379da079e48a01977420e3d0700aa96c66f0aae3e7c380ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1052, 23, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700b84f2ae289576809c80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1056, 24, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700b84f2ae289576809c800006379da079e48b01977420e3d0700b84f2ae289576809c', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1057, 25, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x800006379da079e48c01977420e3d0700cb1b1c7446ff74eb080ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1076, 26, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4201977420ef887002b3ee65a1a778d91f80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1081, 27, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef887008a60e79758b758db180ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1085, 28, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', NULL, 1750000125000000);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1086, 29, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700aabd6b7b75025cf7780ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1089, 30, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4d01977420ef88700db8ca9fb66e0a247980ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1093, 31, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4e01977420ef88700eae43d87b9e1a3fa180ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1096, 32, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4f01977420ef88700f9f83f493acb6091f800006379da0a7ab4f01977420ef88700f9f83f493acb6091f', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1100, 33, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', '\x800006379da0a7ab5101977420ef887011b2a53251d0d7218880ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1103, 34, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x800006379da0a7ab5201977420ef887012b3142c13ff8784e380ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1106, 35, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', NULL, 1750000015000000);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1107, 36, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x800006379da0a7ab5301977420ef8870138b8573c8ad414cfd80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1034, 15, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x800006379da079e48401977420e3d07004a4291b1cfbf81fa580ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1035, 16, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x800006379da079e48501977420e3d070059acd2d8d53b58a3280ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1037, 17, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x800006379da079e48601977420e3d07006b006c39351fb326280ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1039, 18, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x800006379da079e48701977420e3d07007916cc72aa39293cb80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1041, 19, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x800006379da079e48801977420e3d0700881e040c437a0f12a80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1042, 20, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x030006379da079e48801977420e3d0700881e040c437a0f12a030006379da079e48801977420e3d0700881e040c437a0f12a', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1043, 21, '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\xff0006379da079e48901977420e3d07009a13d72d5e2aaa8b9ffff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1045, 22, '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x800006379da079e48a01977420e3d0700ab54e6bca267d9a2c80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1051, 23, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700bac4ec6e82aa382ca80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1054, 24, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700bac4ec6e82aa382ca800006379da079e48b01977420e3d0700bac4ec6e82aa382ca', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1055, 25, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x800006379da079e48c01977420e3d0700cb7a4e0e9c3690ae680ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1072, 26, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4201977420ef8870029ef12f35dc025c6b80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1078, 27, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef8870089ce432667990a9c880ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1080, 28, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', NULL, 1750000125000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1081, 29, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700a86c935c11212036880ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1084, 30, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4d01977420ef88700db1c9735e939c039980ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1088, 31, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4e01977420ef88700eb050d18c24e46fd680ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1091, 32, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4f01977420ef88700fb375a29f08e5f3de800006379da0a7ab4f01977420ef88700fb375a29f08e5f3de', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1094, 33, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', '\x800006379da0a7ab5101977420ef887011bd4524537c62d19a80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1097, 34, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x800006379da0a7ab5201977420ef887012a1e71b2f7ded47ac80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1099, 35, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', NULL, 1750000015000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1100, 36, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x800006379da0a7ab5301977420ef887013a3a336126a59a7f980ff', NULL);
 INSERT INTO stored_queue.backlog_lock VALUES (48176);
-INSERT INTO stored_queue.blob VALUES ('\x01977420dc00700194b9b0b126b16c1b', true, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
-INSERT INTO stored_queue.blob VALUES ('\x01977420e3d0700082fe7a0f7070481d', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
-INSERT INTO stored_queue.blob VALUES ('\x01977420e3d07002865059c326e19501', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (1, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012b3142c13ff8784e3', '\x696e206261636b6f6666', 0, 1750000005000000, 'enqueued');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (2, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012b3142c13ff8784e3', '\x696e206261636b6f6666', 1, 1750000005000000, 'leased');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (3, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012b3142c13ff8784e3', '\x696e206261636b6f6666', 0, 1750000005000000, 'failed');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (4, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef8870138b8573c8ad414cfd', '\x6a757374206c6561736564', 0, 1750000005000000, 'enqueued');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (5, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef8870138b8573c8ad414cfd', '\x6a757374206c6561736564', 1, 1750000005000000, 'leased');
+INSERT INTO stored_queue.blob VALUES ('\x01977420dc007001a3baed408d876ccc', true, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
+INSERT INTO stored_queue.blob VALUES ('\x01977420e3d07000a8336f4033cb195b', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
+INSERT INTO stored_queue.blob VALUES ('\x01977420e3d07002930ccd489e868d53', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (1, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012a1e71b2f7ded47ac', '\x696e206261636b6f6666', 0, 1750000005000000, 'enqueued');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (2, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012a1e71b2f7ded47ac', '\x696e206261636b6f6666', 1, 1750000005000000, 'leased');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (3, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012a1e71b2f7ded47ac', '\x696e206261636b6f6666', 0, 1750000005000000, 'failed');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (4, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887013a3a336126a59a7f9', '\x6a757374206c6561736564', 0, 1750000005000000, 'enqueued');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (5, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887013a3a336126a59a7f9', '\x6a757374206c6561736564', 1, 1750000005000000, 'leased');
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', 2, 1, 1750000000000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', -1, 1, 1750000000000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', 2, 1, 1750000000000000);
@@ -4522,452 +4637,453 @@ INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', 0, -1, 1750000005000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', 1, 1, 1750000005000000);
 INSERT INTO stored_queue.data VALUES ('\x086163636f756e747337', '\x62616c616e6365');
-INSERT INTO stored_queue.feed VALUES (true, 1750002970285251, 1750002970285251);
-INSERT INTO stored_queue.job VALUES (8815906887061687012, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -3368999407983899875, 2, false, false, false, false, '\x01977420dc007000ab48462b8914aab8', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x', '\x800006379da05b600001977420dc007000ab48462b8914aab8', NULL, '\x01dc001cc41001977420dc007000ab48462b8914aab8ac736d616c6c20726573756c74c400cc80cf0006379da05b6000020001c0c0c0c0c0c0dc010193cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a57374617473a13593cf0006379da05b6000a57374617473a13693cf0006379da05b6000a57374617473a13793cf0006379da05b6000a57374617473a13893cf0006379da05b6000a57374617473a13993cf0006379da05b6000a57374617473a2313093cf0006379da05b6000a57374617473a2313193cf0006379da05b6000a57374617473a2313293cf0006379da05b6000a57374617473a2313393cf0006379da05b6000a57374617473a2313493cf0006379da05b6000a57374617473a2313593cf0006379da05b6000a57374617473a2313693cf0006379da05b6000a57374617473a2313793cf0006379da05b6000a57374617473a2313893cf0006379da05b6000a57374617473a2313993cf0006379da05b6000a57374617473a2323093cf0006379da05b6000a57374617473a2323193cf0006379da05b6000a57374617473a2323293cf0006379da05b6000a57374617473a2323393cf0006379da05b6000a57374617473a2323493cf0006379da05b6000a57374617473a2323593cf0006379da05b6000a57374617473a2323693cf0006379da05b6000a57374617473a2323793cf0006379da05b6000a57374617473a2323893cf0006379da05b6000a57374617473a2323993cf0006379da05b6000a57374617473a2333093cf0006379da05b6000a57374617473a2333193cf0006379da05b6000a57374617473a2333293cf0006379da05b6000a57374617473a2333393cf0006379da05b6000a57374617473a2333493cf0006379da05b6000a57374617473a2333593cf0006379da05b6000a57374617473a2333693cf0006379da05b6000a57374617473a2333793cf0006379da05b6000a57374617473a2333893cf0006379da05b6000a57374617473a2333993cf0006379da05b6000a57374617473a2343093cf0006379da05b6000a57374617473a2343193cf0006379da05b6000a57374617473a2343293cf0006379da05b6000a57374617473a2343393cf0006379da05b6000a57374617473a2343493cf0006379da05b6000a57374617473a2343593cf0006379da05b6000a57374617473a2343693cf0006379da05b6000a57374617473a2343793cf0006379da05b6000a57374617473a2343893cf0006379da05b6000a57374617473a2343993cf0006379da05b6000a57374617473a2353093cf0006379da05b6000a57374617473a2353193cf0006379da05b6000a57374617473a2353293cf0006379da05b6000a57374617473a2353393cf0006379da05b6000a57374617473a2353493cf0006379da05b6000a57374617473a2353593cf0006379da05b6000a57374617473a2353693cf0006379da05b6000a57374617473a2353793cf0006379da05b6000a57374617473a2353893cf0006379da05b6000a57374617473a2353993cf0006379da05b6000a57374617473a2363093cf0006379da05b6000a57374617473a2363193cf0006379da05b6000a57374617473a2363293cf0006379da05b6000a57374617473a2363393cf0006379da05b6000a57374617473a2363493cf0006379da05b6000a57374617473a2363593cf0006379da05b6000a57374617473a2363693cf0006379da05b6000a57374617473a2363793cf0006379da05b6000a57374617473a2363893cf0006379da05b6000a57374617473a2363993cf0006379da05b6000a57374617473a2373093cf0006379da05b6000a57374617473a2373193cf0006379da05b6000a57374617473a2373293cf0006379da05b6000a57374617473a2373393cf0006379da05b6000a57374617473a2373493cf0006379da05b6000a57374617473a2373593cf0006379da05b6000a57374617473a2373693cf0006379da05b6000a57374617473a2373793cf0006379da05b6000a57374617473a2373893cf0006379da05b6000a57374617473a2373993cf0006379da05b6000a57374617473a2383093cf0006379da05b6000a57374617473a2383193cf0006379da05b6000a57374617473a2383293cf0006379da05b6000a57374617473a2383393cf0006379da05b6000a57374617473a2383493cf0006379da05b6000a57374617473a2383593cf0006379da05b6000a57374617473a2383693cf0006379da05b6000a57374617473a2383793cf0006379da05b6000a57374617473a2383893cf0006379da05b6000a57374617473a2383993cf0006379da05b6000a57374617473a2393093cf0006379da05b6000a57374617473a2393193cf0006379da05b6000a57374617473a2393293cf0006379da05b6000a57374617473a2393393cf0006379da05b6000a57374617473a2393493cf0006379da05b6000a57374617473a2393593cf0006379da05b6000a57374617473a2393693cf0006379da05b6000a57374617473a2393793cf0006379da05b6000a57374617473a2393893cf0006379da05b6000a57374617473a2393993cf0006379da05b6000a57374617473a331303093cf0006379da05b6000a57374617473a331303193cf0006379da05b6000a57374617473a331303293cf0006379da05b6000a57374617473a331303393cf0006379da05b6000a57374617473a331303493cf0006379da05b6000a57374617473a331303593cf0006379da05b6000a57374617473a331303693cf0006379da05b6000a57374617473a331303793cf0006379da05b6000a57374617473a331303893cf0006379da05b6000a57374617473a331303993cf0006379da05b6000a57374617473a331313093cf0006379da05b6000a57374617473a331313193cf0006379da05b6000a57374617473a331313293cf0006379da05b6000a57374617473a331313393cf0006379da05b6000a57374617473a331313493cf0006379da05b6000a57374617473a331313593cf0006379da05b6000a57374617473a331313693cf0006379da05b6000a57374617473a331313793cf0006379da05b6000a57374617473a331313893cf0006379da05b6000a57374617473a331313993cf0006379da05b6000a57374617473a331323093cf0006379da05b6000a57374617473a331323193cf0006379da05b6000a57374617473a331323293cf0006379da05b6000a57374617473a331323393cf0006379da05b6000a57374617473a331323493cf0006379da05b6000a57374617473a331323593cf0006379da05b6000a57374617473a331323693cf0006379da05b6000a57374617473a331323793cf0006379da05b6000a57374617473a331323893cf0006379da05b6000a57374617473a331323993cf0006379da05b6000a57374617473a331333093cf0006379da05b6000a57374617473a331333193cf0006379da05b6000a57374617473a331333293cf0006379da05b6000a57374617473a331333393cf0006379da05b6000a57374617473a331333493cf0006379da05b6000a57374617473a331333593cf0006379da05b6000a57374617473a331333693cf0006379da05b6000a57374617473a331333793cf0006379da05b6000a57374617473a331333893cf0006379da05b6000a57374617473a331333993cf0006379da05b6000a57374617473a331343093cf0006379da05b6000a57374617473a331343193cf0006379da05b6000a57374617473a331343293cf0006379da05b6000a57374617473a331343393cf0006379da05b6000a57374617473a331343493cf0006379da05b6000a57374617473a331343593cf0006379da05b6000a57374617473a331343693cf0006379da05b6000a57374617473a331343793cf0006379da05b6000a57374617473a331343893cf0006379da05b6000a57374617473a331343993cf0006379da05b6000a57374617473a331353093cf0006379da05b6000a57374617473a331353193cf0006379da05b6000a57374617473a331353293cf0006379da05b6000a57374617473a331353393cf0006379da05b6000a57374617473a331353493cf0006379da05b6000a57374617473a331353593cf0006379da05b6000a57374617473a331353693cf0006379da05b6000a57374617473a331353793cf0006379da05b6000a57374617473a331353893cf0006379da05b6000a57374617473a331353993cf0006379da05b6000a57374617473a331363093cf0006379da05b6000a57374617473a331363193cf0006379da05b6000a57374617473a331363293cf0006379da05b6000a57374617473a331363393cf0006379da05b6000a57374617473a331363493cf0006379da05b6000a57374617473a331363593cf0006379da05b6000a57374617473a331363693cf0006379da05b6000a57374617473a331363793cf0006379da05b6000a57374617473a331363893cf0006379da05b6000a57374617473a331363993cf0006379da05b6000a57374617473a331373093cf0006379da05b6000a57374617473a331373193cf0006379da05b6000a57374617473a331373293cf0006379da05b6000a57374617473a331373393cf0006379da05b6000a57374617473a331373493cf0006379da05b6000a57374617473a331373593cf0006379da05b6000a57374617473a331373693cf0006379da05b6000a57374617473a331373793cf0006379da05b6000a57374617473a331373893cf0006379da05b6000a57374617473a331373993cf0006379da05b6000a57374617473a331383093cf0006379da05b6000a57374617473a331383193cf0006379da05b6000a57374617473a331383293cf0006379da05b6000a57374617473a331383393cf0006379da05b6000a57374617473a331383493cf0006379da05b6000a57374617473a331383593cf0006379da05b6000a57374617473a331383693cf0006379da05b6000a57374617473a331383793cf0006379da05b6000a57374617473a331383893cf0006379da05b6000a57374617473a331383993cf0006379da05b6000a57374617473a331393093cf0006379da05b6000a57374617473a331393193cf0006379da05b6000a57374617473a331393293cf0006379da05b6000a57374617473a331393393cf0006379da05b6000a57374617473a331393493cf0006379da05b6000a57374617473a331393593cf0006379da05b6000a57374617473a331393693cf0006379da05b6000a57374617473a331393793cf0006379da05b6000a57374617473a331393893cf0006379da05b6000a57374617473a331393993cf0006379da05b6000a57374617473a332303093cf0006379da05b6000a57374617473a332303193cf0006379da05b6000a57374617473a332303293cf0006379da05b6000a57374617473a332303393cf0006379da05b6000a57374617473a332303493cf0006379da05b6000a57374617473a332303593cf0006379da05b6000a57374617473a332303693cf0006379da05b6000a57374617473a332303793cf0006379da05b6000a57374617473a332303893cf0006379da05b6000a57374617473a332303993cf0006379da05b6000a57374617473a332313093cf0006379da05b6000a57374617473a332313193cf0006379da05b6000a57374617473a332313293cf0006379da05b6000a57374617473a332313393cf0006379da05b6000a57374617473a332313493cf0006379da05b6000a57374617473a332313593cf0006379da05b6000a57374617473a332313693cf0006379da05b6000a57374617473a332313793cf0006379da05b6000a57374617473a332313893cf0006379da05b6000a57374617473a332313993cf0006379da05b6000a57374617473a332323093cf0006379da05b6000a57374617473a332323193cf0006379da05b6000a57374617473a332323293cf0006379da05b6000a57374617473a332323393cf0006379da05b6000a57374617473a332323493cf0006379da05b6000a57374617473a332323593cf0006379da05b6000a57374617473a332323693cf0006379da05b6000a57374617473a332323793cf0006379da05b6000a57374617473a332323893cf0006379da05b6000a57374617473a332323993cf0006379da05b6000a57374617473a332333093cf0006379da05b6000a57374617473a332333193cf0006379da05b6000a57374617473a332333293cf0006379da05b6000a57374617473a332333393cf0006379da05b6000a57374617473a332333493cf0006379da05b6000a57374617473a332333593cf0006379da05b6000a57374617473a332333693cf0006379da05b6000a57374617473a332333793cf0006379da05b6000a57374617473a332333893cf0006379da05b6000a57374617473a332333993cf0006379da05b6000a57374617473a332343093cf0006379da05b6000a57374617473a332343193cf0006379da05b6000a57374617473a332343293cf0006379da05b6000a57374617473a332343393cf0006379da05b6000a57374617473a332343493cf0006379da05b6000a57374617473a332343593cf0006379da05b6000a57374617473a332343693cf0006379da05b6000a57374617473a332343793cf0006379da05b6000a57374617473a332343893cf0006379da05b6000a57374617473a332343993cf0006379da05b6000a57374617473a332353093cf0006379da05b6000a57374617473a332353193cf0006379da05b6000a57374617473a332353293cf0006379da05b6000a57374617473a332353393cf0006379da05b6000a57374617473a332353493cf0006379da05b6000a57374617473a332353593cf0006379da05b6000a57374617473a332353693cf0006379da05b6000a57374617473a332353793cf0006379da05b6000a57374617473a332353893cf0006379da05b6000a57374617473a332353993cf0006379da05b6000a9636f6d706c65746564c000c0c00600c0c0c0c0c0c0c404646f6e6504');
-INSERT INTO stored_queue.job VALUES (4750492731445637671, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -5116095185656230653, 2, false, false, false, false, '\x01977420dc00700194b9b0b126b16c1b', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x', '\x800006379da05b600101977420dc00700194b9b0b126b16c1b', NULL, '\x01dc001cc41001977420dc00700194b9b0b126b16c1bac6c6172676520726573756c74c400cc80cf0006379da05b6001020001c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0cd1400');
-INSERT INTO stored_queue.job VALUES (2122143027672479377, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -2009239678547758346, 4, false, false, false, false, '\x01977420dc007002bc9b727287d3fff7', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x', '\x800006379da05b600201977420dc007002bc9b727287d3fff7', NULL, '\x01dc0016c41001977420dc007002bc9b727287d3fff7a9657868617573746564c400cc80cf0006379da05b6002040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164b0636f6e6e656374696f6e20726573657400a8617474656d707473c00000c0c0');
-INSERT INTO stored_queue.job VALUES (1035267229524115567, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -3809640110275910048, 4, false, false, false, false, '\x01977420dc00700385d0ecc0df8c25e1', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x', '\x800006379da05b600301977420dc00700385d0ecc0df8c25e1', NULL, '\x01dc0016c41001977420dc00700385d0ecc0df8c25e1a974696d6564206f7574c400cc80cf0006379da05b6003040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a8746f6f20736c6f7700a774696d656f7574c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-7562236723172577046, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 8923415626721194173, 4, false, false, false, false, '\x01977420dc007004bfe0156891c70973', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x', '\x800006379da05b600401977420dc007004bfe0156891c70973', NULL, '\x01dc0023c41001977420dc007004bfe0156891c70973a872656a6563746564c400cc80cf0006379da05b6004040101c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a962616420696e70757400ad6e6f745f726574727961626c65c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c001');
-INSERT INTO stored_queue.job VALUES (-3136874862736181038, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc007005bd0ea2910da3995e', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c656420646570656e64656e74', '\x', '\x800006379da05b600501977420dc007005bd0ea2910da3995e', NULL, '\x01dc0021c41001977420dc007005bd0ea2910da3995eb363616e63656c6c656420646570656e64656e74c400cc80cf0006379da05b6005040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a464656164d934646570656e64656e63792030313937373432302d646330302d373030342d626665302d313536383931633730393733206465616400aa646570656e64656e6379c00000c0c0c0c0c0c0c0c0c0c0c41001977420dc007004bfe0156891c7097301c41001977420dc007004bfe0156891c70973');
-INSERT INTO stored_queue.job VALUES (4172077248946285287, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc007006b67cc9fa0e6348a6', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x', '\x800006379da05b600601977420dc007006b67cc9fa0e6348a6', NULL, '\x01dc0016c41001977420dc007006b67cc9fa0e6348a6a963616e63656c6c6564c400cc80cf0006379da05b6006040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a963616e63656c6c6564b76279206f70657261746f723a206e6f74206e656564656400a963616e63656c6c6564c00000c0c0');
-INSERT INTO stored_queue.job VALUES (5919917563028623738, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, 3673359755543260339, 4, false, false, false, false, '\x01977420dc00700886f05ba739390514', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x', '\x800006379da05b600801977420dc00700886f05ba739390514', NULL, '\x01dc0016c41001977420dc00700886f05ba739390514a6706f69736f6ec400cc80cf0006379da05b6008040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a464656164b76c65617365206f6620776f726b6572206578706972656400a6706f69736f6ea6776f726b65720001c0c0');
-INSERT INTO stored_queue.job VALUES (5919917563028623738, 1750000002000000, 0, 1750000012000000, NULL, NULL, NULL, NULL, -314431239282184490, 0, false, false, true, false, '\x01977420dc00700981bfc26f27cb031b', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x', '\x800006379da05b600901977420dc00700981bfc26f27cb031b', NULL, '\x01dc0016c41001977420dc00700981bfc26f27cb031ba6726561706564c400cc80cf0006379da05b6009000101c0c0cf0006379da1127b00c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a6726561706564a6776f726b657200c0a6776f726b65720001c0c0');
-INSERT INTO stored_queue.job VALUES (-4377137723711062072, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc007007a125575d97e30658', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x', '\x800006379da05b600701977420dc007007a125575d97e30658', NULL, '\x01dc0017c41001977420dc007007a125575d97e30658a765787069726564c400cc80cf0006379da05b6007040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da079e480a765787069726564c000a765787069726564c00000c0c0cf0006379da06aa240');
-INSERT INTO stored_queue.job VALUES (-2486709052005887785, 1750000002000000, 5120, NULL, NULL, NULL, NULL, NULL, -3170753482754929695, 4, true, false, false, false, '\x01977420e3d0700082fe7a0f7070481d', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x', '\x800006379da079e48001977420e3d0700082fe7a0f7070481d', NULL, '\x01dc0016c41001977420e3d0700082fe7a0f7070481da86172636869766564c0cc80cf0006379da079e480040101c0c0c0c0c0c09493cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a464656164a962616420696e70757493cf0006379da079e480a86172636869766564ab6279206f70657261746f72cd1400ad6e6f745f726574727961626c65c00000c0c0');
-INSERT INTO stored_queue.job VALUES (8080314511057596031, 1750000002000000, 5120, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d07002865059c326e19501', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x', '\x800006379da079e48201977420e3d07002865059c326e19501', NULL, '\x01dc0016c41001977420e3d07002865059c326e19501aa6964656d706f74656e74c0cc80cf0006379da079e482000000c0c0c0a76f726465722037c0c09193cf0006379da079e480a8656e717565756564c0cd1400c0c00000c092a463697479aa53c3a36f205061756c6f');
-INSERT INTO stored_queue.job VALUES (3822161212789260747, 1750000002000000, 0, 1750003602000000, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420e3d07003b2277fe359eadafa', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', '\x', '\x000006379da079e48301977420e3d07003b2277fe359eadafa', NULL, '\x01dc0016c41001977420e3d07003b2277fe359eadafaa764656c61796564c40000cf0006379da079e483000000c0c0cf0006379e770d8880c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-6266130637814186962, 1750000002000000, 0, NULL, 1750003602000000, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07004b4f836cedd29a7dc', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x', '\x800006379da079e48401977420e3d07004b4f836cedd29a7dc', NULL, '\x01dc0017c41001977420e3d07004b4f836cedd29a7dca86578706972696e67c400cc80cf0006379da079e484000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0cf0006379e770d8880');
-INSERT INTO stored_queue.job VALUES (-8995867954561683320, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d070058e91fdb3761470ae', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x', '\x800006379da079e48501977420e3d070058e91fdb3761470ae', NULL, '\x01dc001ec41001977420e3d070058e91fdb3761470aeab756e6971756520646f6e65c400cc80cf0006379da079e485000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a4646f6e6502');
-INSERT INTO stored_queue.job VALUES (5180551524866413405, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07006861a0284f0a21368', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x', '\x800006379da079e48601977420e3d07006861a0284f0a21368', NULL, '\x01dc001ec41001977420e3d07006861a0284f0a21368ad756e69717565206c6561736564c400cc80cf0006379da079e486000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a66c656173656401');
-INSERT INTO stored_queue.job VALUES (3929421201922012684, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d070079a2b6406a353ef73', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x', '\x800006379da079e48701977420e3d070079a2b6406a353ef73', NULL, '\x01dc001ec41001977420e3d070079a2b6406a353ef73ab756e697175652033363030c400cc80cf0006379da079e487000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a433363030cf0006379e770d8880');
-INSERT INTO stored_queue.job VALUES (4508995923824000735, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07008b1643b2ed49d5c45', '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x', '\x030006379da079e48801977420e3d07008b1643b2ed49d5c45', NULL, '\x01dc0016c41001977420e3d07008b1643b2ed49d5c45aa72656c6174c3b372696fc40003cf0006379da079e488000000c0c0c0c0c0c09293cf0006379da079e480a8656e717565756564c093cf0006379da079e480ab72657363686564756c6564aa7072696f72697479203300c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (211487672801383215, 1750000002000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d0700987aa38667cedebcd', '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\x', '\xff0006379da079e48901977420e3d0700987aa38667cedebcd', NULL, '\x01dc0016c41001977420e3d0700987aa38667cedebcda673797374656dc400ccffcf0006379da079e489000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-5478047814189117350, 1750000002000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d0700aa96c66f0aae3e7c3', '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x', '\x800006379da079e48a01977420e3d0700aa96c66f0aae3e7c3', NULL, '\x01dc0016c41001977420e3d0700aa96c66f0aae3e7c3a6706175736564c400cc80cf0006379da079e48a000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (8015444969384522551, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, -6478354765695135303, 0, false, true, true, false, '\x01977420e3d0700b84f2ae289576809c', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x', '\x800006379da079e48b01977420e3d0700b84f2ae289576809c', NULL, '\x01dc0016c41001977420e3d0700b84f2ae289576809ca8726573746f726564c400cc80cf0006379da079e48b000001c0c0c0c0c0c09393cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a8726573746f726564a6776f726b657200c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-507129178996259191, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420ef887000b64cc8078c642c5e', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x646570656e64656e74', '\x', '\x800006379da0a7ab4001977420ef887000b64cc8078c642c5e', NULL, '\x01dc0022c41001977420ef887000b64cc8078c642c5ea9646570656e64656e74c400cc80cf0006379da0a7ab40000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700cb1b1c7446ff74eb000c41001977420e3d0700cb1b1c7446ff74eb0cf0006379da0f3f680');
-INSERT INTO stored_queue.job VALUES (-6809100717629267193, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, -3857127530015574945, 1, false, false, false, false, '\x01977420e3d0700cb1b1c7446ff74eb0', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x', '\x800006379da079e48c01977420e3d0700cb1b1c7446ff74eb0', NULL, '\x01dc0023c41001977420e3d0700cb1b1c7446ff74eb0a772756e6e696e67c400cc80cf0006379da079e48c0100cf0006379e516654c3a6776f726b6572cf0006379dc46af140c0c0c0c4067061676520389693cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657295cf0006379da08926c0a8657874656e646564c003cf0006379da0a7ab4093cf0006379da0a7ab40aa636865636b706f696e74b064757261626c652c203620627974657393cf0006379da0a7ab40aa636865636b706f696e74a73620627974657393cf0006379da0a7ab40a8657874656e646564c000c0c00000ce23c34600c0c0ce0007a120a468616c66c406706167652037c0c0c0c0c0c0c0c001');
-INSERT INTO stored_queue.job VALUES (-6809100717629267193, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420ef887001a062bb29d9ddd1d4', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x70726f63656564696e6720646570656e64656e74', '\x', '\x800006379da0a7ab4101977420ef887001a062bb29d9ddd1d4', NULL, '\x01dc0021c41001977420ef887001a062bb29d9ddd1d4b470726f63656564696e6720646570656e64656e74c400cc80cf0006379da0a7ab41000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700cb1b1c7446ff74eb002c41001977420e3d0700cb1b1c7446ff74eb0');
-INSERT INTO stored_queue.job VALUES (-6504173517392252188, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef887007845051a114738617', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef887007845051a114738617', NULL, '\x01dc0024c41001977420ef887007845051a114738617a473656e64c400cc80cf0006379da0a7ab47000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
-INSERT INTO stored_queue.job VALUES (522527050395100113, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -8345699935012461547, 2, false, false, false, true, '\x01977420ef887002b3ee65a1a778d91f', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4201977420ef887002b3ee65a1a778d91f', NULL, '\x01dc0024c41001977420ef887002b3ee65a1a778d91fa473656e64c400cc80cf0006379da0a7ab420200cf0006379e516654c3c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
-INSERT INTO stored_queue.job VALUES (522527050395100113, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -8345699935012461547, 2, false, false, false, true, '\x01977420ef88700396160bc5d9ea1413', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4301977420ef88700396160bc5d9ea1413', NULL, '\x01dc0024c41001977420ef88700396160bc5d9ea1413a473656e64c400cc80cf0006379da0a7ab430200cf0006379e516654c3c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
-INSERT INTO stored_queue.job VALUES (522527050395100113, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -8345699935012461547, 2, false, false, false, true, '\x01977420ef8870048674220ccd4869ec', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4401977420ef8870048674220ccd4869ec', NULL, '\x01dc0024c41001977420ef8870048674220ccd4869eca473656e64c400cc80cf0006379da0a7ab440200cf0006379e516654c3c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
-INSERT INTO stored_queue.job VALUES (522527050395100113, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -8345699935012461547, 2, false, false, false, true, '\x01977420ef8870058c7fc751d620db2e', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4501977420ef8870058c7fc751d620db2e', NULL, '\x01dc0024c41001977420ef8870058c7fc751d620db2ea473656e64c400cc80cf0006379da0a7ab450200cf0006379e516654c3c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
-INSERT INTO stored_queue.job VALUES (522527050395100113, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -8345699935012461547, 2, false, false, false, true, '\x01977420ef88700689304d41aac5d4e2', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4601977420ef88700689304d41aac5d4e2', NULL, '\x01dc0024c41001977420ef88700689304d41aac5d4e2a473656e64c400cc80cf0006379da0a7ab460200cf0006379e516654c3c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
-INSERT INTO stored_queue.job VALUES (-3009897227419251371, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef887009b4cec3a6decf4bc6', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef887009b4cec3a6decf4bc6', NULL, '\x01dc0024c41001977420ef887009b4cec3a6decf4bc6a56f72646572c400cc80cf0006379da0a7ab49000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a67365636f6e64');
-INSERT INTO stored_queue.job VALUES (-7007255595204469954, 1750000005000000, 0, 1750000125000000, NULL, NULL, NULL, NULL, -5324322939791849126, 0, false, false, true, true, '\x01977420ef887008a60e79758b758db1', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef887008a60e79758b758db1', NULL, '\x01dc0024c41001977420ef887008a60e79758b758db1a56f72646572c400cc80cf0006379da0a7ab480001cf0006379e516654c3c0c0cf0006379da7ceb940c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a56669727374');
-INSERT INTO stored_queue.job VALUES (258566352307479619, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef88700b8872a88339a214e3', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4b01977420ef88700b8872a88339a214e3', NULL, '\x01dc0016c41001977420ef88700b8872a88339a214e3a873796e633a63726dc400cc80cf0006379da0a7ab4b000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-2179079198867755812, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750002970285251, -2179079198867755812, 1, false, false, false, false, '\x01977420ef88700aabd6b7b75025cf77', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700aabd6b7b75025cf77', '\x776f726b6572', '\x01dc0016c41001977420ef88700aabd6b7b75025cf77a873796e633a63726dc400cc80cf0006379da0a7ab4a000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (258566352307479619, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef88700ca6797f8ee231bd37', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4c01977420ef88700ca6797f8ee231bd37', NULL, '\x01dc0016c41001977420ef88700ca6797f8ee231bd37a873796e633a63726dc400cc80cf0006379da0a7ab4c000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-8904542861397340228, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef88700db8ca9fb66e0a2479', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700db8ca9fb66e0a2479', NULL, '\x01dc0024c41001977420ef88700db8ca9fb66e0a2479a473656e64c400cc80cf0006379da0a7ab4d000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
-INSERT INTO stored_queue.job VALUES (4989173593106754383, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef8870108c461b095dc56941', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab5001977420ef8870108c461b095dc56941', NULL, '\x01dc0025c41001977420ef8870108c461b095dc56941a5656d626564c400cc80cf0006379da0a7ab50000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a978');
-INSERT INTO stored_queue.job VALUES (4989173593106754383, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, true, '\x01977420ef88700eae43d87b9e1a3fa1', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4e01977420ef88700eae43d87b9e1a3fa1', NULL, '\x01dc0025c41001977420ef88700eae43d87b9e1a3fa1a5656d626564c400cc80cf0006379da0a7ab4e000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9ccc9');
-INSERT INTO stored_queue.job VALUES (-3898313345511858853, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, -2012193994976070471, 1, false, false, false, true, '\x01977420ef88700f9f83f493acb6091f', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4f01977420ef88700f9f83f493acb6091f', NULL, '\x01dc0025c41001977420ef88700f9f83f493acb6091fa5656d626564c400cc80cf0006379da0a7ab4f0100cf0006379e516654c4a6776f726b6572cf0006379dc46af140c0c0c0c09593cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a872656c6561736564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a57374617473a7636f737420373000c0c00000ce23c34600c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a932');
-INSERT INTO stored_queue.job VALUES (-8385819068250699666, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef887011b2a53251d0d72188', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', '\x', '\x800006379da0a7ab5101977420ef887011b2a53251d0d72188', NULL, '\x01dc0025c41001977420ef887011b2a53251d0d72188a5696e646578c400cc80cf0006379da0a7ab51000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c000');
-INSERT INTO stored_queue.job VALUES (5632957171474471509, 1750000005000000, 0, 1750000015000000, NULL, NULL, NULL, NULL, -3049045569183918690, 0, false, false, true, false, '\x01977420ef887012b3142c13ff8784e3', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x', '\x800006379da0a7ab5201977420ef887012b3142c13ff8784e3', NULL, '\x01dc0016c41001977420ef887012b3142c13ff8784e3aa696e206261636b6f6666c400cc80cf0006379da0a7ab520001cf0006379e516654c3c0c0cf0006379da14041c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-9091750561340468223, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750002970285251, -9091750561340468223, 1, false, false, false, false, '\x01977420ef8870138b8573c8ad414cfd', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x', '\x800006379da0a7ab5301977420ef8870138b8573c8ad414cfd', '\x776f726b6572', '\x01dc0016c41001977420ef8870138b8573c8ad414cfdab6a757374206c6561736564c400cc80cf0006379da0a7ab53000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88700eae43d87b9e1a3fa1', 201);
-INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88700f9f83f493acb6091f', 50);
-INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef8870108c461b095dc56941', 120);
-INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef887011b2a53251d0d72188', 0);
-INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', false, '\x6f726465722037', '\x01977420e3d07002865059c326e19501');
-INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x646f6e65', '\x01977420e3d070058e91fdb3761470ae');
-INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x6c6561736564', '\x01977420e3d07006861a0284f0a21368');
-INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x33363030', '\x01977420e3d070079a2b6406a353ef73');
+INSERT INTO stored_queue.feed VALUES (true, 1750001267364979, 1750001267364979);
+INSERT INTO stored_queue.job VALUES (-8387498803188155958, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -299110232744301408, 2, false, false, false, false, '\x01977420dc0070009bc90ade4e7824ee', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x', '\x800006379da05b600001977420dc0070009bc90ade4e7824ee', NULL, '\x01dc001cc41001977420dc0070009bc90ade4e7824eeac736d616c6c20726573756c74c400cc80cf0006379da05b6000020001c0c0c0c0c0c0dc010193cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a57374617473a13593cf0006379da05b6000a57374617473a13693cf0006379da05b6000a57374617473a13793cf0006379da05b6000a57374617473a13893cf0006379da05b6000a57374617473a13993cf0006379da05b6000a57374617473a2313093cf0006379da05b6000a57374617473a2313193cf0006379da05b6000a57374617473a2313293cf0006379da05b6000a57374617473a2313393cf0006379da05b6000a57374617473a2313493cf0006379da05b6000a57374617473a2313593cf0006379da05b6000a57374617473a2313693cf0006379da05b6000a57374617473a2313793cf0006379da05b6000a57374617473a2313893cf0006379da05b6000a57374617473a2313993cf0006379da05b6000a57374617473a2323093cf0006379da05b6000a57374617473a2323193cf0006379da05b6000a57374617473a2323293cf0006379da05b6000a57374617473a2323393cf0006379da05b6000a57374617473a2323493cf0006379da05b6000a57374617473a2323593cf0006379da05b6000a57374617473a2323693cf0006379da05b6000a57374617473a2323793cf0006379da05b6000a57374617473a2323893cf0006379da05b6000a57374617473a2323993cf0006379da05b6000a57374617473a2333093cf0006379da05b6000a57374617473a2333193cf0006379da05b6000a57374617473a2333293cf0006379da05b6000a57374617473a2333393cf0006379da05b6000a57374617473a2333493cf0006379da05b6000a57374617473a2333593cf0006379da05b6000a57374617473a2333693cf0006379da05b6000a57374617473a2333793cf0006379da05b6000a57374617473a2333893cf0006379da05b6000a57374617473a2333993cf0006379da05b6000a57374617473a2343093cf0006379da05b6000a57374617473a2343193cf0006379da05b6000a57374617473a2343293cf0006379da05b6000a57374617473a2343393cf0006379da05b6000a57374617473a2343493cf0006379da05b6000a57374617473a2343593cf0006379da05b6000a57374617473a2343693cf0006379da05b6000a57374617473a2343793cf0006379da05b6000a57374617473a2343893cf0006379da05b6000a57374617473a2343993cf0006379da05b6000a57374617473a2353093cf0006379da05b6000a57374617473a2353193cf0006379da05b6000a57374617473a2353293cf0006379da05b6000a57374617473a2353393cf0006379da05b6000a57374617473a2353493cf0006379da05b6000a57374617473a2353593cf0006379da05b6000a57374617473a2353693cf0006379da05b6000a57374617473a2353793cf0006379da05b6000a57374617473a2353893cf0006379da05b6000a57374617473a2353993cf0006379da05b6000a57374617473a2363093cf0006379da05b6000a57374617473a2363193cf0006379da05b6000a57374617473a2363293cf0006379da05b6000a57374617473a2363393cf0006379da05b6000a57374617473a2363493cf0006379da05b6000a57374617473a2363593cf0006379da05b6000a57374617473a2363693cf0006379da05b6000a57374617473a2363793cf0006379da05b6000a57374617473a2363893cf0006379da05b6000a57374617473a2363993cf0006379da05b6000a57374617473a2373093cf0006379da05b6000a57374617473a2373193cf0006379da05b6000a57374617473a2373293cf0006379da05b6000a57374617473a2373393cf0006379da05b6000a57374617473a2373493cf0006379da05b6000a57374617473a2373593cf0006379da05b6000a57374617473a2373693cf0006379da05b6000a57374617473a2373793cf0006379da05b6000a57374617473a2373893cf0006379da05b6000a57374617473a2373993cf0006379da05b6000a57374617473a2383093cf0006379da05b6000a57374617473a2383193cf0006379da05b6000a57374617473a2383293cf0006379da05b6000a57374617473a2383393cf0006379da05b6000a57374617473a2383493cf0006379da05b6000a57374617473a2383593cf0006379da05b6000a57374617473a2383693cf0006379da05b6000a57374617473a2383793cf0006379da05b6000a57374617473a2383893cf0006379da05b6000a57374617473a2383993cf0006379da05b6000a57374617473a2393093cf0006379da05b6000a57374617473a2393193cf0006379da05b6000a57374617473a2393293cf0006379da05b6000a57374617473a2393393cf0006379da05b6000a57374617473a2393493cf0006379da05b6000a57374617473a2393593cf0006379da05b6000a57374617473a2393693cf0006379da05b6000a57374617473a2393793cf0006379da05b6000a57374617473a2393893cf0006379da05b6000a57374617473a2393993cf0006379da05b6000a57374617473a331303093cf0006379da05b6000a57374617473a331303193cf0006379da05b6000a57374617473a331303293cf0006379da05b6000a57374617473a331303393cf0006379da05b6000a57374617473a331303493cf0006379da05b6000a57374617473a331303593cf0006379da05b6000a57374617473a331303693cf0006379da05b6000a57374617473a331303793cf0006379da05b6000a57374617473a331303893cf0006379da05b6000a57374617473a331303993cf0006379da05b6000a57374617473a331313093cf0006379da05b6000a57374617473a331313193cf0006379da05b6000a57374617473a331313293cf0006379da05b6000a57374617473a331313393cf0006379da05b6000a57374617473a331313493cf0006379da05b6000a57374617473a331313593cf0006379da05b6000a57374617473a331313693cf0006379da05b6000a57374617473a331313793cf0006379da05b6000a57374617473a331313893cf0006379da05b6000a57374617473a331313993cf0006379da05b6000a57374617473a331323093cf0006379da05b6000a57374617473a331323193cf0006379da05b6000a57374617473a331323293cf0006379da05b6000a57374617473a331323393cf0006379da05b6000a57374617473a331323493cf0006379da05b6000a57374617473a331323593cf0006379da05b6000a57374617473a331323693cf0006379da05b6000a57374617473a331323793cf0006379da05b6000a57374617473a331323893cf0006379da05b6000a57374617473a331323993cf0006379da05b6000a57374617473a331333093cf0006379da05b6000a57374617473a331333193cf0006379da05b6000a57374617473a331333293cf0006379da05b6000a57374617473a331333393cf0006379da05b6000a57374617473a331333493cf0006379da05b6000a57374617473a331333593cf0006379da05b6000a57374617473a331333693cf0006379da05b6000a57374617473a331333793cf0006379da05b6000a57374617473a331333893cf0006379da05b6000a57374617473a331333993cf0006379da05b6000a57374617473a331343093cf0006379da05b6000a57374617473a331343193cf0006379da05b6000a57374617473a331343293cf0006379da05b6000a57374617473a331343393cf0006379da05b6000a57374617473a331343493cf0006379da05b6000a57374617473a331343593cf0006379da05b6000a57374617473a331343693cf0006379da05b6000a57374617473a331343793cf0006379da05b6000a57374617473a331343893cf0006379da05b6000a57374617473a331343993cf0006379da05b6000a57374617473a331353093cf0006379da05b6000a57374617473a331353193cf0006379da05b6000a57374617473a331353293cf0006379da05b6000a57374617473a331353393cf0006379da05b6000a57374617473a331353493cf0006379da05b6000a57374617473a331353593cf0006379da05b6000a57374617473a331353693cf0006379da05b6000a57374617473a331353793cf0006379da05b6000a57374617473a331353893cf0006379da05b6000a57374617473a331353993cf0006379da05b6000a57374617473a331363093cf0006379da05b6000a57374617473a331363193cf0006379da05b6000a57374617473a331363293cf0006379da05b6000a57374617473a331363393cf0006379da05b6000a57374617473a331363493cf0006379da05b6000a57374617473a331363593cf0006379da05b6000a57374617473a331363693cf0006379da05b6000a57374617473a331363793cf0006379da05b6000a57374617473a331363893cf0006379da05b6000a57374617473a331363993cf0006379da05b6000a57374617473a331373093cf0006379da05b6000a57374617473a331373193cf0006379da05b6000a57374617473a331373293cf0006379da05b6000a57374617473a331373393cf0006379da05b6000a57374617473a331373493cf0006379da05b6000a57374617473a331373593cf0006379da05b6000a57374617473a331373693cf0006379da05b6000a57374617473a331373793cf0006379da05b6000a57374617473a331373893cf0006379da05b6000a57374617473a331373993cf0006379da05b6000a57374617473a331383093cf0006379da05b6000a57374617473a331383193cf0006379da05b6000a57374617473a331383293cf0006379da05b6000a57374617473a331383393cf0006379da05b6000a57374617473a331383493cf0006379da05b6000a57374617473a331383593cf0006379da05b6000a57374617473a331383693cf0006379da05b6000a57374617473a331383793cf0006379da05b6000a57374617473a331383893cf0006379da05b6000a57374617473a331383993cf0006379da05b6000a57374617473a331393093cf0006379da05b6000a57374617473a331393193cf0006379da05b6000a57374617473a331393293cf0006379da05b6000a57374617473a331393393cf0006379da05b6000a57374617473a331393493cf0006379da05b6000a57374617473a331393593cf0006379da05b6000a57374617473a331393693cf0006379da05b6000a57374617473a331393793cf0006379da05b6000a57374617473a331393893cf0006379da05b6000a57374617473a331393993cf0006379da05b6000a57374617473a332303093cf0006379da05b6000a57374617473a332303193cf0006379da05b6000a57374617473a332303293cf0006379da05b6000a57374617473a332303393cf0006379da05b6000a57374617473a332303493cf0006379da05b6000a57374617473a332303593cf0006379da05b6000a57374617473a332303693cf0006379da05b6000a57374617473a332303793cf0006379da05b6000a57374617473a332303893cf0006379da05b6000a57374617473a332303993cf0006379da05b6000a57374617473a332313093cf0006379da05b6000a57374617473a332313193cf0006379da05b6000a57374617473a332313293cf0006379da05b6000a57374617473a332313393cf0006379da05b6000a57374617473a332313493cf0006379da05b6000a57374617473a332313593cf0006379da05b6000a57374617473a332313693cf0006379da05b6000a57374617473a332313793cf0006379da05b6000a57374617473a332313893cf0006379da05b6000a57374617473a332313993cf0006379da05b6000a57374617473a332323093cf0006379da05b6000a57374617473a332323193cf0006379da05b6000a57374617473a332323293cf0006379da05b6000a57374617473a332323393cf0006379da05b6000a57374617473a332323493cf0006379da05b6000a57374617473a332323593cf0006379da05b6000a57374617473a332323693cf0006379da05b6000a57374617473a332323793cf0006379da05b6000a57374617473a332323893cf0006379da05b6000a57374617473a332323993cf0006379da05b6000a57374617473a332333093cf0006379da05b6000a57374617473a332333193cf0006379da05b6000a57374617473a332333293cf0006379da05b6000a57374617473a332333393cf0006379da05b6000a57374617473a332333493cf0006379da05b6000a57374617473a332333593cf0006379da05b6000a57374617473a332333693cf0006379da05b6000a57374617473a332333793cf0006379da05b6000a57374617473a332333893cf0006379da05b6000a57374617473a332333993cf0006379da05b6000a57374617473a332343093cf0006379da05b6000a57374617473a332343193cf0006379da05b6000a57374617473a332343293cf0006379da05b6000a57374617473a332343393cf0006379da05b6000a57374617473a332343493cf0006379da05b6000a57374617473a332343593cf0006379da05b6000a57374617473a332343693cf0006379da05b6000a57374617473a332343793cf0006379da05b6000a57374617473a332343893cf0006379da05b6000a57374617473a332343993cf0006379da05b6000a57374617473a332353093cf0006379da05b6000a57374617473a332353193cf0006379da05b6000a57374617473a332353293cf0006379da05b6000a57374617473a332353393cf0006379da05b6000a57374617473a332353493cf0006379da05b6000a57374617473a332353593cf0006379da05b6000a57374617473a332353693cf0006379da05b6000a57374617473a332353793cf0006379da05b6000a57374617473a332353893cf0006379da05b6000a57374617473a332353993cf0006379da05b6000a9636f6d706c65746564c000c0c00600c0c0c0c0c0c0c404646f6e6504');
+INSERT INTO stored_queue.job VALUES (-3003549539644882882, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 8166742718286170742, 2, false, false, false, false, '\x01977420dc007001a3baed408d876ccc', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x', '\x800006379da05b600101977420dc007001a3baed408d876ccc', NULL, '\x01dc001cc41001977420dc007001a3baed408d876cccac6c6172676520726573756c74c400cc80cf0006379da05b6001020001c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0cd1400');
+INSERT INTO stored_queue.job VALUES (1387260108746158615, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -1371445723418229087, 4, false, false, false, false, '\x01977420dc00700286ed5e9472edb288', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x', '\x800006379da05b600201977420dc00700286ed5e9472edb288', NULL, '\x01dc0016c41001977420dc00700286ed5e9472edb288a9657868617573746564c400cc80cf0006379da05b6002040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164b0636f6e6e656374696f6e20726573657400a8617474656d707473c00000c0c0');
+INSERT INTO stored_queue.job VALUES (1460778319322981970, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 2127488719297315714, 4, false, false, false, false, '\x01977420dc007003846bb5aabded7ce0', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x', '\x800006379da05b600301977420dc007003846bb5aabded7ce0', NULL, '\x01dc0016c41001977420dc007003846bb5aabded7ce0a974696d6564206f7574c400cc80cf0006379da05b6003040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a8746f6f20736c6f7700a774696d656f7574c00000c0c0');
+INSERT INTO stored_queue.job VALUES (8304096655536616684, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 5755789838630064695, 4, false, false, false, false, '\x01977420dc0070048ecee331526b47c2', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x', '\x800006379da05b600401977420dc0070048ecee331526b47c2', NULL, '\x01dc0023c41001977420dc0070048ecee331526b47c2a872656a6563746564c400cc80cf0006379da05b6004040101c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a962616420696e70757400ad6e6f745f726574727961626c65c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c001');
+INSERT INTO stored_queue.job VALUES (6870983440405902439, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc007005b90e919ec4bdcdf4', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c656420646570656e64656e74', '\x', '\x800006379da05b600501977420dc007005b90e919ec4bdcdf4', NULL, '\x01dc0021c41001977420dc007005b90e919ec4bdcdf4b363616e63656c6c656420646570656e64656e74c400cc80cf0006379da05b6005040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a464656164d934646570656e64656e63792030313937373432302d646330302d373030342d386563652d653333313532366234376332206465616400aa646570656e64656e6379c00000c0c0c0c0c0c0c0c0c0c0c41001977420dc0070048ecee331526b47c201c41001977420dc0070048ecee331526b47c2');
+INSERT INTO stored_queue.job VALUES (-2907481917703529641, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc007006bdcfae31bbc1f1c7', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x', '\x800006379da05b600601977420dc007006bdcfae31bbc1f1c7', NULL, '\x01dc0016c41001977420dc007006bdcfae31bbc1f1c7a963616e63656c6c6564c400cc80cf0006379da05b6006040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a963616e63656c6c6564b76279206f70657261746f723a206e6f74206e656564656400a963616e63656c6c6564c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-1102786290257511711, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, 7488325367532818024, 4, false, false, false, false, '\x01977420dc007008898f6691dd1887d6', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x', '\x800006379da05b600801977420dc007008898f6691dd1887d6', NULL, '\x01dc0016c41001977420dc007008898f6691dd1887d6a6706f69736f6ec400cc80cf0006379da05b6008040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a464656164b76c65617365206f6620776f726b6572206578706972656400a6706f69736f6ea6776f726b65720001c0c0');
+INSERT INTO stored_queue.job VALUES (-1102786290257511711, 1750000002000000, 0, 1750000012000000, NULL, NULL, NULL, NULL, 268766025984628266, 0, false, false, true, false, '\x01977420dc0070099a9ed48178be0e49', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x', '\x800006379da05b600901977420dc0070099a9ed48178be0e49', NULL, '\x01dc0016c41001977420dc0070099a9ed48178be0e49a6726561706564c400cc80cf0006379da05b6009000101c0c0cf0006379da1127b00c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a6726561706564a6776f726b657200c0a6776f726b65720001c0c0');
+INSERT INTO stored_queue.job VALUES (8226058829907038460, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc007007a167a6b9785ee76c', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x', '\x800006379da05b600701977420dc007007a167a6b9785ee76c', NULL, '\x01dc0017c41001977420dc007007a167a6b9785ee76ca765787069726564c400cc80cf0006379da05b6007040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da079e480a765787069726564c000a765787069726564c00000c0c0cf0006379da06aa240');
+INSERT INTO stored_queue.job VALUES (6719147824547730668, 1750000002000000, 5120, NULL, NULL, NULL, NULL, NULL, 1655383121861134399, 4, true, false, false, false, '\x01977420e3d07000a8336f4033cb195b', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x', '\x800006379da079e48001977420e3d07000a8336f4033cb195b', NULL, '\x01dc0016c41001977420e3d07000a8336f4033cb195ba86172636869766564c0cc80cf0006379da079e480040101c0c0c0c0c0c09493cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a464656164a962616420696e70757493cf0006379da079e480a86172636869766564ab6279206f70657261746f72cd1400ad6e6f745f726574727961626c65c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-3400491936053511483, 1750000002000000, 5120, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d07002930ccd489e868d53', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x', '\x800006379da079e48201977420e3d07002930ccd489e868d53', NULL, '\x01dc0016c41001977420e3d07002930ccd489e868d53aa6964656d706f74656e74c0cc80cf0006379da079e482000000c0c0c0a76f726465722037c0c09193cf0006379da079e480a8656e717565756564c0cd1400c0c00000c092a463697479aa53c3a36f205061756c6f');
+INSERT INTO stored_queue.job VALUES (-4191343935011748385, 1750000002000000, 0, 1750003602000000, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420e3d07003945aaba97d67d75b', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', '\x', '\x000006379da079e48301977420e3d07003945aaba97d67d75b', NULL, '\x01dc0016c41001977420e3d07003945aaba97d67d75ba764656c61796564c40000cf0006379da079e483000000c0c0cf0006379e770d8880c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (8510067380642150852, 1750000002000000, 0, NULL, 1750003602000000, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07004a4291b1cfbf81fa5', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x', '\x800006379da079e48401977420e3d07004a4291b1cfbf81fa5', NULL, '\x01dc0017c41001977420e3d07004a4291b1cfbf81fa5a86578706972696e67c400cc80cf0006379da079e484000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0cf0006379e770d8880');
+INSERT INTO stored_queue.job VALUES (-8657739791561820357, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d070059acd2d8d53b58a32', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x', '\x800006379da079e48501977420e3d070059acd2d8d53b58a32', NULL, '\x01dc001ec41001977420e3d070059acd2d8d53b58a32ab756e6971756520646f6e65c400cc80cf0006379da079e485000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a4646f6e6502');
+INSERT INTO stored_queue.job VALUES (-3385167153317368229, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07006b006c39351fb3262', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x', '\x800006379da079e48601977420e3d07006b006c39351fb3262', NULL, '\x01dc001ec41001977420e3d07006b006c39351fb3262ad756e69717565206c6561736564c400cc80cf0006379da079e486000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a66c656173656401');
+INSERT INTO stored_queue.job VALUES (-2702480765185744668, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07007916cc72aa39293cb', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x', '\x800006379da079e48701977420e3d07007916cc72aa39293cb', NULL, '\x01dc001ec41001977420e3d07007916cc72aa39293cbab756e697175652033363030c400cc80cf0006379da079e487000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a433363030cf0006379e770d8880');
+INSERT INTO stored_queue.job VALUES (2579157209730498267, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d0700881e040c437a0f12a', '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x', '\x030006379da079e48801977420e3d0700881e040c437a0f12a', NULL, '\x01dc0016c41001977420e3d0700881e040c437a0f12aaa72656c6174c3b372696fc40003cf0006379da079e488000000c0c0c0c0c0c09293cf0006379da079e480a8656e717565756564c093cf0006379da079e480ab72657363686564756c6564aa7072696f72697479203300c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-1977616261913787723, 1750000002000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d07009a13d72d5e2aaa8b9', '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\x', '\xff0006379da079e48901977420e3d07009a13d72d5e2aaa8b9', NULL, '\x01dc0016c41001977420e3d07009a13d72d5e2aaa8b9a673797374656dc400ccffcf0006379da079e489000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (5192398172041479463, 1750000002000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d0700ab54e6bca267d9a2c', '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x', '\x800006379da079e48a01977420e3d0700ab54e6bca267d9a2c', NULL, '\x01dc0016c41001977420e3d0700ab54e6bca267d9a2ca6706175736564c400cc80cf0006379da079e48a000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-2122454327096242260, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, -548194849418423475, 0, false, true, true, false, '\x01977420e3d0700bac4ec6e82aa382ca', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x', '\x800006379da079e48b01977420e3d0700bac4ec6e82aa382ca', NULL, '\x01dc0016c41001977420e3d0700bac4ec6e82aa382caa8726573746f726564c400cc80cf0006379da079e48b000001c0c0c0c0c0c09393cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a8726573746f726564a6776f726b657200c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (5251580834218319163, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420ef88700082916b3336fc55d7', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x646570656e64656e74', '\x', '\x800006379da0a7ab4001977420ef88700082916b3336fc55d7', NULL, '\x01dc0022c41001977420ef88700082916b3336fc55d7a9646570656e64656e74c400cc80cf0006379da0a7ab40000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700cb7a4e0e9c3690ae600c41001977420e3d0700cb7a4e0e9c3690ae6cf0006379da0f3f680');
+INSERT INTO stored_queue.job VALUES (-4111159634056974403, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, -1689131655387764448, 1, false, false, false, false, '\x01977420e3d0700cb7a4e0e9c3690ae6', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x', '\x800006379da079e48c01977420e3d0700cb7a4e0e9c3690ae6', NULL, '\x01dc0023c41001977420e3d0700cb7a4e0e9c3690ae6a772756e6e696e67c400cc80cf0006379da079e48c0100cf0006379debe5d473a6776f726b6572cf0006379dc46af140c0c0c0c4067061676520389693cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657295cf0006379da08926c0a8657874656e646564c003cf0006379da0a7ab4093cf0006379da0a7ab40aa636865636b706f696e74b064757261626c652c203620627974657393cf0006379da0a7ab40aa636865636b706f696e74a73620627974657393cf0006379da0a7ab40a8657874656e646564c000c0c00000ce23c34600c0c0ce0007a120a468616c66c406706167652037c0c0c0c0c0c0c0c001');
+INSERT INTO stored_queue.job VALUES (-4111159634056974403, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420ef8870019c4e6f06013c0c67', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x70726f63656564696e6720646570656e64656e74', '\x', '\x800006379da0a7ab4101977420ef8870019c4e6f06013c0c67', NULL, '\x01dc0021c41001977420ef8870019c4e6f06013c0c67b470726f63656564696e6720646570656e64656e74c400cc80cf0006379da0a7ab41000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700cb7a4e0e9c3690ae602c41001977420e3d0700cb7a4e0e9c3690ae6');
+INSERT INTO stored_queue.job VALUES (6942988941948530853, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef8870079d6562c7ffd5f5fc', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef8870079d6562c7ffd5f5fc', NULL, '\x01dc0024c41001977420ef8870079d6562c7ffd5f5fca473656e64c400cc80cf0006379da0a7ab47000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
+INSERT INTO stored_queue.job VALUES (574034970720916158, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 4665850814656714628, 2, false, false, false, true, '\x01977420ef8870029ef12f35dc025c6b', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4201977420ef8870029ef12f35dc025c6b', NULL, '\x01dc0024c41001977420ef8870029ef12f35dc025c6ba473656e64c400cc80cf0006379da0a7ab420200cf0006379debe5d473c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
+INSERT INTO stored_queue.job VALUES (574034970720916158, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 4665850814656714628, 2, false, false, false, true, '\x01977420ef887003bd5ac66796ed3d35', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4301977420ef887003bd5ac66796ed3d35', NULL, '\x01dc0024c41001977420ef887003bd5ac66796ed3d35a473656e64c400cc80cf0006379da0a7ab430200cf0006379debe5d473c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
+INSERT INTO stored_queue.job VALUES (574034970720916158, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 4665850814656714628, 2, false, false, false, true, '\x01977420ef8870049d868c46dd601502', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4401977420ef8870049d868c46dd601502', NULL, '\x01dc0024c41001977420ef8870049d868c46dd601502a473656e64c400cc80cf0006379da0a7ab440200cf0006379debe5d473c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
+INSERT INTO stored_queue.job VALUES (574034970720916158, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 4665850814656714628, 2, false, false, false, true, '\x01977420ef887005a9e0c0630e283dc8', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4501977420ef887005a9e0c0630e283dc8', NULL, '\x01dc0024c41001977420ef887005a9e0c0630e283dc8a473656e64c400cc80cf0006379da0a7ab450200cf0006379debe5d473c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
+INSERT INTO stored_queue.job VALUES (574034970720916158, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 4665850814656714628, 2, false, false, false, true, '\x01977420ef88700681b2438cfebc671b', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4601977420ef88700681b2438cfebc671b', NULL, '\x01dc0024c41001977420ef88700681b2438cfebc671ba473656e64c400cc80cf0006379da0a7ab460200cf0006379debe5d473c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
+INSERT INTO stored_queue.job VALUES (-2982267105908796293, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef887009b79f360d6e310e9d', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef887009b79f360d6e310e9d', NULL, '\x01dc0024c41001977420ef887009b79f360d6e310e9da56f72646572c400cc80cf0006379da0a7ab49000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a67365636f6e64');
+INSERT INTO stored_queue.job VALUES (-2012404723683057926, 1750000005000000, 0, 1750000125000000, NULL, NULL, NULL, NULL, -7447525367371563377, 0, false, false, true, true, '\x01977420ef8870089ce432667990a9c8', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef8870089ce432667990a9c8', NULL, '\x01dc0024c41001977420ef8870089ce432667990a9c8a56f72646572c400cc80cf0006379da0a7ab480001cf0006379debe5d473c0c0cf0006379da7ceb940c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a56669727374');
+INSERT INTO stored_queue.job VALUES (2769240545567594855, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef88700ba2a6f28d30c25515', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4b01977420ef88700ba2a6f28d30c25515', NULL, '\x01dc0016c41001977420ef88700ba2a6f28d30c25515a873796e633a63726dc400cc80cf0006379da0a7ab4b000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (1246764407900764931, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750001267364979, 1246764407900764931, 1, false, false, false, false, '\x01977420ef88700a86c935c112120368', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700a86c935c112120368', '\x776f726b6572', '\x01dc0016c41001977420ef88700a86c935c112120368a873796e633a63726dc400cc80cf0006379da0a7ab4a000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (2769240545567594855, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef88700c922d4327eab600b4', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4c01977420ef88700c922d4327eab600b4', NULL, '\x01dc0016c41001977420ef88700c922d4327eab600b4a873796e633a63726dc400cc80cf0006379da0a7ab4c000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-1956929279414443889, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef88700db1c9735e939c0399', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700db1c9735e939c0399', NULL, '\x01dc0024c41001977420ef88700db1c9735e939c0399a473656e64c400cc80cf0006379da0a7ab4d000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
+INSERT INTO stored_queue.job VALUES (-3899740874793273263, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef887010be8e722a4e35becf', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab5001977420ef887010be8e722a4e35becf', NULL, '\x01dc0025c41001977420ef887010be8e722a4e35becfa5656d626564c400cc80cf0006379da0a7ab50000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a978');
+INSERT INTO stored_queue.job VALUES (-3899740874793273263, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, true, '\x01977420ef88700eb050d18c24e46fd6', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4e01977420ef88700eb050d18c24e46fd6', NULL, '\x01dc0025c41001977420ef88700eb050d18c24e46fd6a5656d626564c400cc80cf0006379da0a7ab4e000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9ccc9');
+INSERT INTO stored_queue.job VALUES (6479261583857622646, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, -2704024003722668712, 1, false, false, false, true, '\x01977420ef88700fb375a29f08e5f3de', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4f01977420ef88700fb375a29f08e5f3de', NULL, '\x01dc0025c41001977420ef88700fb375a29f08e5f3dea5656d626564c400cc80cf0006379da0a7ab4f0100cf0006379debe5d474a6776f726b6572cf0006379dc46af140c0c0c0c09593cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a872656c6561736564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a57374617473a7636f737420373000c0c00000ce23c34600c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a932');
+INSERT INTO stored_queue.job VALUES (-6195760368693331444, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef887011bd4524537c62d19a', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', '\x', '\x800006379da0a7ab5101977420ef887011bd4524537c62d19a', NULL, '\x01dc0025c41001977420ef887011bd4524537c62d19aa5696e646578c400cc80cf0006379da0a7ab51000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c000');
+INSERT INTO stored_queue.job VALUES (2272370943491034471, 1750000005000000, 0, 1750000015000000, NULL, NULL, NULL, NULL, -1883895074469560836, 0, false, false, true, false, '\x01977420ef887012a1e71b2f7ded47ac', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x', '\x800006379da0a7ab5201977420ef887012a1e71b2f7ded47ac', NULL, '\x01dc0016c41001977420ef887012a1e71b2f7ded47acaa696e206261636b6f6666c400cc80cf0006379da0a7ab520001cf0006379debe5d473c0c0cf0006379da14041c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (1455009660679564543, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750001267364979, 1455009660679564543, 1, false, false, false, false, '\x01977420ef887013a3a336126a59a7f9', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x', '\x800006379da0a7ab5301977420ef887013a3a336126a59a7f9', '\x776f726b6572', '\x01dc0016c41001977420ef887013a3a336126a59a7f9ab6a757374206c6561736564c400cc80cf0006379da0a7ab53000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88700eb050d18c24e46fd6', 201);
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88700fb375a29f08e5f3de', 50);
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef887010be8e722a4e35becf', 120);
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef887011bd4524537c62d19a', 0);
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', false, '\x6f726465722037', '\x01977420e3d07002930ccd489e868d53');
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x646f6e65', '\x01977420e3d070059acd2d8d53b58a32');
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x6c6561736564', '\x01977420e3d07006b006c39351fb3262');
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x33363030', '\x01977420e3d07007916cc72aa39293cb');
 INSERT INTO stored_queue.job_limit VALUES ('\x6261636b6c6f67', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', NULL, 'scope', NULL, NULL, NULL, false, 6, '{"\\x00","\\xff"}');
 INSERT INTO stored_queue.job_limit VALUES ('\x656e76c3ad6f', NULL, '{"\\x3d73656e64"}', 'group', NULL, 2, 60000000, false, NULL, '{"\\x73656e64","\\x73656e6400"}');
 INSERT INTO stored_queue.job_limit VALUES ('\x6c696d69743a73796e63', NULL, '{"\\x3d63c3b3706961","\\x5e73796e633a"}', 'kind', 1, NULL, NULL, false, NULL, '{"\\x63c3b3706961","\\x63c3b370696100","\\x73796e633a","\\x73796e633aff"}');
 INSERT INTO stored_queue.job_limit VALUES ('\x6f7264657273', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '{"\\x5e6f72646572"}', 'all', 1, NULL, NULL, true, NULL, '{"\\x6f72646572","\\x6f72646572ff"}');
 INSERT INTO stored_queue.job_limit VALUES ('\x746f6b656e73', NULL, '{"\\x3d656d626564"}', 'group', NULL, NULL, NULL, false, NULL, '{"\\x656d626564","\\x656d62656400"}');
 INSERT INTO stored_queue.key_setting VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 'group', NULL, NULL, NULL, 200, 30000000, NULL, NULL);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef887008a60e79758b758db1', NULL);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef887009b4cec3a6decf4bc6', NULL);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700aabd6b7b75025cf77', NULL);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef887007845051a114738617', NULL);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700db8ca9fb66e0a2479', NULL);
-INSERT INTO stored_queue.lane VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4e01977420ef88700eae43d87b9e1a3fa1', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef8870089ce432667990a9c8', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef887009b79f360d6e310e9d', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700a86c935c112120368', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef8870079d6562c7ffd5f5fc', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700db1c9735e939c0399', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4e01977420ef88700eb050d18c24e46fd6', NULL);
 INSERT INTO stored_queue.lane_update VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', NULL);
 INSERT INTO stored_queue.limit_budget VALUES ('\x746f6b656e73', NULL, 'group', '{"\\x656d626564","\\x656d62656400"}', 100, 60000000);
-INSERT INTO stored_queue.limit_spend OVERRIDING SYSTEM VALUE VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1750000005000000, 1, 50, '\x01977420ef88700f9f83f493acb6091f', NULL);
-INSERT INTO stored_queue.limit_spend OVERRIDING SYSTEM VALUE VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1750000005000000, 2, 70, '\x01977420ef88700f9f83f493acb6091f', NULL);
+INSERT INTO stored_queue.limit_spend OVERRIDING SYSTEM VALUE VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1750000005000000, 1, 50, '\x01977420ef88700fb375a29f08e5f3de', NULL);
+INSERT INTO stored_queue.limit_spend OVERRIDING SYSTEM VALUE VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1750000005000000, 2, 70, '\x01977420ef88700fb375a29f08e5f3de', NULL);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000c3a9', 1750000005000000, 0);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da0000000000000000000000000000000061', 1750000005000000, 0);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da0000000000000000000000000000000062', 1750000005000000, 0);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000c3a9', 1750000005000000, 1);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da0000000000000000000000000000000061', 1750000005000000, 1);
 INSERT INTO stored_queue.limit_total VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1749999975000000, 120);
-INSERT INTO stored_queue.link VALUES ('\x01977420dc007004bfe0156891c70973', '\x01977420dc007005bd0ea2910da3995e');
-INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700cb1b1c7446ff74eb0', '\x01977420ef887000b64cc8078c642c5e');
-INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700cb1b1c7446ff74eb0', '\x01977420ef887001a062bb29d9ddd1d4');
-INSERT INTO stored_queue.meta VALUES (true, 1750002970285251, 1000000, '{"\\x63c3b3706961","\\x63c3b370696100","\\x656d626564","\\x656d62656400","\\x6f72646572","\\x6f72646572ff","\\x73656e64","\\x73656e6400","\\x73796e633a","\\x73796e633aff"}', true);
-INSERT INTO stored_queue.migration VALUES (1, '2026-12-30 12:24:24.998386+00');
-INSERT INTO stored_queue.migration VALUES (2, '2026-12-30 12:24:24.998386+00');
-INSERT INTO stored_queue.parked_job VALUES ('\x01977420ef88700eae43d87b9e1a3fa1', 4989173593106754383, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', NULL, 201);
+INSERT INTO stored_queue.link VALUES ('\x01977420dc0070048ecee331526b47c2', '\x01977420dc007005b90e919ec4bdcdf4');
+INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700cb7a4e0e9c3690ae6', '\x01977420ef88700082916b3336fc55d7');
+INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700cb7a4e0e9c3690ae6', '\x01977420ef8870019c4e6f06013c0c67');
+INSERT INTO stored_queue.meta VALUES (true, 1750001267364979, 1000000, '{"\\x63c3b3706961","\\x63c3b370696100","\\x656d626564","\\x656d62656400","\\x6f72646572","\\x6f72646572ff","\\x73656e64","\\x73656e6400","\\x73796e633a","\\x73796e633aff"}', true);
+INSERT INTO stored_queue.migration VALUES (1, '2026-12-30 12:46:11.321789+00');
+INSERT INTO stored_queue.migration VALUES (2, '2026-12-30 12:46:11.321789+00');
+INSERT INTO stored_queue.parked_job VALUES ('\x01977420ef88700eb050d18c24e46fd6', -3899740874793273263, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', NULL, 201);
 INSERT INTO stored_queue.pause VALUES ('\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x', 1750000002000000, '\x6f70657261746f72');
 INSERT INTO stored_queue.pause VALUES ('\x', '\x6d61696c', 1750000002000000, '\x');
 INSERT INTO stored_queue.pause VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706f7274', 1750000002000000, '\x');
 INSERT INTO stored_queue.pause VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', 1750000005000000, '\x6f70657261746f72');
 INSERT INTO stored_queue.pause_end VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', 1750000005000000, 1750000050000000);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92252f0f4eb6bd5e257aa81ce7994dba9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92252fac0b1263cfaff28c496633dcbcb', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922536fd60da309e7b1da24e6fb778969', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253885d6eb7382e5efd22bec2e1f095', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253a24074da3ca33e9dc5f5ae97f1d0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253a4c352229b2a6fa54c10219f96c8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253a69b6752dc2db4770328b081d973', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253a8349f6973e63d82a0bd39ba65c3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253a9d3a8aa8f33429413a6c3f7da1a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253ab2c2e9561fc1b3655a83c64c343', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253ac7f511646bb7ddb7a43ed120336', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253addc1958e2ce1747feb639082272', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253af0836e8b625c148d1fe6330673d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253b046e3308ca6bcdf74777a32f42c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253b1959f9a5c66a1ba515e956f4731', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253b2b680cd0cd2487c0373118aa6f6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253b3c796ed9ed27f4599f0296083c8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253b4f4add1f00eb0b5b80c5f29f6d0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253b6013f32477080fc6cb4a065669d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253b70e4c49bff433e9e824d0b019a6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253b82fff1120bfdaf944cf70591822', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253b93e630da112598b15fa50bea98d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253ba49772faac66b81c58426fd7c89', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253bb52a8fc3f10e14fd97f587bba16', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253bc7326a28da1e5c1162c0416d5c6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253bdb2efc5b650ad52c67ddd2317d1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253bee0718f7a5fcfb3a0a12a6e4e95', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253c00829ff364b98c0a3698c117ac7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253c1176f9d79ea3727962bb2510a37', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253c224c6acd47c341efff84036fa88', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253c32b24aeddeb137494ad78d4c637', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253c44c1519fffc9319810c5ffd55d7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253c55700cea4200a9200fad794bd33', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253c65ff796b8ecddc9891420f7f9ba', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253c76bcd6bd2cf956dec0d17faa934', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253c88dae1d279b03365954f31a5f97', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253c9b0a10298a1e6c950186602a6cf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253cac1f2b9e1c9e2b33bdc3b1fbc38', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253cbf4f9411e4649994170e048d922', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253cd37943dfa74584d0f0719a3864f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253ce540ca2eb7781e5e347d23f3ebf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253cf60fcf8fc85031a570aa08c9d85', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253d08aa379a69616f6131a89dd1b50', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253d194c9828b11e634c9e72dd3f64a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253d29d578c624ff2faf4a00a2e46b1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253d3d829f4e75bfc9febe92aa73cde', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253d4f62d2204df93e30131553d5188', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253d604621cb01f78ee7431d338c1de', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253d70d7cc5c5e1adf9f70869925d10', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253d82f5fa24105cf26378e5a533025', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253d93c836bfbb6138f29809f987dae', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253da48a2d1bb78ffff4d5849e5b176', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253db6cd3bc4c2240b3911f848152c5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253dc9d1f33787f37f27cbdd6fa5422', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253ddb1a58f7212a030cdf9fa5ff1b9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253decac3f5d7c55241439f55d5dcc8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253e0059c5420c2d747389d9eb61732', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253e123b74c3d961a31beed7455dcf0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253e22cdd026ff22ee3f295654a759b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253e35c2219dc1b031d42cc21f4991a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253e469830749c8669c19ba36e11746', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253e5a1eff8ef677ef6ea23ed2d0ae8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253e6b35bb3f1838c08b8ac6b126ad7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253e7e2bf72d1a17449df1d5f396c3a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253e8efd3f71cb21ce41e2343adb1e3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253e9fc886bdf0fdb060f9ca4eeffa0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253eb3fdf1ab9e7cb8ab03d37a647d5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253ec8dc6b1b832dc330d3a94819f66', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253eda43e0f12c7fcc85cf744767000', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253eedebfbbd83781a0fbdc156731a5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253eff160381cae9b84a062f3fbd31e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253f0fda0469659178942ec04434d52', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253f2084f140627e0ddf0b3729c67c5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253f3304f3bec41d87bc8ef12667d4c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253f43c8a21c276be9d5fae5cc56b4a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253f5618fa4ac5a8a4edcec037d6f9e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253f69a1795dc0251654727ec5db0ee', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253f7a93b0819ae521addb543632110', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253f8b68ff3c104f0820e094be8ef58', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253f9bf33d338755621530260427a5b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253fadec15388d0cc8ce8145d26d6d2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253fc1bc373897ff347d50a85821c45', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253fd35c40e9bd36e7c38396066d361', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253fe425418fd3d4f64413b91c78144', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92253ff6c213b5e4fbfb7369ffb389d5f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225400810f5b6b656dc1290b5aebcd6a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225401a61d0cae78be5117fd62e43ebb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225402d044604b8fbcece5d5f54c4c64', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225405ba29ed2fed6d492684eff99d5f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254070ea4fa7b895a88154f9cfb0387', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922540838634119eee003241f37a30649', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254094ece11518e5a8cd94d7cbeb731', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922540aa3ff9b1ccb01c6e08140f3b860', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922540be5edc4ed782ec82365fa63d1cd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922540d6a2cb2271e50ae434f09fa7cbc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922540ea9098fd0a5961f24d8fb7ed876', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922540fc5d6586ec59c92b1c79d24065d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225410de8cad1cf0089dc0530f962840', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254120e8c3217a56062e32ffcc497b6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254132950cb50dcb2dac80b51d15cff', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922541445c88abeddaf65843f42dd5edb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225415578dedfd06f82770d759e68dc4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225416851b87c70c74f39b2e7df697b4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254179c5ddce9a14685b5794fb573d2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225418aede4ed4b04245179901e144a9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225419e0a16328e630a854bb0b664b35', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922541b292f6803da326118a57cd9458c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922541c55bac6714d7102e8beab2bb5d3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922541d6d6504bc8cf720474e401fde02', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922541eb179cea7ee8e5c48eb65eb39fc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922541fc6adabfdf08d9394144a2e4c69', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225420dcbac880fce162aeddd9a41f4a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254220be9b3a83f20fbbb448066adde', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922542361926d9b65dee55cfa8100735e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225424780209e24f791d5e5acc6506e4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225425c1d3a6a98936dbb7d02ffd7066', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225426e948403c3f6a8232254255aaee', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922542803bbb5ffb26b9e7c263e4a080c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922542924653c7284244555026f8cd4a6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922542a578021a50ae6164675bf2ba747', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922542b9255379453fc2d1415784df779', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922542ca785c7848684f3ab6cd7ec3cdf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922542ddbb935b503d6719f7bf6fe21f4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922542ef20803322a9cd345c92334a429', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254300a4ffde4447658d9811d8561d3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254313d84401f53df9d3f34094ec418', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254325e7da3a8591fa18c1e9671aba7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922543371c9848ba88397827db8e529f7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254348de6c496093c3483e124dd6005', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225435cd475b9eaf2f976aa59d57f190', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225436ed58a6b0bf4e83c6509abcbc6c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225438076c60da721d8d11559eb1e3a1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922543939f2c2ed0df531d3b7a6871d3e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225441746b3eb18eb0643ffc706a7d23', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922544325d462c3c1cdd7a2219191c715', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254446dcce80966482733d91d7b1199', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225445c2ad0ab11be93d212045f0f7bf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225446f3458efe76d510ae3bbea274eb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254482e1e3a6c934b17da5c414d3805', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254497df698a01ea70b437c1698e558', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922544aca2cff92a57c6c6e5b75f88589', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922544bf9d230c5a87369cdac92c54fca', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922544d6114360ce10f78a810198c162b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922544e85374289b81f568fbca954ea6b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922544fa3b8c117252701456a90aa9303', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225450d891e79abba3e6a19d38ade654', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225451f55165081493a9af722e995d90', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254534764cd7039f9cd70f7bddac7ae', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225454a2c641ca88a48dc2a5704304cf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225455bb1fbe7776cf39c52a3e830784', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225456dddf133031deb4b42a5e1433ab', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225457f0be80d51b7da2705b43b5d9b6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254592e6d3741990d096f799653fd02', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922545a6ba77a4abcca78bb1319915551', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922545b835ee3ae52d75ac2a157443dc6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922545caddca444eaf206bce7a7abf344', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922545dd8fa3f634673b0f588ce3e6065', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254604564aa887149c55205d8997f7f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225461790c0921e7a470c11cc873d44a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254629d7a032a71490df47f15b6a520', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225463b684ba4e87007763c44cdd80ae', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225464e15e83fa90689ed5f5e73388ad', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254660156707fd7b60b003738ad6281', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254672156a772ca1804f3fd9cf46fdf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922546863c6edede75942e7dc364e5961', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225469cd033b578c0f9edec5c12eb6ac', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922546af9d14f7a8fb22ba0574f391186', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922546c2f88ab6d0ff0823c14b24439d0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922546d4ac890d5da59c147deea4bba85', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922546e606b76264b9bfd8825d8f3079e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922546f78e1acc09dd5314c0f1c3652ef', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225470a9fe6cfb2eb73eb3c4a5f3e740', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225471c4c6767e9a6bb155d943bac6f5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225472dc6be120bedbe109d5490903af', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922547407f5378ffeb8508a933322545b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922547522e94a851b00a0dfe7e741c596', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225476ad6d590d5a1d36c7d68c8ea4be', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225477fdde15a16cec54aa1ed5b00bd2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254793de9374c447cb56a5b1f535b62', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922547a5e1d367c24e05251e929b00e53', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922547b959bc722f1b52d84add8031c26', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922547cb490ebeedd6e1d831deec6e9bb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922547dcf1a7bc07b626cfa0315720a47', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922547eebab163f00e4f8b5bfb23b8855', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254804b9c71b56439f0af04016c8bc6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254817d6b81dfe321047230bec75ce9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225482d9695fa3965f6bea9b53b15be7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254841a423505e9a09f7dd861469386', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225485368c9c7bbdef25b5f9b6342f36', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254865f23579db1276d086f871892b8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254879427e69ee0d2f663a01e096389', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225488d1a75cde11c24ed98a6d2d63ad', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922548a04fceb035c1fe6eab14df8424f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922548b3f665c507a55a27a7e5ef1b4c0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922548c6201f466e070fccfab9d3fd8f7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922548d960642b092001ddf96163e6273', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922548ec565304d42d1a88f6734320d45', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254904320e46bc1a89ca9e2d73bbb99', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254916946929d33e051946284837007', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254928dc56e0c2a09d5b7cf7981be6e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225493c1686573b7835551ef25c29bc9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225494e5bf02b1ccd126c24bafea3a4a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225496054b00f9f0f2f94719977b7cb4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254973c33efb5bcb6930af96ec12819', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225498755b8511d5cf7833519aa47d74', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225499aefbb62672d99125d222ef5d06', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922549af8503f8fc7bd55c4403db1b275', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922549c1bc18cc3d7b29f48bedc8bbd6e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922549d45bdec013a696c1eaa1fb381fc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922549e67adaa8062a820e3ac59fd85d9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922549fa1ce010d9b0bf9cb9605f3f971', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254a0bca37bb18cb2b4c79c98520e27', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254a1d873f64f0bcfe698af67276caf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254a31288d16bddbf7e46e0b4d65aee', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254a434cede893d9e044425cf678339', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254a55c44587c2f3ae0b9457a321b60', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254a6ade929a1b90a28c5c938142d8c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254a7f2db241b6b035373b68a747fe3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254a919534073bee3b9dcbde82c0f3e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254aa522da46e0f5a13558854f41e7e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254ab7b493b6d013f98f16001e03262', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254ac9a0221e714a169bd8cae204a05', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254adbd68b4d3c95aa39796d1991dee', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254aefc601449ef702734357c9a1ce6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254b061ffe960bdd44c7ea077b50e41', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254b18e2ff5e71ef3e766e5356cd648', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254b2c8e2af11913e4f09d829db1220', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254b478727d0f161df7e368ecb2d0c9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254b5a90acbaa8bd3b9f68d24db108c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254b6e8bb50ce86b01726f853e1c10f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254b8291c2fa3f96f6c644da26fa86c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254b94fab0856a88a7f78717c6c1524', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254ba8a4fcca14eeac6607390890d1a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254bbb94cb6e9e7acff04893040f98b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254bce373bab6e53cac0e26d0a5cad8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254be2520497a5e78c135766271b2cc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254bf4877234bbbcc0d9c2fb0658261', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254c06a8b562380c81c38b348fb151a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254c19536a2708bfca3ccc2bb046be5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254c2cf64b21822127ff5093864a19b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254c3f1c5bd124f22a5ddebdfc74c89', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254c514ffe14d3427ea76371535f190', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254c64f2d82cdbe2d55c5defe8ccf57', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254c7ba26f715f53deba5de580e4a82', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254c8fd2cf26ece9bab36998dbc0387', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254ca4b271f59f53f79fb5865aac436', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254cb71ddb891aee61d8d3fb7dbd545', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254cc940ae0ac51aef9952873378613', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254cdd0b019a15ed4a4d5c372dde3ec', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254cef4101a80339be44962aa6ea75c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254d0186da9fe87d4db4516226298f2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254d13a7e8ad26935aac42d1b43d8fa', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254d277a8ff7e2daba0e28ff64dcf38', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254d39b5ed46b2b53cf9418110f33fc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254d4bcb8fd7bd2278afdde75cd5896', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254d6051c27be6edf6b133d287334db', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254d760dd8fbf1d705a8d03078511b9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254d8893c3022f94b3ec3179b387ea7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254d9ffc4b17f746b31bf08fa79480d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254db3204a3bacae2677d8e01cc92bd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254dc59fb6cabb9f4ff3a75d4c93988', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254dd9aa5db4f4d6a907f2b45a447cc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254dec71121f90b17d7b1ffdd866822', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254e212646b53bb12a766c0c4327a91', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254e483cdce92a81377ff40fa828d65', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254f54c742759a8643c779181789291', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254faecf30bfd71ce842c5e81ebc1c0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92254fdd3faec31d1bf297316fb821b80', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225501246d9683d46bc368adde3a762e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225502f8ba98fdf51781d87512b42318', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922550532ba78758d6a7def8a377ddab3', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225507f0d66a5516c28c4cea28a1674f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922550a265653ea1daf22889b2e1c4090', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922550c58958d827c3d9081c59e0a5c36', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225515792b3187612024c8e07d20978a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225520f5331314e4c26dcb39536eaa89', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225529964d9c74c23e9b836d7d04a625', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922552dd18268b50e4a5bbaf007d8dbbd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92255322f9dd8733b2b80787199d1a143', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922553420c510b4cdfa066a66a52d50d9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92255471040e193d03392de37c1462cf7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225548d4b5e8a3aa07b06893661610b0', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922554c37116cec1191936ab19e7c154b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92255554387eef32ac23641e79cc7bc0b', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92255608596d3323b34e97ea83714be1c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225575876f8e0135ab502b18775d0f19', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92255a7c92cbe7d291a1339ca45418622', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92255ad697166923d4ea63e69bbda55e2', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92255b124ff81d8059735f82278c9fe5f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92255bf332a438566e612f2b9d69818f2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92255d1b0770799123dde494ff8ee8bbf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92255d464d2173f402b6776726bbcca5a', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92255d79f7f1420bcfd718abfb72f5e19', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92255db57afde0124331199cd331cb4e7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225602199b6e09e66a254d4f7c903194', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225608c2084e840e8eb463ba8030e4f1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922560ace09d519da03b23c117b308920', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922561fec1fdaad4e39b4b202a006f149', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922562555e79d6b553d99d63739ed147e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922562982e53c0841f325ce29e781729b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922562bc0a87b9a50cc9140603af9da06', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922562ee9b9ec60802b18492862259146', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922563ebce4b0c993f1f7b283d67d925b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922564630ee85fc3d2f6f7ba262bc6233', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922567eaf32dba680457f80a6b85b2874', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92256821901abdcb882386089732e7b9c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225684019ae6390d1e4e71a820b0936f', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92256b174705a27f37e272097c3cd1f83', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92256b66df2629fbb07c1a8da6eeb9c00', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92256b813e6102cb0a5024f72c34e2a3b', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92256c2b6294ff0d3bc33cb2d31039959', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92256c4d01b52f7f50b3be244f5b2e706', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92256c6c97cdaf5a5c19ceb014d8a4f8b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92256dc874fd02318dac61d92bbc225bf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92256df507c261587e389bacbb7b9b06e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92256e17613463eb58f3b7b52093b4496', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92256e5b1c57366d677092f2b5f0338fb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92256fe06e2d09ee84f34c5288c075108', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92257b82717f2c22fc74a9b536faf6d5f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92257d939c5555f1092ef0c45c66c6583', 5);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92258816d6be48691846c0deaf4c0f70e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225893f5c9e985ec28ad690e2f65a23f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92258a01c7dca30ae1647c7d0bb82eb0e', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92258d92ffa78892c9523848132657340', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92258f21deeb793a4dd9470e152e94929', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92258f7db7693c1f58d5b177b595f3f60', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922590808acd443cb43707fe086aae617', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d922595cd2469f7aa651471460324434ec', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92259638d4f7898e937733d4fb4dd1670', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92259b70e530c90140d5a0da213129916', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92259cb8ec4de59e9127f6b052ed8683e', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92259d7795d334b2615620c2c74cbf217', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d92259ef2bd2c38646a3445787ac8bb958', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225a12f14961bc3f3f35b9d80e949c2f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225a286229e94cd16a495e71921666ec', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225a2e77e81b2173a9f55b04ddbb1ce2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225a31ba24b20602dd3e1e19fc59e469', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9225a3473fca3f0d5bc2c3ed9af8592cc', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97030f4f3af2649be4b6fc739148ed894', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970311ebe24c829de122961a970e0611f', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97031ab2389aa0d0087e0c2d8efde0b1f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97031c8aa931dcc00e54b51cf4f7bf2dc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97031cdce1ed30000cfbb7bf1851cc276', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97031da32258a3be1e823afcf76f9c4d8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97031e2e2f7191ecba8247e3987c61875', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97031eefb03511a573881a9bdbd904888', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97031f1853949e32cefb6539319fc5d3d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97031f37474206d4d1d9a44574e12ca9c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032023340521d28963767e9b34b14cc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703204d17e24f866575056caa6f3aaee', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970320684418b6a5a75a450429a793b6f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703207b8df8d89eaf4ca7757f762a509', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703209a1e37691f511fc8efe053fe518', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970320ab768f6ec221998cfa68a21ed12', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970320bca22c8e5edc2f0fa5e10372fba', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032124886c15bd81effe2f85a719c5c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970321369cd25024a72107540dc8e052c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970321520c085f8019c8791bc3985eaa8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970321bf6bbec6cb73b9d886482c5977e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970321db9937fb18400207a6443a48708', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970321ecbcd9ec3109787ab4457ebb0bf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703232173ccd812806322cd0801fc1ce', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032339031dfaddbaa0eb7b220eb7ad2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032353889e1d88129c30e3327448c77', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970323661d1a630deb75c438645100778', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032378c02f7846086569d2c62a593e7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032390b298a7f0f4c7d075ab96a7c6a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970323a1e7b68dca5c40423d738e6cf1f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970323b291725a54fb90b7da169895be9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970323e280fb83226c3ff1da0f616e435', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032435a2e40c1485ae619db263cb12c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970325168b24a15d8786a2270a26b8d35', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703253276727ad2ffca4605a9bd0d6c6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032544c749dde1125f6f105af24a89d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032556251553e5c5124f40b5a999507', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032581d49cf5a04bba35c0e9ada069d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703259431f1d64aecd2b19dc57265f9b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970325af74ce7e48026fa671e7483e69f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970325c1c63fc9b7e48f7b6768cf8ea72', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703260aa6ea1b4e04dcc9b6a329561a9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703261c87fb8a571fae7c0ff8bfb817d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970326788f3222ddc93abf59b3b10aef5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703268b9e0806390fca0beb7e391186b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970326a07c1883aecc8fdb70edede40dc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970326b66c8e070aeb2f0346cc744e0bf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970326c85860d0535169a54cedeb3c55a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032734c258791ae6eb43139ae7a9f13', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970327595d1012d296ef02b60eea0bd9f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703276d30a0163ca1d730dec7508f167', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703277ef8ce7a4a85f2c870ac639fd3f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703278fd0198ce2aca8d14d5b641ed23', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970327a2139045910aab730948b96fdb6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032821cb315399f3d568048cadb49f8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032833f3e38052686fa9a01244b1f60', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703284541471afd18db33fb7cfa262af', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703287adafcbf92493d9f0150e27fc9f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703288c885ecd48be3954c6538e353e9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970328e294f2d5f7429530ee06a060947', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032914d123ed2058332383c0cb825f5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703292d6fd6971522355d43fc18ec866', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970329466ee8fc924c509e2e097a27918', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970329e26169fad5608a0cac8757d25ee', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032a09b2d98c894a680041d38a8e7ea', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032a39c851c45db3e91e9db30f00953', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032a538e7f7a387c1e468672495248c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032a65d2f17fa6fcaebbe856e4ab93f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032a7ee2fff01cf480f8ec840b5c5bf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032a98d4b7142c6c35b8167ba749165', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032adec0aeac77bb2da2a1d4359e1ed', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032af8b1335abc77598b3a07b8c4df2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032b43f8d6143bc577eb760c9b7a567', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032b822570fbad56b2573807bd6c23f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032b9d3784461ae3b1399349cc2d75a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032cd3027286ad769aba75490bc7603', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032d16619c6eba6049af78d4cc75aa0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032d2f6abd08306eb400e3cd44a9d3a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032d46b8676e39c2552e1733757e1e7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032d5acb11ee824d709d41360d1089d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032d7037dfff336acc26e31325530f5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032d8453510dd78499c13516178a7cf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032d96cc59c91df777fa6fe9dc52c98', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032da853dc25ab23c55f10b4b940dac', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032dcb8ee0cb88a8bbe94cf328b3c67', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032ddf07538e5b946708cda9ffa1b60', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032df1b649b50e556ac106905526ee2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032e11270745fe63cc4c4a1441e8d0d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032e3becb4411a90e78c2394d8b94d0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032e51348e0ad5b72672af853d33f94', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032e6357eb15d541c9da7b9f13e8c21', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032ebc2027adbf699b44a81d24f6f6b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032ed95e5c7552a04111a243412eb14', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032f00e95370cc2944eebe30a586f65', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032f20bb051ef9ba421cbbd4bcd8219', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032f35812217f5d1700d3f6cb68915d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032f7da7f9ddb5cf427c3d33031fa71', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032f9969573cac0cb59aa7623a9a956', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97032fb9b18e147a38cf5cbc6ef060c94', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703306dbdb1b4df90a4aeba809ad7ee2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970330858997851010f625144e7039a43', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033098fd7333dbbf27f787194a2a624', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970330b07513f52b7eaf28ed89d28af53', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970330c37193ffe73488a05caed87d5cf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033109a390a0651e6dc923d82f2462f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703311c5e780b6526c1bdbccfad5a8a6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033139206bd394afd3bb936bdba924d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703314bc3607468ef9e6c848bd65e126', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703316b34a907a80ca7b73ce392b0ea4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703319b3612bb83bb92db50843fe96c5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970331d4f35157195a0f92a97fbdc43c5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970331f104092a6f0fb59e8a8640d320c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033204210d94e9343a64c504132a21e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970332deb92c18da1809e2787c089ecd3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703330a65ceab956f02ddc5359a8c559', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703331ff202cc4e0087e5227d8f75ecd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033332e1de709ecfad22b4663a50736', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970333453f45cf4ce9d49b4a926a4d6f4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033357f11cc5b56eb52b41d39c6bc97', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703336a7453ea4f9a8f6e2c124d4b66c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703337be92218900001a26e32ebf38b1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033396bbbf3869ab2d98a4c0ca0ad81', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970333ad5db86233c702055f2793ecde3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970333bf8f0a8a0f6c892967aa01cbbe6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970333da506e224568aea70e00855917a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970333ec24fd62dc967e28adfbdda3921', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970333fda78a89074c253d7d8642ab29a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703341451d0b8912bb70a5c32e523206', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033426af23b7a5d3cfa4159af252d0c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970334387503b1bac668463cb51297b11', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703344a665d87ad3f854a2a8ae8124ce', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703345d9a0c20177338b8e5b6aa79ab1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703346ec5601f4fa47ae34ecb93d12d5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703348016f283959457c1f5992bd5755', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703349286b1eab60cbd80c9b244b113c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970334a6eed15ce06047a342c3951851c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970335068ba14dd3edb8b5d27b3421962', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703351bc9dbe4201dad47ceec175e1b4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033535868e6522c14ba3b27079dddb2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033588be1533b87eaa141267dd51ba2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970335a6b07ad50246e8b36f210e019dd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970335ed5faef3f0069ea761d6c1acbeb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703360b6cce4279fac9526acec852fd3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033625aef4b161026db0f8ab04f48a9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033639069b314d884cc18f040ecf578', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033653791e938272ae4eb212f6ba40f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703369465fc246174269db25ae6fc27e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970336ae74fc38adf30db7e776796c270', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970336c2313c1f40e08099c6822163461', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970336db17cc9027fd20b5ed7413a6117', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033706ea7579d178c7721e1f40d8f4c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970337310a8a98003ac7797c47a1e988c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703374b3b551c86aa0f6ffaf70f031e8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703375d239624250d8a7f73e33029841', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703377530af8d04efe671092b0ff2559', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703378a64e3ab19c258fd286ed95784e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703379c568a3cf6bb9c64d65e2f1576d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970337bc31885d96203fac7b8d7142a74', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970337e9931c1ac5d4a3784e2f0fd418d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033817b1e757dc7640d458df9efcbac', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033831f0dd30dadc468bc5510883f28', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703384cf56de40464f0f1ab68f05bcc4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703385f7f22f19ee03898a797e4dddca', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033878cfa4d6375696f76fa3ef35837', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703388c5837b9a19dbf19b0c474aa4ad', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703389e05408015ebbc04382e36387f8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970338aff56999ea3be677bc89b72387d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970338c2cb5fdef338b3dde378ed99597', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970338d46cefdbaa2364b84936e914a79', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970338e811b3fd5381df4f166760162c9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970338fb1ced10135921dde7b5d600b64', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033911c3d24f01d0ede1b01ad8be790', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970339243dec6663763f9f4ff0f917f47', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033937040a55b626d134add4010a2cc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033948e14273aa5435b928a860c4024', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703395b2d8a95d880b289b0b083affd6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033971a627a314cb0dd694b9f8bf4ff', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703399e8003b8afc165e635f6eda6172', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970339bf20500b2abd6c402b0cc5107a4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033a488038bc7d46d1882926442e01d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033a5c837a4a78817a3cf64909e1247', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033a7bf86f30a7a1cff91b2ad586a42', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033ac958e128f23baf6b01f5d0137db', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033af30be84b95f87161fc2f82cdd44', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033b06422f0413da824c5ffe88ce82f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033b208a7214492425217f36b9127c7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033b5cafcf6058e360258107df2a392', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033b8687f3846390a65e991a73ffc14', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033b9bea9d44625227d9693c3fb4041', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033c02f92a156a55b53dfbecb01d2bc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033c17c724b8fbc359623de6e56d092', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033c2d1fc7d5333387abb6837031437', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033c4fbb849e0566a526e42805cf12b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033c6d5e53d79e40a8a3d78abd2b4c0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033c88f7c6bca62736a4dd542491538', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033cd78b8863a26f55fcd042155068a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033cec9c74dd54d1c8bb457078be4bc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033d15a3b30fee7d2c1fd115200c524', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033d30ab28a2f21009dcdc0a99e99fb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033e3fb0a1ff63ab623eb2e10f0517f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033e614e0797269b3202d9edea93d78', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033e774891caccebfb16484042e6881', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033e8b503cd8039eba875beb55d3ebd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033e9fd0fea2d39eafc13440e6e28eb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033eb2b2bb3da94ee69212aa1b169d8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033ec50ac80ab7696fe64de9ffb21a2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033eedeb3ff9aa7477042f49cd2d7de', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033f009898028e17196a1f8ac4efb1a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033f14775d33b87c05a077f5b77da6c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033f385f5e8fc37606cf08f2e953526', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033f5e4fc7db2931e274dce3a943a5f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033f7a9fc1d15737825a0979b6e4be7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033f9df4b90fea7cf322a86c1f9cf07', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97033fddd3824983f2e746a89806549e9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970340106a6535b09cc806be276fe8984', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703403a7cc824e35539a8580cc1690c5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97034051e71a18379167546450d5a8bbe', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97034086f2a88b74189192ebc53fcc935', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970340a110020f14e9557cef38dfd4265', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970340e039a35819bfa444d0149fe46bb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970341071962ba47070177833492ef5b8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97034135b47bf46fed4f8c575b600d80d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703414ccad7cf00bf814916fb87f48d4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703415fe4911970e15ff472a7e8f1149', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97034172641853a1970a343a6d286d10d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97034185e2661ee1d2d7f769c84d1dc19', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703419eb2f3ef61635cbbaf2aafd18b2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970341d8facad61bc71f4f0a7a5914a12', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970341ee5a9be156061cf05398d2c5815', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703420290f8735c5808a7bca66618520', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97034215c0d382ea595e71c78204c6928', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97034228081b39221bd30956596f2af64', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703423f24d2944a0cb5965eb51fbe442', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97034254d7319201228adfb98ec20454b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970342700b880d73cbfc444ca822bf0af', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703429c511e4982d7b32d7933eb8f590', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970342b7a9c55c3ac8db628bc4c4359ff', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970342caf8bbcca7f96642db77d86ddc3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970342e48b4f57dff3fd18dadc5940fb1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970342f89296ef79a679cdde3f45ae187', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97034327c61860de27a751aa3c9977eb3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97034341f0a2749500a270a299ca6e852', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970343582f2348244b8c45037973b1c4d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97034381ebaacb2cb0baca23a669bc1ca', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703439ceae9c11c8fd97f2e1d298421a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970343b8dd2e705491ed7dbb2ad542985', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970343d2af3b6a3d030807d8bd45f55fb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970343fb0ce51bdf56e14be37b40e0d85', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97034414c4533a70183df398bd68a672d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703443d3f16f9c3da2dccaf38d9302f6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703445138ee58c23e8cdea2d784b277c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97034463b32c6c748150b74ac7bc86f92', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97034478ed6f00a82deab97f4fb8ee794', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97034493978e6bd8550566cca6671eba7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970344b4303c73366a9d3e8edcb8ec2d9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970344c99eb54111a68d9b39f93c0fa40', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970344de17b8143289e0b628736100556', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970344f41fc40bce1fd01e6201776d9c3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97034506cdc5cf62630e96fa56b5ed756', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970345191e601760bd6e9f213894712c2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703452cd7a9acbe14d87ffed3c5ffffd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703454301747da7d218946075ab9f19c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97034555ddffeb03fd0310e6634c45526', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703457bd959c257db5956a70354f2a95', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970345b9bec8855e76c5223a253129148', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970346fede1f1a4f42c98cfa8a02e4ab0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703477c5809e0c036bd21208d84b15d8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970347f6c7e9cab8c3b3a396c9416cb02', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703488a642ad026b07380d0520c2fb51', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970348a77ea87e3d327ebda1bb55532e4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970348cad23644a4713f96a6d5b0e1c96', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970348f0ea801caafdb943a3f9dadd140', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97034906de449c015cc56ded5f8232153', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703492e4aed335783faa71b51d8a838f', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970349fb708fa98bb2053bf0879275383', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97034ac38a989f14e5c7cfd02bc1562a4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97034ba7f732a0eab62dc7427cf9f154a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97034be436c85350c6d55927215049cc4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97034c45405ae5a3bed4ccabc6c262d29', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97034c60bfe652091c5a4fed90516e97a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97034c78ea304c1a40d510612427fba1d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97034c8d38507b8beaa881060fbdef201', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97034cb367f99480ab5fe0842cfe9a6c9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97034cc6ea654725941f9f5e2bd52a890', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97034d7b79b3997fae3e35252f444394d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97034e58e5a9f3fac6fc0cf4a6bb011a0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970351666e54fcf363d37faf4fea60de1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970351c398809e1912a92a74c6063fd7a', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970352517895e4b438f4a56fe7c515fe5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970352c859d9585e8caf9e6da7388ee66', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970352fb140befa9d2ae535519c9f47de', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703531a6dc97b2ad8b3550eccff4632a', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970353460a8652c1139665754ac150b83', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970353754a022ebec9d9aa7102382abbb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703542e2b4a1ad6be5740ad6cdc13134', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970354927479cbce52c8d02e74548d1d4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970354d26dc6a5fc4dd5c2c942a354a0c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703550fac6a89894eb741a130cecbe32', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703555d87f00af0814d15bf6ae8bce62', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970355af3e02acc9dcafc13dc25e2b6dc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970355cd23285dc77882fa02789b4c4f7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97035618c63c108d6e5b9cae6ca0821b8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97035631476c6e59dda29a933f8eb1151', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970356ad381889d70f99cacdb8c63bd38', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703586f673a10a235bbfaedcd7fbe3e0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970358a76a4efe78ce8ee6edfd13d4a81', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970358de28d3afd056060952d62f1a7d3', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97035a0996020c38b63c3de9e104f6a15', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97035a564a895e1f55ffd9c53e29b02d2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97035a7362767034702d7fa5dfdf8e4ff', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97035aa1a63edf2a5d0c9e8f59e537d50', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97035ac486d9f049201327e9778b82a9c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97035adb4aaff615ef6871d8c8603ca0d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97035aef3c6311fdaa86a44bfe9ce87a0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97035b0301e1cdadfe36f8d158d5ef59d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97035b15b15d25f090567275302cd63fe', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97035b441c70f1eb0de30e3e20586a04f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97035b7aab90cabefa3abf3cd27e9f06b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970360bbaf501f73303c860ed3c4fa7b3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970361f2695b6dc3dd146aa3e508c2d77', 5);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97036919e5e287a6bea8beea14cbe3738', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970369c918b173e99209d92b507bb4b00', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97036a2327dd3b294a59f575dd553b3e3', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97036bd648e9ea8f193f632c98bf37ab7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97036c03f5e84225a37bee227f6675e96', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97036c4dbe83669bc8e31c79e7aa50097', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97036d5954c802c38b07cfd3496e60b71', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97036fef2a946786d485192c2e1080e71', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703704f38553dfc4f099e398bcceba2c', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970372eeb7bd94a42f80506484764085b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97037323ff80953185b911c731a81b2fb', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970373c2dbfc5c1725f6953df87f73901', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97037431e8e3c99314f9b84ec00e6047a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97037561f2b85a09133ebfb3347b61b8c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970375cc24da9ade90e6e85a614a343a6', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d97037629b51d0e149ea0764f66390bc5e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d9703765408cf858134fc985e934b2e53c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663d970376a00e77e22ddd3f21cbd1e3375fa', 1);
 INSERT INTO stored_queue.scope VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x61636d65');
 INSERT INTO stored_queue.scope VALUES ('\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564');
 INSERT INTO stored_queue.scope VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6c696d69746564');
 INSERT INTO stored_queue.scope VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x6d657465726564');
-INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700aabd6b7b75025cf77', NULL);
-INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef887008a60e79758b758db1', NULL);
-INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4701977420ef887007845051a114738617', NULL);
-INSERT INTO stored_queue.scope_head VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4e01977420ef88700eae43d87b9e1a3fa1', NULL);
-INSERT INTO stored_queue.setting_request VALUES ('\x617263686976655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798633525209019);
-INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f73656373', '\x4a44dc15364204a80fe80e9039455cc1608281820fe2b24f1e5233ade6af1dd5', '\x3130', 1798633525209019);
-INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f736563735f62795f6b696e64', '\x44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a', '\x7b7d', 1798633525209019);
-INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f6361705f73656373', '\x8b34042b7a96b3ba94b27ad723ca8f57787eefbab2083b3098173c444aefbfdf', '\x33363030', 1798633525209019);
-INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f666163746f72', '\x4b227777d4dd1fc61c6f884f48641d02b4d121d3fd328cb08b5531fcacdabf8a', '\x34', 1798633525209019);
-INSERT INTO stored_queue.setting_request VALUES ('\x666169726e657373', '\x360c05205088fe390b52b275662ac6ba2fe1be3f77a7a17abf7299c23309fb3a', '\x227072696f7269747922', 1798633525209019);
-INSERT INTO stored_queue.setting_request VALUES ('\x6964656d706f74656e63795f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798633525209019);
-INSERT INTO stored_queue.setting_request VALUES ('\x6c656173655f67726163655f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798634232209019);
-INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f617474656d707473', '\xef2d127de37b942baad06145e54b0c619a1f22327b2ebbcfbec78f5564afe39d', '\x35', 1798634232209019);
-INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f63726173686573', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798634232209019);
-INSERT INTO stored_queue.setting_request VALUES ('\x70757267655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798633525209019);
+INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700a86c935c112120368', NULL);
+INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef8870089ce432667990a9c8', NULL);
+INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4701977420ef8870079d6562c7ffd5f5fc', NULL);
+INSERT INTO stored_queue.scope_head VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4e01977420ef88700eb050d18c24e46fd6', NULL);
+INSERT INTO stored_queue.setting_request VALUES ('\x617263686976655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798634831619421);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f73656373', '\x4a44dc15364204a80fe80e9039455cc1608281820fe2b24f1e5233ade6af1dd5', '\x3130', 1798634831619421);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f736563735f62795f6b696e64', '\x44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a', '\x7b7d', 1798634831619421);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f6361705f73656373', '\x8b34042b7a96b3ba94b27ad723ca8f57787eefbab2083b3098173c444aefbfdf', '\x33363030', 1798634831619421);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f666163746f72', '\x4b227777d4dd1fc61c6f884f48641d02b4d121d3fd328cb08b5531fcacdabf8a', '\x34', 1798634831619421);
+INSERT INTO stored_queue.setting_request VALUES ('\x666169726e657373', '\x360c05205088fe390b52b275662ac6ba2fe1be3f77a7a17abf7299c23309fb3a', '\x227072696f7269747922', 1798634831619421);
+INSERT INTO stored_queue.setting_request VALUES ('\x6964656d706f74656e63795f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798634831619421);
+INSERT INTO stored_queue.setting_request VALUES ('\x6c656173655f67726163655f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798635538619421);
+INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f617474656d707473', '\xef2d127de37b942baad06145e54b0c619a1f22327b2ebbcfbec78f5564afe39d', '\x35', 1798635538619421);
+INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f63726173686573', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798635538619421);
+INSERT INTO stored_queue.setting_request VALUES ('\x70757267655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798634831619421);
 INSERT INTO stored_queue.weight VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', 300);
 INSERT INTO stored_queue.worker VALUES ('\x776f726b6572', 1750000000000000, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', 1750000005000000, '\x7b2273636f7065223a205b2230386130343763323564623135313136613533303138306630643836393939653030303030303030303030303030303030303030303030303030303030303030222c202261636d65225d2c20226b696e6473223a205b5b2272656c61745c753030663372696f222c20747275655d2c205b2273796e633a222c2066616c73655d5d2c2022636f6e63757272656e6379223a20342c202272756e6e696e67223a20312c20227363686564756c6573223a205b5b2272656c61745c753030663372696f222c205b2230386130343763323564623135313136613533303138306630643836393939653030303030303030303030303030303030303030303030303030303030303030222c202261636d65225d2c2022302033202a202a202a20555443222c205b313735303030303030303030303030305d5d5d7d');
 SELECT pg_catalog.setval('stored_queue.arrival_number_seq', 36, true);
 SELECT pg_catalog.setval('stored_queue.change_arrival_seq', 5, true);
+SELECT pg_catalog.setval('stored_queue.freed_slot_number_seq', 1, false);
 SELECT pg_catalog.setval('stored_queue.limit_spend_number_seq', 2, true);
 SELECT pg_catalog.setval('stored_queue.sweep_counter', 9, true);
 ALTER TABLE ONLY stored_queue.access_tokens
@@ -4982,6 +5098,10 @@ ALTER TABLE ONLY stored_queue.data
     ADD CONSTRAINT data_pkey PRIMARY KEY (key);
 ALTER TABLE ONLY stored_queue.feed
     ADD CONSTRAINT feed_pkey PRIMARY KEY (is_only_row);
+ALTER TABLE ONLY stored_queue.freed_slot
+    ADD CONSTRAINT freed_slot_pkey PRIMARY KEY (xid, number);
+ALTER TABLE ONLY stored_queue.freed_watermark
+    ADD CONSTRAINT freed_watermark_pkey PRIMARY KEY (number);
 ALTER TABLE ONLY stored_queue.job_cost
     ADD CONSTRAINT job_cost_pkey PRIMARY KEY (id);
 ALTER TABLE ONLY stored_queue.job_key
