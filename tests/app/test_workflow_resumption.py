@@ -116,6 +116,29 @@ def test_accepted_value_must_still_have_its_type():
             format_of(annotation).decode_accepted(b'"soon"')
 
 
+class Refund(BaseModel):
+    amount: int = Field(lt=0)
+    due: FutureDate | None = None
+
+
+class Charge(BaseModel):
+    amount: int = Field(gt=0)
+    due: FutureDate | None = None
+
+
+@pytest.mark.parametrize("other", [int, Refund])  # a model that is used twice becomes a reference
+def test_waived_check_does_not_change_the_member_of_a_union(other):
+    typed = format_of(tuple[FutureDate, Refund | Charge, other | None])
+    assert typed.decode_accepted(b'["2001-02-03", {"amount": 5}, null]')[1] == Charge(amount=5)
+
+
+def test_check_in_a_union_is_waived_only_if_the_member_is_certain():
+    overdue = b'{"amount": 5, "due": "2001-02-03"}'
+    assert format_of(int | Charge).decode_accepted(overdue).due == date(2001, 2, 3)
+    with pytest.raises(ValueError, match="in the future"):
+        format_of(Refund | Charge).decode_accepted(overdue)
+
+
 def test_retry_that_stops_at_a_defer_keeps_the_original_error(live_app):
     release = live_app.task("release")(lambda: None)
 

@@ -146,13 +146,19 @@ class TypedFormat:
             return self.decode_stored(encoded)
         except ValidationError:
             with suppress(Exception):  # validators are user code, and the first error says more
-                return self._decode_unchecked(encoded)
+                value, *alternatives = (decode(encoded) for decode in self._unchecked_decoders)
+                if all(each == value for each in alternatives):
+                    return value
             raise
 
     @cached_property
-    def _decode_unchecked(self) -> Callable[..., Any]:
-        schema = without_checks(ignoring_unknown_fields(self._schema))
-        return self._decoder_of(build_validator(schema, _CORE_CONFIG).validate_json)
+    def _unchecked_decoders(self) -> list[Callable[..., Any]]:
+        """One for each order of the unions. They disagree if only a waived check could tell two members apart."""
+        known = ignoring_unknown_fields(self._schema)
+        schemas = [without_checks(known)]
+        if any(node.get("type") == "union" for node in schema_nodes(known, set())):
+            schemas.append(without_checks(known, reverses_unions=True))
+        return [self._decoder_of(build_validator(each, _CORE_CONFIG).validate_json) for each in schemas]
 
     @cached_property
     def _decode_known_fields(self) -> Callable[..., Any]:

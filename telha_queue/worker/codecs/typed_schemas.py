@@ -54,24 +54,37 @@ def ignoring_unknown_fields(schema: Any) -> Any:
     return _rewritten(schema, lambda node: {key: "ignore" for key in keys if node.get(key) == "forbid"})
 
 
-def without_checks(node: Any) -> Any:
-    """Copy a schema, so that only types can reject a value. A validator still runs, and is skipped if it raises."""
+def without_checks(node: Any, *, reverses_unions: bool = False) -> Any:
+    """Copy a schema, so that only types can reject a value. A validator still runs, and is skipped if it raises.
+
+    Checks can decide what a union or a wrap validator returns, so those are tried with their checks first.
+    """
+
+    def copy(child: Any) -> Any:
+        return without_checks(child, reverses_unions=reverses_unions)
+
     if type(node) in (list, tuple):
-        return type(node)(map(without_checks, node))
+        return type(node)(map(copy, node))
     if type(node) is not dict:
         return node
     if not isinstance(kind := node.get("type"), str):  # a map of fields, or of a tagged union's members
-        return {name: without_checks(each) for name, each in node.items()}
+        return {name: copy(each) for name, each in node.items()}
     kept = (key for key in node if key not in _CONSTRAINTS)
-    copied = {key: node[key] if key in (*_DATA_KEYS, "serialization") else without_checks(node[key]) for key in kept}
-    if kind in ("function-before", "function-after", "function-wrap"):
+    copied = {key: node[key] if key in (*_DATA_KEYS, "serialization") else copy(node[key]) for key in kept}
+    if kind in ("function-before", "function-after", "function-wrap") and not _is_parser(node["function"]["function"]):
         validator = node["function"]["function"]
-        is_parser = isinstance(validator, type) or str(getattr(validator, "__module__", "")).startswith(
-            _PARSING_MODULES
-        )
-        if not is_parser:
-            copied["function"]["function"] = _skipped_on_error(validator, is_wrap=kind == "function-wrap")
-    return copied
+        copied["function"]["function"] = _skipped_on_error(validator, is_wrap=kind == "function-wrap")
+    if kind == "union" and reverses_unions:
+        copied["choices"].reverse()
+    if kind in ("union", "function-wrap"):
+        copied = {"type": "union", "mode": "left_to_right", "choices": [node, copied]}
+    if kind == "definitions":  # the parts that keep their checks refer to the originals
+        copied["definitions"] += node["definitions"]
+    return copied | {key: f"unchecked {node[key]}" for key in ("ref", "schema_ref") if key in node}
+
+
+def _is_parser(validator: object) -> bool:
+    return isinstance(validator, type) or str(getattr(validator, "__module__", "")).startswith(_PARSING_MODULES)
 
 
 def _skipped_on_error(validator: Callable[..., Any], *, is_wrap: bool) -> Callable[..., Any]:
