@@ -23,6 +23,8 @@ def first(replay: Replay, name: str, specs: Sequence[JobSpec], timeout_secs: flo
 
 
 class _First(Gather):
+    """A gather that, once a child has completed, cancels the others and collects only the earliest result."""
+
     step_type = "first"
 
     def _undecided(self) -> Iterable[tuple[int, JobRecord | None]]:

@@ -34,6 +34,8 @@ R = TypeVar("R")
 
 
 class _BaseFlow:
+    """The members of `Flow` and `AsyncFlow` that are not steps, and so are never awaited."""
+
     def __init__(self, replay: Replay) -> None:
         self._replay = replay
 
@@ -89,6 +91,7 @@ class Flow(_BaseFlow):
 
     Arguments and values that the workflow has accepted stay valid: if a constraint or a pydantic validator rejects one
     on resuming, as for a date that has passed, it is skipped. Types, constructors and plain validators still apply.
+    So do the checks of a union's members, if nothing else tells them apart.
 
     The sets in a workflow's arguments and values are a subclass that iterates in the same order in every process, as
     does `items - done` with such a set on the left. Sort any other set before looping over it, including

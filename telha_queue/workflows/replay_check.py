@@ -14,7 +14,7 @@ class ReplayDiffers(Permanent):
 
 
 class ReplayCheck:
-    """The state of one test. Its queue runs one job at a time."""
+    """What each interrupted workflow of one test must do next. The test's queue runs one job at a time."""
 
     def __init__(self) -> None:
         self._expected: dict[UUID, tuple[str, str]] = {}

@@ -82,6 +82,8 @@ def first_defer(queue: Source, job: JobRecord) -> StepStatus | None:
 
 
 class _Reader:
+    """Builds one `WorkflowStatus` from a workflow's rows, which a worker may be changing meanwhile."""
+
     def __init__(self, queue: Any, job: JobRecord) -> None:
         self._queue, self._job, self._now_us = queue, job, queue.now_us()
         self._rows = Rows(queue, job.scope, job.job_id)
