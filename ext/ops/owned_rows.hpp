@@ -36,7 +36,8 @@ inline bool is_uncollected(Store* store, const Row& job, const char* key_data, s
     return store->database.db()->Get({}, store->database.family(ColumnFamily::kData), row_key, &row);
   };
   if (const rocksdb::Status open = read(workflow + "s\xff\xff\xff\xff"); !open.ok()) return !open.IsNotFound();
-  if (row.find(std::string("\"generation\":") + generation) == std::string::npos) return false;
+  const std::string field = std::string("\"generation\":") + generation;
+  if (row.find(field + ',') == std::string::npos && row.find(field + '}') == std::string::npos) return false;
   return !read(outcome).ok() && !read(outcome + "dead").ok();
 }
 
