@@ -5,22 +5,27 @@ from __future__ import annotations
 import logging
 import os
 import time
-from collections.abc import Callable, Coroutine, Generator, Iterable
+from collections.abc import Callable, Coroutine, Generator, Iterable, Mapping
 from contextlib import contextmanager, suppress
+from dataclasses import replace
 from functools import partial
 from typing import Any, Concatenate, ParamSpec, Protocol, TypeVar, Unpack, overload
 from uuid import UUID
 
+from telha_queue._internal.retry_period import DEFAULT_PERIOD_SECS
 from telha_queue.app.definitions import has_ambiguous_name, redefines
 from telha_queue.app.handlers import call_directly, task_handler, tolerate_removed_fields, workflow_handler
+from telha_queue.app.handles import WorkflowHandle
 from telha_queue.app.inline_queue import InlineQueue
 from telha_queue.app.location import Location
-from telha_queue.app.options import TaskOptions, WorkerOptions, WorkflowOptions
+from telha_queue.app.options import JobOptions, TaskOptions, WorkerOptions, WorkflowOptions
 from telha_queue.app.source import QueueSource
-from telha_queue.app.tasks import AppTask, AsyncAppTask, AsyncWorkflow, BoundTask, Workflow
-from telha_queue.config import CONTROL_KINDS, WAKE_KIND, QueueConfig
+from telha_queue.app.tasks import AppTask, AsyncAppTask, AsyncWorkflow, BoundTask, Workflow, as_job_id
+from telha_queue.app.undeclared import UndeclaredTask
+from telha_queue.config import CONTROL_KINDS, MAX_KIND_BYTES, WAKE_KIND, QueueConfig
 from telha_queue.data import STEPS_FAMILY
-from telha_queue.errors import ConfigError, InvalidArgument, JobError, short_repr
+from telha_queue.errors import ConfigError, InvalidArgument, InvalidType, JobError, short_repr
+from telha_queue.facade import arguments as check
 from telha_queue.job import Exact, JobRecord, JobState
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
@@ -29,9 +34,14 @@ from telha_queue.worker import TYPED, Worker, task
 from telha_queue.worker.codecs.signatures import is_async_callable
 from telha_queue.worker.execution.backoff import Backoff
 from telha_queue.worker.execution.inline_loop import InlineLoop
+from telha_queue.worker.hooks import Middleware, ResourceFactory, validate_hooks
 from telha_queue.worker.leasing.permissions import may_enqueue, require_feature, scope_for_token
+from telha_queue.worker.logs import current_job as running_record
+from telha_queue.worker.policy import resolve_policy
+from telha_queue.worker.retry_classification import ErrorRules
 from telha_queue.worker.scheduling.cron import Recurrence
-from telha_queue.worker.task import AnyTask
+from telha_queue.worker.selection import Selection, select_tasks
+from telha_queue.worker.task import AnyTask, Task
 from telha_queue.workflows import CONTROL_TASKS, AsyncFlow, Flow
 from telha_queue.workflows.control import wake
 
@@ -63,11 +73,15 @@ class App:
     """An application's tasks and workflows, and the queue that holds their jobs.
 
     location: a directory, which is opened in shared mode; a server address, "unix:PATH" or "HOST:PORT"; or a
-        PostgreSQL URL. A relative path is resolved now, and the queue is opened, or created, on first use.
+        PostgreSQL URL. A relative path is resolved now, and the queue is opened, or created, on first use. A function
+        that returns the location is called on first use, and never by `testing`.
     scope: the default scope. Wherever an app takes a scope, a string means `Scope.named` and a UUID `Scope.tenant`.
         With None, every job needs `options(scope=...)` or a running job's scope.
     token, tls: for a server; see `connect`.
     config: for a directory or PostgreSQL; see `Queue.open`.
+    patience_secs: how long a call to a server or PostgreSQL is retried in an outage; see `connect`.
+    lifespan, middleware, rules: the defaults of `worker`, `testing`, `telha worker` and `telha dev`. An argument or
+        flag there replaces the default, and a `preset` replaces `rules`.
 
     Thread-safe, and usable after a fork. Raises ConfigError for invalid settings.
 
@@ -80,14 +94,30 @@ class App:
 
     def __init__(
         self,
-        location: str | os.PathLike[str],
+        location: str | os.PathLike[str] | Callable[[], str | os.PathLike[str]],
         *,
         scope: Scope | UUID | str | None = "app",
         token: str | None = None,
         tls: bool | str = False,
         config: QueueConfig | None = None,
+        patience_secs: float = DEFAULT_PERIOD_SECS,
+        lifespan: Mapping[str, ResourceFactory] | None = None,
+        middleware: Iterable[Middleware] = (),
+        rules: ErrorRules | None = None,
     ) -> None:
-        self._source = QueueSource(Location.parse(location, token, tls, config))
+        def locate() -> Location:
+            given = location() if callable(location) and not isinstance(location, os.PathLike) else location
+            return replace(Location.parse(given, token, tls, config), patience_secs=patience_secs)
+
+        if type(patience_secs) not in (int, float) or not patience_secs >= 0:
+            raise ConfigError(f"patience_secs must be a number of at least 0, not {short_repr(patience_secs)}")
+        self._config = config
+        self._patience_secs = patience_secs
+        self._hooks = validate_hooks(middleware, lifespan)
+        self._rules = resolve_policy(None, rules=rules).rules
+        self._source = QueueSource(locate)
+        if isinstance(location, os.PathLike) or not callable(location):
+            self._source.location = locate()
         self._source.scope = self._optional_scope(scope)
         self._declared: dict[str, BoundTask[..., Any, Any]] = {}
 
@@ -215,13 +245,58 @@ class App:
         """The tasks for a `Worker`: those declared so far, and the control tasks if there is a workflow."""
         return [*(each.task for each in self._declared.values()), *(CONTROL_TASKS if self._has_workflows else ())]
 
-    def worker(self, *, scope: Scope | UUID | str | None = None, **options: Unpack[WorkerOptions]) -> Worker:
+    def enqueue(
+        self, kind: str, arguments: Mapping[str, Any] | None = None, **options: Unpack[JobOptions]
+    ) -> WorkflowHandle[Any]:
+        """Enqueue a job of a task or workflow that this process need not have imported. `arguments` are by name.
+
+        If the app has declared the kind, this is the same as `options(...).enqueue(...)` on that task. Otherwise the
+        task's own defaults, such as `priority` and `max_attempts`, are unknown, and only the worker checks the
+        arguments. They are stored as JSON, for the codecs `TYPED` and `JSON`, and the result is plain JSON data.
+        The handle's methods for signals and steps apply only to a workflow.
+        """
+        return self._handle_of(self._task_to_enqueue(kind, options).enqueue(**_by_name(arguments))._enqueued)
+
+    async def enqueue_async(
+        self, kind: str, arguments: Mapping[str, Any] | None = None, **options: Unpack[JobOptions]
+    ) -> WorkflowHandle[Any]:
+        """Like `enqueue`."""
+        handle = await self._task_to_enqueue(kind, options).enqueue_async(**_by_name(arguments))
+        return self._handle_of(handle._enqueued)
+
+    def handle(self, job_id: UUID | str, *, scope: Scope | UUID | str | None = None) -> WorkflowHandle[Any]:
+        """Return the handle of a job of any kind, as `enqueue` does.
+
+        `scope` defaults to that of the running job, or else the app's. Raises JobNotFound unless it has the job.
+        """
+        if scope is None:
+            running = running_record.get()
+            scope = self.scope if running is None else running.scope
+        if scope is None:
+            raise InvalidArgument("the app has no default scope; pass the job's scope")
+        return self._handle_of(self.queue.get(self._source.as_scope(scope), as_job_id(job_id)))
+
+    async def handle_async(self, job_id: UUID | str, *, scope: Scope | UUID | str | None = None) -> WorkflowHandle[Any]:
+        """Like `handle`."""
+        return await self._source.in_thread(self.handle, job_id, scope=scope)
+
+    def worker(
+        self,
+        *,
+        scope: Scope | UUID | str | None = None,
+        only: Selection = None,
+        exclude: Selection = None,
+        **options: Unpack[WorkerOptions],
+    ) -> Worker:
         """Create a worker for the app's queue, tasks and stored schedules. `options` are those of `Worker`.
 
         Without `scope` it serves all scopes, or the app's if its token is limited to some. `tasks` adds tasks that
         were declared with `@task`. It runs stored schedules unless the token cannot enqueue. Raises ConfigError if the
         token lacks a permission that workflows or output need, or if the server or the queue's owner is too old.
         Here `prefetch` defaults to "auto".
+
+        `only` and `exclude` choose among the tasks and workflows, by their whole kinds; an unknown kind raises
+        ConfigError. A worker that is left without a workflow still delivers signals, if its token allows that.
         """
         if not self._declared and not options.get("tasks"):
             raise ConfigError("the app has no tasks; import the modules that declare them before starting a worker")
@@ -230,13 +305,19 @@ class App:
             scope = scope or scope_for_token(queue, self.scope)
             if "stored_schedules" not in options:
                 options["stored_schedules"] = may_enqueue(queue, scope)
-        if self._has_workflows:
-            require_feature(queue, scope, "workflows")
         extra = options["tasks"] = [*options.get("tasks", ())]
         if all(each.kind != WAKE_KIND for each in (*self.tasks, *extra)) and _has_wake_jobs(queue, scope):
             extra.append(wake)
         options.setdefault("prefetch", "auto")
-        return Worker(queue, **self._worker_options(scope=scope, **options))
+        settings = self._worker_options(scope=scope, only=only, exclude=exclude, **options)
+        if self._has_workflows:
+            try:
+                require_feature(queue, scope, "workflows")
+            except ConfigError:
+                if any(isinstance(each, Task) and each.limits.is_workflow for each in settings["tasks"]):
+                    raise
+                settings["tasks"] = [each for each in settings["tasks"] if each.kind not in CONTROL_KINDS]
+        return Worker(queue, **settings)
 
     @contextmanager
     def testing(
@@ -251,8 +332,9 @@ class App:
 
         `Handle.result` then runs the due jobs itself, and moves a manual clock by up to its timeout instead of
         waiting. `clock` defaults to one that starts at the current time, and `config` to the app's. `options` are
-        those of `run_due`, which enforces no timeouts and starts no processes. Expired jobs and leases are reaped,
-        and a `lifespan` is opened again at each due time.
+        those of `run_due`, which enforces no timeouts and starts no processes. Expired jobs and leases are reaped.
+        The app's resources open when jobs are first run, and stay open until the block ends. A `lifespan` that is
+        passed here replaces them, and is opened again at each due time.
 
         With `replay`, each workflow is released and resumed after every step. If it then passes another input, reaches
         another step or ends differently, it dies, and the call that ran it raises JobFailed.
@@ -261,13 +343,15 @@ class App:
         with `result_async`: `result` blocks the loop, so its jobs run on another.
         """
 
-        def run(queue: Queue, loop: InlineLoop | None) -> list[JobRecord]:
-            return run_due(queue, _loop=loop, **self._worker_options(**options))
+        def run(queue: InlineQueue, loop: InlineLoop | None) -> list[JobRecord]:
+            kept_open = None if "lifespan" in options else queue._lifespan
+            return run_due(queue, _loop=loop, _kept_open=kept_open, **self._worker_options(**options))
 
         source, previous = self._source, self._source.inline
-        config = config or source.location.config or QueueConfig()
+        config = config or self._config or QueueConfig()
+        clock = clock or ManualClock(time.time_ns() // 1000)
         try:  # closing the queue ends the jobs' background tasks, which must not reach the real one
-            with InlineQueue(config, clock or ManualClock(time.time_ns() // 1000), run, replay) as source.inline:
+            with InlineQueue(config, clock, run, replay, self._hooks) as source.inline:
                 yield source.inline
         finally:
             source.inline = previous
@@ -276,6 +360,17 @@ class App:
     def _has_workflows(self) -> bool:
         return any(isinstance(each, (Workflow, AsyncWorkflow)) for each in self._declared.values())
 
+    def _task_of(self, kind: str) -> BoundTask[..., Any, Any]:
+        return self._declared.get(kind) or UndeclaredTask(self._source, kind)
+
+    def _task_to_enqueue(self, kind: str, options: JobOptions) -> BoundTask[..., Any, Any]:
+        if check.name("kind", kind, MAX_KIND_BYTES) in CONTROL_KINDS:
+            raise InvalidArgument(f"kind {kind!r} is used by the queue itself; name a task or workflow")
+        return self._task_of(kind).options(**options)
+
+    def _handle_of(self, record: JobRecord) -> WorkflowHandle[Any]:
+        return WorkflowHandle(self._source, self._task_of(record.kind).task, record)
+
     def _optional_scope(self, scope: Scope | UUID | str | None) -> Scope | None:
         try:
             return None if scope is None else self._source.as_scope(scope)
@@ -283,15 +378,28 @@ class App:
             raise ConfigError(str(error)) from None
 
     def _worker_options(
-        self, scope: Scope | UUID | str | None = None, tasks: Iterable[AnyTask] = (), **options: Any
+        self,
+        scope: Scope | UUID | str | None = None,
+        tasks: Iterable[AnyTask] = (),
+        only: Selection = None,
+        exclude: Selection = None,
+        **options: Any,
     ) -> dict[str, Any]:
-        """Add the app's tasks. Their copies tell child processes the location, and put ticks in the app's scope."""
+        """Add the app's defaults and tasks. Their copies tell child processes the location, and give ticks a scope."""
         copies = [each.options() for each in self.tasks]
         for each in copies:
-            each._process_state = self._source.location
+            each._process_state = vars(self._source).get("location")  # a test does not look it up
             if (recurrence := each.recurrence) and not (recurrence.scope or scope):
                 each.recurrence = Recurrence(recurrence.schedule, recurrence.misfire, self.scope)
-        return {"stored_schedules": True, **options, "scope": self._optional_scope(scope), "tasks": [*copies, *tasks]}
+        return {
+            "stored_schedules": True,
+            "lifespan": dict(self._hooks.lifespan),
+            "middleware": self._hooks.middleware,
+            "rules": None if options.get("preset") else self._rules,
+            **options,
+            "scope": self._optional_scope(scope),
+            "tasks": select_tasks([*copies, *tasks], only, exclude),
+        }
 
     def _decorator(
         self,
@@ -337,6 +445,14 @@ class App:
             return bound
 
         return decorate
+
+
+def _by_name(arguments: Mapping[str, Any] | None) -> Mapping[str, Any]:
+    if arguments is None:
+        return {}
+    if not isinstance(arguments, Mapping) or not all(isinstance(name, str) for name in arguments):
+        raise InvalidType(f"arguments must be a dict of values by parameter name, not {short_repr(arguments)}")
+    return arguments
 
 
 def _has_wake_jobs(queue: Queue, scope: Scope | None) -> bool:

@@ -21,6 +21,7 @@ from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.testing import ManualClock
 from telha_queue.worker.execution.inline_loop import InlineLoop
+from telha_queue.worker.hooks import NO_HOOKS, Hooks, Lifespan
 from telha_queue.worker.logs import current_job as running_record
 from telha_queue.workflows.replay_check import ReplayCheck
 
@@ -39,14 +40,17 @@ class InlineQueue(Queue):
         self,
         config: QueueConfig,
         clock: ManualClock,
-        run: Callable[[Queue, InlineLoop | None], list[JobRecord]],
+        run: Callable[[InlineQueue, InlineLoop | None], list[JobRecord]],
         replay: bool = False,
+        hooks: Hooks = NO_HOOKS,
     ) -> None:
         super().__init__(MemoryEngine(config), config, clock)
         self.clock = clock
         """Moves time without running jobs."""
         self._run = run
         self._loop, self._loop_pid = InlineLoop(), os.getpid()
+        self._lifespan = Lifespan(hooks, self._loop)
+        """The app's resources, which stay open from the first run until the queue closes."""
         self._run_lock = threading.Lock()
         self._nested_runs: list[threading.Lock] = []
         """One lock per wait in a handler, held until it ends. It goes on running jobs if the handler abandons it."""
@@ -91,6 +95,7 @@ class InlineQueue(Queue):
     def _close(self) -> None:
         try:
             if os.getpid() == self._loop_pid:
+                self._lifespan.close()
                 _outside_loop(self._loop.stop)
         finally:
             super()._close()

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Self
 
 from telha_queue._internal.postgres_url import is_postgres_url, may_contain_password
+from telha_queue._internal.retry_period import DEFAULT_PERIOD_SECS
 from telha_queue.config import QueueConfig
 from telha_queue.errors import ConfigError, short_repr
 from telha_queue.facade.connecting import connect
@@ -27,6 +28,7 @@ class Location:
     token: str | None = None
     tls: bool | str = False
     config: QueueConfig | None = None
+    patience_secs: float = DEFAULT_PERIOD_SECS
 
     @classmethod
     def parse(
@@ -59,7 +61,12 @@ class Location:
         if self.is_directory:
             return Queue.open(self.address, self.config, create=create, shared=True)
         return connect(
-            self.address, token=self.token, tls=self.tls, config=self.config, create=create or self.is_server
+            self.address,
+            token=self.token,
+            tls=self.tls,
+            patience_secs=self.patience_secs,
+            config=self.config,
+            create=create or self.is_server,
         )
 
 

@@ -11,7 +11,7 @@ from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor, wait
 from contextlib import suppress
 from contextvars import copy_context
-from functools import partial
+from functools import cached_property, partial
 from typing import Any, TypeVar
 from uuid import UUID
 
@@ -61,8 +61,8 @@ class Access:
 class QueueSource:
     """Opens a queue on first use in each process. Thread-safe."""
 
-    def __init__(self, location: Location) -> None:
-        self.location = location
+    def __init__(self, locate: Callable[[], Location]) -> None:
+        self._locate = locate
         self.scope: Scope | None = None
         self._has_warned_of_uuid = False
         self.functions: dict[str, Callable[..., Any]] = {}
@@ -77,6 +77,11 @@ class QueueSource:
         """By process id."""
         self._queues = QueueCache()
         self._executors: dict[int, _Executors] = {}
+
+    @cached_property
+    def location(self) -> Location:
+        """Where the queue is. The first use may call the application."""
+        return self._locate()
 
     def queue(self) -> Queue:
         """Return this process's queue."""
@@ -145,7 +150,7 @@ class QueueSource:
 
     def relocate(self, location: Location, queue: Queue | None = None) -> None:
         """Replace the location. `queue` is one that the caller has opened there."""
-        if queue is not None or location != self.location:
+        if queue is not None or location != vars(self).get("location"):
             self.close()
             self.location = location
         if queue is not None:

@@ -43,6 +43,14 @@ def _enqueue(job: _Job, queue: Queue) -> JobRecord:
     return queue.enqueue(scope, kind, payload, **options)
 
 
+def as_job_id(job_id: UUID | str) -> UUID:
+    """Parse an id that is given as a string. Raises InvalidArgument."""
+    try:
+        return UUID(job_id) if isinstance(job_id, str) else job_id
+    except ValueError:
+        raise InvalidArgument(f"job_id must be a UUID, not {short_repr(job_id)}") from None
+
+
 def _are_small(*values: Any) -> bool:
     """Whether arguments are unlikely to stall an event loop while they are encoded."""
     for value in values:
@@ -218,10 +226,7 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
 
         Raises JobNotFound unless the scope has that job and it is of this kind, and InvalidArgument for a malformed id.
         """
-        try:
-            job_id = UUID(job_id) if isinstance(job_id, str) else job_id
-        except ValueError:
-            raise InvalidArgument(f"job_id must be a UUID, not {short_repr(job_id)}") from None
+        job_id = as_job_id(job_id)
         scope = self._scope or self._source.default_scope(self.kind)
         record = self._source.queue().get(scope, job_id)
         if record.kind != self.kind:

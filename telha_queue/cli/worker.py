@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import re
 import sys
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from contextlib import ExitStack
 from importlib import import_module
 from typing import TYPE_CHECKING, Any
@@ -56,7 +56,7 @@ def _choice(*values: str) -> click.Choice[str]:
     return click.Choice(values, case_sensitive=False)
 
 
-def _repeatable(*names: str, metavar: str, help: str, **attributes: Any) -> Any:
+def _repeatable(*names: str, metavar: str, help: str, **attributes: Any) -> Callable[[Command], Command]:
     return click.option(*names, metavar=metavar, multiple=True, help=f"{help}; repeatable.", **attributes)
 
 
@@ -119,7 +119,7 @@ def _policy_options(command: Command) -> Command:
 
 
 def _worker_arguments(options: Mapping[str, Any], module_name: str) -> dict[str, Any]:
-    """Convert flags to `Worker` arguments, importing what they name. Omitted flags are left to the preset."""
+    """Convert flags to `Worker` arguments, importing what they name. Omitted flags are left to the app or preset."""
     from telha_queue.worker.policy import resolve_policy
 
     settings = dict(options)
@@ -133,12 +133,14 @@ def _worker_arguments(options: Mapping[str, Any], module_name: str) -> dict[str,
     texts = tuple(text.strip() for text in settings.pop("transient_text"))
     if not all(texts):
         raise CommandError("--transient-text must not be empty, since it would match every error")
-    settings["rules"] = resolve_policy(settings["preset"]).rules.extended(
-        permanent=tuple(value for _, value in load("permanent")),
-        transient=tuple(value for _, value in load("transient")),
-        transient_texts=texts,
-        unknown=settings.pop("unknown_errors"),
-    )
+    rules: dict[str, Any] = {
+        "permanent": tuple(value for _, value in load("permanent")),
+        "transient": tuple(value for _, value in load("transient")),
+        "transient_texts": texts,
+        "unknown": settings.pop("unknown_errors"),
+    }
+    if any(rules.values()):
+        settings["rules"] = resolve_policy(settings["preset"]).rules.extended(**rules)
     settings["middleware"] = [
         each for _, value in load("middleware") for each in (value if isinstance(value, (list, tuple)) else [value])
     ]
@@ -148,13 +150,15 @@ def _worker_arguments(options: Mapping[str, Any], module_name: str) -> dict[str,
             if lifespan.setdefault(name, factory) is not factory:
                 raise CommandError(f"--lifespan: two resources are named {name}; pass a dict that names them apart")
     settings["lifespan"] = lifespan
-    return {name: value for name, value in settings.items() if value is not None}
+    return {name: value for name, value in settings.items() if value is not None and options.get(name) != ()}
 
 
 @click.command()
 @target_options
 @create_option
 @click.option("--scope", metavar="SCOPE", type=arguments.scope, help="Lease only jobs in this scope.")
+@_repeatable("--only", metavar="TASK", help="Run only the task or workflow of this kind")
+@_repeatable("--except", "exclude", metavar="TASK", help="Do not run the task or workflow of this kind")
 @click.option(
     "--processes", type=int, metavar="N", help="Run N worker processes (at most 512), and restart any that exit."
 )
@@ -335,6 +339,7 @@ def _open(stack: ExitStack, app: App | None, path: str | None, create: bool, tar
 def _build_worker(queue: Queue, app: App | None, source: object, settings: dict[str, Any], flags: list[str]) -> Worker:
     from telha_queue.worker import BytesTask, Task, Worker
     from telha_queue.worker.leasing.permissions import may_enqueue
+    from telha_queue.worker.selection import select_tasks
 
     if isinstance(source, (BytesTask, Task)):
         source = [source]
@@ -343,6 +348,7 @@ def _build_worker(queue: Queue, app: App | None, source: object, settings: dict[
             queue._set_worker_ttl(settings.pop("lease_ttl_secs"))  # the variable yields to a stored value
         if app is not None:
             return app.worker(tasks=source, **settings)
+        source = select_tasks(source, settings.pop("only", None), settings.pop("exclude", None))
         if "stored_schedules" not in settings:  # without tasks, the target is a mistake that Worker must report
             settings["stored_schedules"] = bool(source) and may_enqueue(queue, settings.get("scope"))
         return Worker(queue, tasks=source, **settings)

@@ -27,11 +27,10 @@ def app_location(app: App, path: str | None, create: bool) -> tuple[Location, bo
 
     The variables of those flags do not apply, because the processes that enqueue through the app ignore them too.
     """
-    location = app._source.location
     if connection.has_queue_flag():
-        location = _flag_location(path, location.config)
+        location = _flag_location(path, app._config)
     else:
-        create = True
+        location, create = app._source.location, True
         for variable, value in (PATH_VARIABLE, path), (SERVER_VARIABLE, environment_value(SERVER_VARIABLE)):
             if value and location.address not in (value, os.path.abspath(value)):
                 log.warning("%s does not apply, because the app names its queue; pass it as a flag to use it", variable)
@@ -40,7 +39,7 @@ def app_location(app: App, path: str | None, create: bool) -> tuple[Location, bo
     if location.is_server:
         token = location.token or environment_value(TOKEN_VARIABLE)
         location = replace(location, token=token, tls=location.tls or connection.configured_tls())
-    return location, create
+    return replace(location, patience_secs=app._patience_secs), create
 
 
 def open_app_queue(stack: ExitStack, app: App, location: Location, create: bool) -> Queue:
@@ -72,7 +71,7 @@ def _open(stack: ExitStack, location: Location, create: bool, waits: bool) -> Qu
                 return sharing.open_for_work(stack, location.address, create)
             return location.open(create=create)
     while True:
-        deadline = time.monotonic() + connection.SERVER_TIMEOUT_SECS
+        deadline = time.monotonic() + min(connection.SERVER_TIMEOUT_SECS, location.patience_secs)
         try:
             return location.open(create=create)
         except ServerUnreachable as error:

@@ -17,6 +17,7 @@ from telha_queue.worker.output_writer import StepOutput
 from telha_queue.worker.typed import explain
 from telha_queue.workflows import waits
 from telha_queue.workflows.children import ChildFailed, TaskSpec
+from telha_queue.workflows.doubles import mock_of
 from telha_queue.workflows.first import first
 from telha_queue.workflows.gather import Gather
 from telha_queue.workflows.inputs import call_digest
@@ -421,7 +422,7 @@ class AsyncFlow(_BaseFlow):
 
 
 async def _call(function: Callable[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
-    if inspect.iscoroutinefunction(function):
+    if mock_of(function) is None and inspect.iscoroutinefunction(function):  # it fails on a mock with a spec
         value = function(*args, **kwargs)
     else:  # a future changes some exceptions, and never delivers StopIteration
         value, error = await asyncio.to_thread(outcome_of, function, *args, **kwargs)

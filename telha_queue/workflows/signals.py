@@ -57,7 +57,7 @@ def send_signal(
     if value is None:
         raise InvalidArgument(f"the value of signal {name!r} is None, which means a timeout; send another value")
     try:
-        spec = deliver.spec(str(job_id), name, _as_json_data(value))
+        spec = deliver.spec(str(job_id), name, as_json_data(value))
     except (ValueError, TypeError, RecursionError) as error:
         reason = explain(error) if isinstance(error, ValueError) else str(error)
         raise InvalidType(f"the value of signal {name!r} cannot be stored: {reason}") from None
@@ -76,7 +76,8 @@ def send_signal(
     return queue.enqueue(scope, **spec._replace(idempotency_key=key)._asdict())
 
 
-def _as_json_data(value: Any) -> Any:
+def as_json_data(value: Any) -> Any:
+    """Convert a value without an annotation as the TYPED codec would, given the value's own type."""
     value = from_numpy(value)
     with suppress(InvalidArgument):  # JSON data needs no pydantic
         JSON.encode_result(value)
@@ -86,12 +87,12 @@ def _as_json_data(value: Any) -> Any:
             return json.loads(format_of(type(value)).encode(value))
         value = fields_of(value)  # a generic class omits the types of its fields
     if isinstance(value, Mapping):
-        members = {_as_json_data(key): _as_json_data(member) for key, member in value.items()}
+        members = {as_json_data(key): as_json_data(member) for key, member in value.items()}
         if len(members) < len(value):
             raise TypeError("two keys of one map would become equal in JSON; rename one")
         return members
     if isinstance(value, (set, frozenset)):  # a repeated send must have the same payload
         value = sorted(value, key=sort_key)
     if isinstance(value, (list, tuple, deque)):
-        return [*map(_as_json_data, value)]
+        return [*map(as_json_data, value)]
     return json.loads(format_of(Path if isinstance(value, Path) else type(value)).encode(value))

@@ -6,13 +6,14 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 from functools import cache, partial
 from types import FunctionType, MethodType
-from typing import TYPE_CHECKING, Any, TypeVar, get_args, get_origin
+from typing import TYPE_CHECKING, Any, TypeVar, cast, get_args, get_origin
 from weakref import WeakKeyDictionary
 
 from telha_queue._internal.extras import import_extra
 from telha_queue.errors import ConfigError, short_repr
 from telha_queue.worker.codecs.signatures import defining_function, evaluate, signature_of
 from telha_queue.worker.typed import MAX_FORMATS, TYPED, format_of, raw_annotations
+from telha_queue.workflows.doubles import DoubleFormat, mock_of
 
 if TYPE_CHECKING:
     from telha_queue.worker.codecs.typed_format import TypedFormat
@@ -30,6 +31,8 @@ def format_of_call(function: Callable[..., Any], args: tuple[Any, ...], kwargs: 
             return format_of(Any)
         if (known := _formats_by_function.get(plain)) is not None:
             return known
+    if (mock := mock_of(function)) is not None:
+        return cast("TypedFormat", DoubleFormat(mock))
     if isinstance(function, partial):
         return format_of_call(function.func, function.args + args, {**function.keywords, **kwargs})
     found = format_of(function) if isinstance(function, type) else _format_of_return(function)

@@ -29,7 +29,7 @@ from telha_queue.worker.execution.outcome import (
     limit_result_size,
     rejection_failure,
 )
-from telha_queue.worker.hooks import Middleware, ResourceFactory, validate_hooks
+from telha_queue.worker.hooks import Lifespan, Middleware, ResourceFactory, validate_hooks
 from telha_queue.worker.job import Job
 from telha_queue.worker.leasing.lease_recovery import LeaseRecovery
 from telha_queue.worker.leasing.outcome_writer import requeue
@@ -65,6 +65,7 @@ def run_due(
     preset: str | None = None,
     stored_schedules: bool = False,
     _loop: InlineLoop | None = None,
+    _kept_open: Lifespan | None = None,
 ) -> list[JobRecord]:
     """Run all due jobs of `tasks`, including jobs that the handlers enqueue, until none is left.
 
@@ -103,8 +104,11 @@ def run_due(
     with ExitStack() as cleanup:
         if _loop is None:
             cleanup.callback(loop.stop)
+        if _kept_open is None:
+            cleanup.callback(invoker.lifespan.close)
+        else:
+            invoker.lifespan = _kept_open
         invoker.lifespan.open()
-        cleanup.callback(invoker.lifespan.close)
         if policy.recovers_leases:
             LeaseRecovery(queue, scope, by_kind.values()).recover()
         scheduler.schedule_next()
