@@ -31,6 +31,10 @@ UNCOLLECTED = "their workflows have not collected their outcomes"
 CLEANS_UP = "they clean up after workflows"
 WAKES = "unfinished workflows need them to wake"
 ENQUEUED_AGAIN = "their workflows will enqueue them again"
+ALREADY_ENDED = "they had ended before their workflows were exported"
+
+IMPORTED_HEADER = "telha-imported"
+"""Holds the original id of an imported workflow, which has steps before its first lease."""
 
 _KEY = re.compile(
     r"child ([0-9]{1,9}) of ([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}) step ([0-9]{1,9}) lease ([0-9]+)"
@@ -58,6 +62,12 @@ def place_of(job: JobRecord | JobSpec | RecordFields) -> Place | None:
     """Return the place of a job that a step has enqueued, or None."""
     match = _KEY.fullmatch(job.idempotency_key or "")
     return None if match is None else Place(UUID(match[2]), int(match[3]), int(match[4]), int(match[1]))
+
+
+def moved_to(job: JobSpec, workflow_id: UUID) -> JobSpec:
+    """Give a step's job the same place in a copy of its workflow."""
+    place = place_of(job)
+    return job if place is None else job._replace(idempotency_key=place._replace(workflow_id=workflow_id).key)
 
 
 def workflow_id_of(job: JobRecord | JobSpec) -> UUID | None:

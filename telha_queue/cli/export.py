@@ -17,18 +17,24 @@ from telha_queue.cli import arguments, exits, filters, listing
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.options import limit_option, queue_options
 from telha_queue.cli.progress import ProgressBar
-from telha_queue.config import SCHEDULE_KIND, SIGNAL_KIND, WAKE_KIND
+from telha_queue.config import SCHEDULE_KIND, WAKE_KIND
 from telha_queue.data import STEPS_FAMILY
-from telha_queue.errors import CorruptRecord, JobError, JobNotFound, UnsupportedByEngine
+from telha_queue.errors import (
+    CorruptRecord,
+    InvalidArgument,
+    JobError,
+    JobNotFound,
+    PermissionDenied,
+    UnsupportedByEngine,
+)
 from telha_queue.job import FINISHED_STATES, JobRecord, JobState
-from telha_queue.membership import Membership, is_deferred
+from telha_queue.membership import IMPORTED_HEADER, Membership, is_deferred
 from telha_queue.render.limits import covers
 from telha_queue.render.text import plural, size
 from telha_queue.search import JobFilter
 
 if TYPE_CHECKING:
     from telha_queue.queue import Queue
-    from telha_queue.render.workflows import WorkflowStatus
 
 _LOOKUP_PARAMS = ("id_prefix", "idempotency_key")
 
@@ -88,13 +94,6 @@ def export(
             "job whose dependencies are neither in the file nor in the target queue",
             err=True,
         )
-    if exporter.has_workflows:
-        click.echo(
-            "warning: the export has unfinished workflows or signals; after an import, the workflows start again "
-            "from their first arguments and repeat their finished steps; a signal needs its workflow in the target; "
-            "telha copy moves them whole",
-            err=True,
-        )
     if exporter.unordered:
         click.echo(
             f"warning: an import may change the order of {plural(exporter.unordered, 'job')} under an ordered limit: "
@@ -126,15 +125,13 @@ def _is_current(job: JobRecord) -> bool:
     return job.kind != WAKE_KIND and (job.kind != SCHEDULE_KIND or job.state not in FINISHED_STATES)
 
 
-def _workflow_status(queue: Queue, job: JobRecord) -> WorkflowStatus | None:
-    """Return an unfinished workflow's status. Waits release a job and steps extend it, so other jobs need no read."""
-    if job.state in FINISHED_STATES or not job.lease_generation:
-        return None
-    if not any(event.transition in ("released", "extended") for event in job.events):
-        return None
-    from telha_queue.workflows.status import read_status  # slow to import
-
-    return read_status(queue, job, limit=1)
+def _may_have_steps(job: JobRecord) -> bool:
+    """Whether this may be an unfinished workflow. Waits release a job and steps extend it, so others need no read."""
+    if job.state in FINISHED_STATES:
+        return False
+    if IMPORTED_HEADER in job.headers or job.events_dropped:
+        return True
+    return job.lease_generation > 0 and any(event.transition in ("released", "extended") for event in job.events)
 
 
 def _waits_for(queue: Queue, job: JobRecord) -> list[UUID]:
@@ -177,7 +174,7 @@ class _Exporter:
 
     def __init__(self, queue: Queue, stream: IO[bytes] | None, now_us: int, is_newest_first: bool) -> None:
         self.blocked = self.failed = self.unordered = 0
-        self.has_workflows = self.has_unfinished = False
+        self.has_unfinished = False
         self._is_newest_first = is_newest_first
         self._ordered_limits = []
         with suppress(UnsupportedByEngine):
@@ -195,13 +192,14 @@ class _Exporter:
 
         for job in jobs:
             try:
-                waits_for, workflow = _waits_for(self._queue, job), _workflow_status(self._queue, job)
+                waits_for = _waits_for(self._queue, job)
                 if waits_for and is_deferred(job):  # an import would reject it for want of its wake job
                     waits_for = [each for each in waits_for if _is_exportable(self._queue, job, each)]
-                if self._stream is not None:
-                    keeps_delay = workflow is None or not workflow.is_suspended  # the copy starts before its wait
+                if self._stream is not None and _may_have_steps(job):
+                    self._stream.write(self._workflow_line(job, waits_for, bar))
+                elif self._stream is not None:
                     is_superseded = job.state is JobState.DEAD and bool(self._membership.refuse_retry(job))
-                    self._stream.write(format_line(job, self._now_us, waits_for, keeps_delay, is_superseded))
+                    self._stream.write(format_line(job, self._now_us, waits_for, True, is_superseded))
             except JobNotFound:  # purged since it was listed
                 continue
             except CorruptRecord as error:
@@ -214,10 +212,27 @@ class _Exporter:
             self.blocked += bool(waits_for)
             self.unordered += self._loses_order(job)
             self.has_unfinished |= job.state not in FINISHED_STATES
-            self.has_workflows |= workflow is not None or (job.kind == SIGNAL_KIND and job.state not in FINISHED_STATES)
             bar.update(self._jobs, f"{self._jobs:,} jobs")
         if self._stream is not None:
             self._stream.flush()
+
+    def _workflow_line(self, job: JobRecord, waits_for: list[UUID], bar: ProgressBar) -> bytes:
+        """Return a line with the job's progress, or warn that it has to go without."""
+        from telha_queue.cli import job_lines, workflow_progress  # slow to import
+        from telha_queue.workflows.status import read_status
+
+        status = read_status(self._queue, job, limit=1)
+        keeps_delay = status is None or not status.is_suspended  # the copy must run to enqueue its wake jobs
+        try:
+            progress = workflow_progress.read(self._queue, job)
+            line = job_lines.format_line(job, self._now_us, waits_for, keeps_delay, progress=progress)
+            if progress is None or len(line) <= job_lines.max_line_chars(self._queue.config.max_payload_bytes):
+                return line
+            problem = "they are too large for a line"
+        except (CorruptRecord, InvalidArgument, JobNotFound, PermissionDenied, UnsupportedByEngine) as error:
+            problem = str(error)
+        bar.print_errors([f"warning: job {job.job_id} is exported without steps, so a copy starts again: {problem}"])
+        return job_lines.format_line(job, self._now_us, waits_for, keeps_delay)
 
     def _loses_order(self, job: JobRecord) -> bool:
         """Whether an ordered limit covers the job, and its copy may not take the same place."""

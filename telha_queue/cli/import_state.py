@@ -30,6 +30,7 @@ CREATE TABLE IF NOT EXISTS copy (line INTEGER PRIMARY KEY, scope BLOB, source_id
 CREATE INDEX IF NOT EXISTS copy_by_source ON copy (source_id);
 CREATE INDEX IF NOT EXISTS copy_by_job ON copy (job_id) WHERE is_new;
 CREATE TABLE IF NOT EXISTS left_to_workflow (source_id BLOB PRIMARY KEY);
+CREATE TABLE IF NOT EXISTS kept_progress (source_id BLOB PRIMARY KEY);
 CREATE TEMP TABLE postponed (line INTEGER PRIMARY KEY, scope BLOB, source_id BLOB, position BLOB, text TEXT);
 CREATE INDEX postponed_by_source ON postponed (source_id);
 CREATE INDEX postponed_in_order ON postponed (position);
@@ -126,6 +127,14 @@ class ImportState:
     def is_left_to_workflow(self, source_id: UUID) -> bool:
         """Whether `leave_to_workflow` was called for an exported job."""
         return self._first("SELECT 1 FROM left_to_workflow WHERE source_id = ?", source_id.bytes) is not None
+
+    def keep_progress(self, source_id: UUID) -> None:
+        """Record that an exported job does not start again: its copy resumes, or its workflow has its outcome."""
+        self._first("INSERT OR IGNORE INTO kept_progress VALUES (?)", source_id.bytes)
+
+    def keeps_progress(self, source_id: UUID) -> bool:
+        """Whether `keep_progress` was called for an exported job."""
+        return self._first("SELECT 1 FROM kept_progress WHERE source_id = ?", source_id.bytes) is not None
 
     def was_created_for_another(self, job_id: UUID, source_id: UUID) -> bool:
         """Whether this import created a job as the copy of an exported job other than `source_id`."""

@@ -43,7 +43,16 @@ from telha_queue.errors import (
 )
 from telha_queue.facade.arguments import new_job
 from telha_queue.job import JobRecord, JobSpec, JobState, Outcomes
-from telha_queue.membership import ENQUEUED_AGAIN, SUPERSEDED, Membership, place_of, workflow_id_of
+from telha_queue.membership import (
+    ALREADY_ENDED,
+    ENQUEUED_AGAIN,
+    IMPORTED_HEADER,
+    SUPERSEDED,
+    Membership,
+    moved_to,
+    place_of,
+    workflow_id_of,
+)
 from telha_queue.render import scopes
 from telha_queue.render.text import plural
 from telha_queue.schedules.changes import merge_schedule
@@ -144,6 +153,8 @@ class _Importer:
         self._unsent_schedules: set[tuple[Scope, str]] = set()
         self._problems: dict[int, str] = {}
         self._warnings: dict[int, str] = {}
+        self._notices: list[str] = []
+        """Warnings that hold even if the line creates a job."""
 
     def run(self, stream: io.BufferedIOBase) -> None:
         """Process the stream to its end."""
@@ -206,7 +217,8 @@ class _Importer:
             problems, self._problems = self._problems, {}
             self.rejected += len(problems)
             notes, self._warnings = self._warnings | problems, {}
-            bar.print_errors([f"line {number}: {note}" for number, note in sorted(notes.items())])
+            bar.print_errors([f"line {number}: {note}" for number, note in sorted(notes.items())] + self._notices)
+            self._notices.clear()
 
     def _read(self, batch: list[Line]) -> None:
         """Enqueue or postpone new lines."""
@@ -291,13 +303,15 @@ class _Importer:
         if not self._unsent_ids.isdisjoint(job.dependencies) or (workflow_id and workflow_id in self._unsent_ids):
             self._send()
         if source and workflow_id:
-            if reason := self._refusal(spec, source):
+            if reason := self._refusal(spec, source, workflow_id):
                 self._refused[reason] += 1
                 if reason == ENQUEUED_AGAIN:
                     self._state.leave_to_workflow(source.job_id)
+                elif reason == ALREADY_ENDED:
+                    self._state.keep_progress(source.job_id)
                 return
-            if spec.kind == SIGNAL_KIND and (new_id := self._state.new_id_of(workflow_id)):
-                spec = _readdressed(spec, workflow_id, new_id)
+            if new_id := self._state.new_id_of(workflow_id):
+                spec = _readdressed(spec, workflow_id, new_id) if spec.kind == SIGNAL_KIND else moved_to(spec, new_id)
         if source and source.depends_on:
             restored = [self._dependency(job, old, old in source.waits_for) for old in source.depends_on]
             job_ids = dict.fromkeys([*(spec.depends_on or ()), *filter(None, restored)])
@@ -305,14 +319,57 @@ class _Importer:
         if source and source.unique_until is not None and spec.unique and not isinstance(spec.unique.until, str):
             left_us = source.unique_until - self._now_us()
             spec = spec._replace(unique=spec.unique._replace(until=left_us / 1_000_000) if left_us > 0 else None)
+        if source and source.progress is not None and self._resume(job._replace(spec=spec), source):
+            return
         self._unsent.setdefault(job.scope, []).append(job if spec is job.spec else job._replace(spec=spec))
         self._unsent_ids.add(job.source_id)
 
-    def _refusal(self, spec: JobSpec, source: job_lines.Source) -> str | None:
-        """Return the reason to skip a workflow's job. A workflow's copy has no steps, and so starts again."""
-        if (place := place_of(spec)) is None:
+    def _resume(self, job: _Job, source: job_lines.Source) -> bool:
+        """Enqueue a workflow with its progress. Returns False if the line must be enqueued like any other."""
+        from telha_queue.cli import workflow_progress  # slow to import
+
+        self._send()
+        queue = None if self._prediction else self._queue
+        try:
+            if queue is not None:
+                workflow_progress.check_rights(queue, job.scope)
+        except PermissionDenied as error:
+            self._notices.append(f"line {job.number}: warning: the workflow will repeat its finished steps: {error}")
+            return False
+        try:
+            original = workflow_progress.parse(source.job_id, job.spec, source.progress)
+            (copy,) = self._enqueue(job.scope, [job._replace(spec=original.first_spec(self._now_us()))])
+            if isinstance(copy, JobError):
+                raise copy
+            is_own = copy.is_new
+            if queue is not None and isinstance(copy, JobRecord):  # its key may belong to an unrelated job
+                is_own = copy.headers.get(IMPORTED_HEADER) == str(source.job_id)
+                if is_own:
+                    workflow_progress.restore(queue, copy, original)
+        except (
+            BacklogFull,
+            IdempotencyConflict,
+            InvalidArgument,
+            JobNotFound,
+            PermissionDenied,
+            UniqueConflict,
+        ) as error:
+            self._problems[job.number] = _describe(job, error)
+            self._state.leave_to_workflow(source.job_id)  # its jobs come with it when the import is repeated
+            return True
+        if is_own:
+            self._state.keep_progress(source.job_id)
+        self._record([(job, copy)])
+        self._created += copy.is_new
+        self._existed += not copy.is_new
+        return True
+
+    def _refusal(self, spec: JobSpec, source: job_lines.Source, old_id: UUID) -> str | None:
+        """Return the reason to skip a workflow's job. A copy without its progress starts again."""
+        if self._state.keeps_progress(old_id):
+            return None if source.state in ("pending", "leased") else ALREADY_ENDED
+        if place_of(spec) is None:
             return None
-        old_id = place.workflow_id
         if self._state.new_id_of(old_id) not in (None, old_id) or self._state.is_left_to_workflow(old_id):
             return ENQUEUED_AGAIN
         if source.is_superseded:

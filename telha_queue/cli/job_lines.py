@@ -15,6 +15,7 @@ from telha_queue._internal.json_objects import decode_without_duplicates
 from telha_queue.config import SCHEDULE_KIND
 from telha_queue.errors import InvalidArgument, short_repr
 from telha_queue.job import FINISHED_STATES, UNTIL, JobRecord, JobSpec, JobState, shown_error
+from telha_queue.membership import IMPORTED_HEADER
 from telha_queue.render import describe, parse, scopes
 from telha_queue.render.text import iso_time
 from telha_queue.scope import Scope
@@ -39,6 +40,13 @@ class Source(NamedTuple):
     """Read only for a schedule's job."""
     is_superseded: bool
     """Whether the job is a dead child that a bulk retry would skip."""
+    progress: object
+    """See workflow_progress.py."""
+
+
+def import_key(source_id: object) -> str:
+    """Return the idempotency key that an import gives to a resumed workflow that has none."""
+    return f"import of {source_id}"
 
 
 def max_line_chars(max_payload_bytes: int) -> int:
@@ -76,6 +84,7 @@ def _source_of(document: Any, is_schedule: bool) -> Source | None:
             else None,
             created_at,
             fields.get("superseded") is True,
+            fields.get("progress"),
         )
     except InvalidArgument as error:
         if fields.keys() >= {"job_id", "waits_for"}:  # ignoring it would run the job too early
@@ -101,7 +110,12 @@ def _decode(text: str) -> dict[str, Any]:
 
 
 def format_line(
-    job: JobRecord, now_us: int, waits_for: Iterable[UUID] = (), keeps_delay: bool = True, is_superseded: bool = False
+    job: JobRecord,
+    now_us: int,
+    waits_for: Iterable[UUID] = (),
+    keeps_delay: bool = True,
+    is_superseded: bool = False,
+    progress: object = None,
 ) -> bytes:
     """Return the ASCII line that enqueues a copy of a job. `source` holds its history and whatever refers to old ids.
 
@@ -111,6 +125,7 @@ def format_line(
     has_expiry = job.expires_at is not None and (job.expires_at > now_us or job.state not in FINISHED_STATES)
     unique = _unique_field(job, now_us)
     is_delayed = keeps_delay and job.state == JobState.PENDING and (job.not_before or 0) > now_us
+    runs_afresh = job.state in FINISHED_STATES and job.idempotency_key == import_key(job.headers.get(IMPORTED_HEADER))
     source = {
         "job_id": str(job.job_id),
         "state": describe.state_of(job),
@@ -123,6 +138,7 @@ def format_line(
         "depends_on": [str(job_id) for job_id in job.depends_on] or None,
         "waits_for": [str(job_id) for job_id in waits_for] or None,
         "unique_until": iso_time(job.unique_until or 0) if unique and unique["until"] not in UNTIL else None,
+        "progress": progress,
     }
     fields = {
         "kind": job.kind,
@@ -132,7 +148,7 @@ def format_line(
         "cost": None if job.cost == 1 else job.cost,
         "headers": dict(job.headers) or None,
         "max_attempts": job.max_attempts,
-        "idempotency_key": job.idempotency_key,
+        "idempotency_key": None if runs_afresh else job.idempotency_key,
         "unique": unique,
         "not_before": iso_time(job.not_before or 0) if is_delayed else None,
         "expires_at": iso_time(job.expires_at or 0) if has_expiry else None,

@@ -16,6 +16,7 @@ from telha_queue.errors import BacklogFull, InvalidArgument, JobError, LeaseConf
 from telha_queue.facade import arguments as check
 from telha_queue.facade.batching import batches
 from telha_queue.job import FINISHED_STATES, JobSpec
+from telha_queue.membership import IMPORTED_HEADER
 from telha_queue.transaction import Transaction
 from telha_queue.worker import Job, Permanent, Released, Retry
 from telha_queue.worker.execution.outcome import DONE, Outcome, summarize
@@ -110,7 +111,7 @@ class Replay:
         self._may_have_ended = job.record.lease_generation > 1 and not follows_restart
         if not follows_restart:
             checkpoints.load()
-        if follows_restart or job.record.lease_generation > 1:
+        if follows_restart or job.record.lease_generation > 1 or IMPORTED_HEADER in job.headers:
             if (rewind := self.rows.get(self.rows.rewind)) is not None:
                 self._discard_from(int.from_bytes(rewind))
             self._history.load()

@@ -2,10 +2,12 @@
 
 import json
 from contextlib import ExitStack
+from unittest.mock import Mock
 
 import pytest
 
 from telha_queue import JobSpec, Queue, connect
+from telha_queue.errors import PermissionDenied
 from telha_queue.server import Server, ServerSettings
 from telha_queue.testing import run_due
 from telha_queue.worker import JSON, task
@@ -73,9 +75,64 @@ def test_imported_workflow_enqueues_its_own_jobs(telha, open_queue, load, target
     payroll, (options, open_target) = Payroll(), target
     with open_queue() as queue:
         payroll.begin(queue)
-    lines = telha("jobs", "export", *order).stdout
+    lines = telha("jobs", "export", *order).stdout.replace('"progress"', '"unknown"')  # as in release 0.3.0
     assert load(lines, *options, "--dry-run")["refused"] == load(lines, *options)["refused"] == 4
     with open_target() as queue:
+        assert payroll.finish(queue) == ["ada", "deposit", "tax"]
+
+
+@pytest.mark.parametrize("stage", ["pending", "uncollected", "waiting"])
+@pytest.mark.parametrize("is_interrupted", [False, True])
+def test_imported_workflow_resumes(telha, open_queue, load, target, monkeypatch, stage, is_interrupted):
+    payroll, (options, open_target) = Payroll(), target
+    with open_queue() as queue:
+        run = Run(queue, payroll)
+        run.run(tasks=[payroll.team])
+        if stage != "pending":
+            run.run(tasks=[payroll.pay] if stage == "uncollected" else [payroll.pay, payroll.team, *CONTROL_TASKS])
+        run.signal("approved", True, idempotency_key="once")
+    lines = telha("jobs", "export").stdout
+    load(lines, *options, "--dry-run")
+    if is_interrupted:
+        with monkeypatch.context() as patch:
+            patch.setattr("telha_queue.cli.workflow_progress.batches", Mock(side_effect=KeyboardInterrupt))
+            assert telha("jobs", "enqueue", "--jsonl", "-", *options, stdin=lines.encode()).exit_code
+        with open_target() as queue:
+            assert "deposit" not in payroll.finish(queue)
+    for _ in range(2):
+        load(lines, *options)
+        with open_target() as queue:
+            assert payroll.finish(queue) == ["ada", "deposit", "tax"]
+            assert {str(job.state) for job in queue.list(ACME)} == {"completed"}
+
+
+@pytest.mark.parametrize("is_race", [False, True])
+def test_import_runs_no_loser_or_cancelled_child(telha, open_queue, load, target, is_race):
+    def function(flow):
+        specs = [JobSpec("sms"), JobSpec("pay")]
+        flow.first("race", specs) if is_race else flow.gather("all", specs, partial=True)
+
+    with open_queue() as queue:
+        Run(queue, function).run()
+        queue.complete(queue.lease_next(ACME, "sms", worker_id="w"))
+        if not is_race:
+            queue.cancel(ACME, queue.list(ACME, kinds="pay")[0].job_id)
+    load(telha("jobs", "export").stdout, *target[0])
+    with target[1]() as queue:
+        run_due(queue, [workflow_task(function)], scope=ACME)
+        assert {job.kind: str(job.state) for job in queue.list(ACME)} == {"flow": "completed", "pay": "dead"}
+
+
+def test_workflow_starts_again_without_the_right_to_restore_it(telha, open_queue, tmp_path, monkeypatch):
+    payroll = Payroll()
+    with open_queue() as queue:
+        payroll.begin(queue)
+    lines = telha("jobs", "export").stdout.encode()
+    with monkeypatch.context() as patch:
+        patch.setattr(Queue, "reschedule", Mock(side_effect=PermissionDenied("no right")))
+        result = telha("jobs", "enqueue", "--jsonl", "-", "--path", tmp_path / "new", "--create", stdin=lines)
+    assert "will repeat its finished steps" in result.stderr
+    with Queue.open(tmp_path / "new") as queue:
         assert payroll.finish(queue) == ["ada", "deposit", "tax"]
 
 

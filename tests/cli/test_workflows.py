@@ -169,7 +169,7 @@ def test_postgres(telha, postgres_url, clock, monkeypatch):
         assert run.run().calls == ["split"] * 2
 
 
-def test_export_lets_a_waiting_workflow_start_again(telha, queue, clock):
+def test_export_lets_a_waiting_workflow_run_at_once(telha, queue, clock):
     queue.enqueue(ACME, "plain")
     queue.release(queue.lease_next(ACME, "plain", worker_id="w"), delay_secs=86_400)
     assert "warning" not in telha("jobs", "export").stderr
@@ -178,4 +178,4 @@ def test_export_lets_a_waiting_workflow_start_again(telha, queue, clock):
     result = telha("jobs", "export")
     delays = {line["kind"]: "not_before" in line for line in map(json.loads, result.stdout.splitlines())}
     assert delays == {"plain": True, "ingest": False, "embed": False}
-    assert result.stderr.count("the workflows start again") == 1
+    assert "starts again" not in result.stderr
