@@ -19,6 +19,7 @@ import click
 
 from telha_queue._internal.extras import MissingExtra, import_extra
 from telha_queue.cli.app_setting import require_target
+from telha_queue.cli.dev_files import file_changes
 from telha_queue.cli.dev_worker import configure_output, run_worker, say
 from telha_queue.cli.exits import CommandError
 from telha_queue.cli.options import create_option, target_options
@@ -32,9 +33,6 @@ else:
     from os import set_inheritable
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from types import ModuleType
-
     from telha_queue.app.location import Location
     from telha_queue.queue import Queue
 
@@ -71,7 +69,7 @@ def dev(
     is_code, roots = watchfiles.PythonFilter(), [str(found.root or os.getcwd()), *watch]
     say(f"watching {', '.join(roots)}; press Ctrl-C to stop")
     with ShutdownSignals() as signals, closing(_Reloader(http)) as reloader:
-        batches = _changes(watchfiles, roots)
+        batches = file_changes(watchfiles, roots)
         next(batches)  # starts watching, so that no change after the import is missed
         reloader.restart()
         for changes in batches:
@@ -91,25 +89,6 @@ def _relative(file: str) -> str:
         return os.path.relpath(file)
     except ValueError:  # another drive, on Windows
         return file
-
-
-def _changes(watchfiles: ModuleType, roots: list[str]) -> Iterator[set[tuple[int, str]]]:
-    """Yield the changed files, or an empty set after a short time without any."""
-    while True:
-        try:
-            # With a filter, `watch` would not yield while other files, such as the queue's, keep changing.
-            yield from watchfiles.watch(
-                *roots,
-                watch_filter=None,
-                debounce=300,
-                rust_timeout=50,
-                yield_on_timeout=True,
-                ignore_permission_denied=True,
-            )
-        except RuntimeError as error:
-            if "Unable to decode path" not in str(error):  # a name that is not UTF-8 ends the watch
-                raise
-            yield set()
 
 
 class _Reloader:

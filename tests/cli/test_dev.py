@@ -4,18 +4,21 @@ from __future__ import annotations
 
 import sys
 from pathlib import Path
+from unittest.mock import Mock
 from urllib.request import urlopen
 
 import pytest
+import watchfiles
 
 from telha_queue import Queue
+from telha_queue.cli.dev_files import file_changes
 from telha_queue.cli.dev_worker import print_outcome, retry_failed
 from telha_queue.search import JobFilter
 from telha_queue.testing import memory_queue
 from telha_queue.worker import Worker
 from telha_queue.worker.monitoring import status
 from tests.cli.conftest import ACME
-from tests.polling import TIMEOUT_SECS
+from tests.polling import TIMEOUT_SECS, wait_until
 
 MODULE = """
 import threading
@@ -105,3 +108,15 @@ def test_status_is_a_whole_line_and_is_not_repeated(capsys, monkeypatch) -> None
         line.refresh()
         line.refresh()
     assert capsys.readouterr().err == "0/16 running, 0 completed\n"
+
+
+@pytest.mark.parametrize("error", [PermissionError, RuntimeError])
+def test_files_are_polled_if_they_cannot_be_watched(tmp_path, monkeypatch, error):
+    monkeypatch.setattr(watchfiles, "watch", Mock(side_effect=error))
+    (tmp_path / "cycle").symlink_to(tmp_path)
+    batches, module = file_changes(watchfiles, [str(tmp_path)]), tmp_path / "new" / "prices.py"
+    assert next(batches) == set()
+    module.parent.mkdir()
+    for change in module.touch, lambda: module.write_text("edited"), module.unlink:
+        change()
+        wait_until(lambda: [path for _, path in next(batches)] == [str(module)])
