@@ -10,7 +10,9 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import Any
 
+from billiard.pool import ApplyResult
 from celery import bootsteps, signals, states
+from celery.worker.request import Request
 
 from telha_queue import Exact, Queue
 from telha_queue.config import MAX_WORKER_ID_BYTES
@@ -23,6 +25,7 @@ from telha_queue.contrib.celery.overflow import Overflow, in_worker
 from telha_queue.contrib.celery.periodic import Periodic
 from telha_queue.contrib.celery.revocations import Revocations, retried_at_us
 from telha_queue.contrib.celery.runs import Run, report_internal_errors
+from telha_queue.contrib.private_names import expect_names
 from telha_queue.errors import JobError, JobNotFound, LeaseConflict, PermissionDenied, UnsupportedByEngine
 from telha_queue.limits import Limit
 
@@ -84,6 +87,9 @@ class Worker:
         ]
         if self.has_event_loop and self.pool.uses_semaphore:
             keep_sent_tasks_on_flush(self.pool, consumer.hub)
+        expect_names(Request, "_already_cancelled", otherwise="a task that Celery cancels may be recorded as failed")
+        if self.pool.is_green:
+            expect_names(self.pool, "_pool.size", otherwise="a worker under a limit may run too few tasks")
         report_internal_errors(self.pool)
         signals.task_received.connect(self._on_received)
         signals.task_revoked.connect(self._on_revoked)
@@ -254,8 +260,13 @@ def keep_sent_tasks_on_flush(pool: Any, hub: Any) -> None:
 
     Celery discards a task whose start it has not read, although its process runs it. Celery 5.5 discards started tasks
     too. Their outcomes would be ignored, so a task that succeeds would run twice or be dead. This needs the pool's
-    private attributes, and does nothing if they change.
+    private attributes, and only warns if they change.
     """
+    risk = "a Celery task may run twice after a reconnection"
+    expect_names(pool, "_pool.outbound_buffer", "_pool._cache", "_pool._busy_workers", "_pool._pool", otherwise=risk)
+    expect_names(ApplyResult, "_write_to", otherwise=risk)
+    with suppress(AttributeError, IndexError):
+        expect_names(pool._pool._pool[0], "_is_alive", "inqW_fd", "outqR_fd", otherwise=risk)
     flush = pool.flush
 
     def flush_and_restore() -> None:

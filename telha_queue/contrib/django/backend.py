@@ -41,6 +41,7 @@ from telha_queue.contrib.django.results import (
     load_result,
     parse_error,
 )
+from telha_queue.contrib.private_names import expect_names
 from telha_queue.errors import ConfigError, JobError, JobNotFound, PayloadTooLarge
 from telha_queue.worker import ErrorRules, Job, Released
 from telha_queue.worker.execution.event_loop import LoopExecutor
@@ -64,6 +65,10 @@ class TelhaBackend(BaseTaskBackend):
     supports_defer = True
     supports_get_result = True
     supports_priority = True
+
+    def __init__(self, alias: str, params: dict[str, Any]) -> None:
+        super().__init__(alias, params)
+        expect_names(TaskResult, "_return_value", otherwise="Django's task results have no return value")
 
     @property
     def queue(self) -> Queue:

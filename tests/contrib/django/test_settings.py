@@ -13,7 +13,10 @@ from django.test import override_settings
 from shop import tasks
 
 from telha_queue import JobState
+from telha_queue.contrib.django import options
+from telha_queue.contrib.django.backend import TelhaBackend
 from telha_queue.contrib.django.framework import base, task_backends
+from telha_queue.contrib.private_names import warn_of_missing
 
 numbers = count()
 
@@ -202,3 +205,13 @@ def test_command_rejects_other_backends():
     other = f"{base.__package__}.backends.dummy.DummyBackend"
     with override_settings(TASKS={"default": {"BACKEND": other}}), pytest.raises(CommandError, match="DummyBackend"):
         call_command("telha_worker")
+
+
+def test_only_a_missing_private_name_is_reported(monkeypatch, caplog):
+    warn_of_missing.cache_clear()
+    options._check_test_state.cache_clear()
+    TelhaBackend("other", {})
+    with monkeypatch.context() as patch:
+        patch.delattr("django.test.utils._TestState")
+        assert not options.is_testing()
+    assert [text.split()[0] for text in caplog.messages] == ["django.test.utils._TestState"]
