@@ -169,7 +169,7 @@ class App:
         Put other decorators below this one, and use `functools.wraps`. A plain decorator over an `async def` is called
         in a thread, and its coroutine is then awaited. That happens on the worker's event loop if the wrapper's source
         shows that it returns the function's result unchanged. Otherwise the task is sync, and each job gets its own
-        loop. Annotate an async workflow with `AsyncFlow` to keep it async.
+        loop, with one warning. Annotate an async workflow with `AsyncFlow` to keep it async.
 
         Context variables that one job sets, including the `decimal` context, do not reach the next. A child of
         `os.fork()` exits at the end of the handler or workflow step, with the status that a script would have. It

@@ -9,6 +9,8 @@ from __future__ import annotations
 import ast
 import asyncio
 import inspect
+import logging
+import threading
 from collections.abc import Callable
 from contextvars import copy_context
 from functools import update_wrapper
@@ -17,6 +19,9 @@ from typing import Any
 
 from telha_queue.worker.codecs.signatures import is_async_callable
 from telha_queue.worker.job import Job
+from telha_queue.worker.logs import current_job
+
+log = logging.getLogger("telha_queue.worker")
 
 
 def awaiting(function: Callable[..., Any], *, is_process: bool = False, is_async: bool = False) -> Callable[..., Any]:
@@ -26,11 +31,21 @@ def awaiting(function: Callable[..., Any], *, is_process: bool = False, is_async
     """
     if is_async_callable(function) or not is_async_callable(inspect.unwrap(function, stop=is_async_callable)):
         return function
+    first_run = threading.Lock()  # never released
 
     def call(*args: Any, **kwargs: Any) -> Any:
         value = function(*args, **kwargs)
         is_unawaited = inspect.iscoroutine(value) and asyncio._get_running_loop() is None
-        return asyncio.run(value) if is_unawaited and not (args and _is_direct_call(function, args[0])) else value
+        if not is_unawaited or (args and _is_direct_call(function, args[0])):
+            return value
+        if first_run.acquire(blocking=False):
+            record = current_job.get()
+            log.warning(
+                "each job of task %r gets a new event loop, on which shared connections and pools fail, because it has "
+                "a plain decorator; to use one loop, make the outermost wrapper async def",
+                getattr(function, "__name__", function) if record is None else record.kind,
+            )
+        return asyncio.run(value)
 
     async def call_async(*args: Any, **kwargs: Any) -> Any:
         value, context = await asyncio.to_thread(lambda: (function(*args, **kwargs), copy_context()))
@@ -53,7 +68,10 @@ def _decides_mode(layer: Callable[..., Any]) -> bool:
 
 
 def _passes_through(wrapper: Any) -> bool:
-    """Whether a wrapper's source shows that it only ever returns what the wrapped function returns."""
+    """Whether a wrapper's source shows that it only ever returns what the wrapped function returns.
+
+    Do not refine this rule: any change would move existing tasks to another event loop.
+    """
     try:
         nodes = list(ast.walk(ast.parse(dedent(inspect.getsource(wrapper.__code__)))))
         closure = inspect.getclosurevars(wrapper).nonlocals

@@ -149,3 +149,13 @@ def test_generator_is_an_iterable_result(app, middleware):
 
     with app.testing(middleware=middleware):
         assert numbers.enqueue().result(60) == [1, 2]
+
+
+def test_task_with_a_loop_per_job_warns_once(app, caplog):
+    own = app.task("own")(wraps(thread_id)(lambda: asyncio.wait_for(thread_id(), 60)))
+    shared = app.task("shared")(labelled(thread_id))
+    with app.testing():
+        for each in own, shared, own:
+            each.enqueue().result(60)
+    [warning] = [text for text in caplog.messages if "async def" in text]
+    assert "'own'" in warning
