@@ -23,7 +23,7 @@ from telha_queue.queue import Queue
 from telha_queue.reports import MAX_SCHEDULE_BYTES, WorkerSchedule
 from telha_queue.scope import Scope
 from telha_queue.ticks import SCHEDULE_HEADER, SKIPPED_PREFIX, TICK_HEADER, tick_key
-from telha_queue.worker.execution.outcome import Failed, Outcome, Requeued, format_error
+from telha_queue.worker.execution.outcome import Failed, Outcome, Requeued, failure_of
 from telha_queue.worker.scheduling.cron import (
     LATE_US,
     Cron,
@@ -146,7 +146,7 @@ class PeriodicScheduler:
         try:
             return self._prepare_tick(record)
         except JobError as error:
-            return Failed(_SCHEDULING_FAILED + format_error(error))
+            return failure_of(error).prefixed(_SCHEDULING_FAILED)
 
     def _prepare_foreign_tick(self, record: JobRecord) -> Outcome | None:
         """Handle a tick whose schedule this worker lacks. In a rolling deploy, it may be the old one or the new one."""

@@ -24,7 +24,7 @@ from telha_queue.config import MAX_SECS
 from telha_queue.errors import BacklogFull, ConfigError, LeaseConflict, StorageError, short_repr
 from telha_queue.facade.limit_arguments import limit_name
 from telha_queue.limits import MAX_THROTTLE_SECS
-from telha_queue.worker.execution.outcome import Failed, Outcome, Requeued, error_message, format_error
+from telha_queue.worker.execution.outcome import Outcome, Requeued, error_message, failure_of
 
 log = logging.getLogger("telha_queue.worker")
 
@@ -283,6 +283,6 @@ def classify_exception(error: BaseException, rules: ErrorRules) -> Outcome:
         return Requeued(Throttled.delay_secs if secs is None else secs, is_throttled=True, limit=limit)
     # A subclass may override `passes`, which must not overrule the handler's explicit choice.
     if isinstance(error, Permanent) or not (isinstance(error, Retry) or rules.passes(error)):
-        return Failed(format_error(error), retryable=False)
+        return failure_of(error, retryable=False)
     delayed = [each for each in causes if isinstance(each, Retry) or (isinstance(each, Released) and each.delay_secs)]
-    return Failed(format_error(error), delay_secs=_longest_delay(delayed))
+    return failure_of(error, delay_secs=_longest_delay(delayed))

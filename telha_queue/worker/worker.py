@@ -25,6 +25,7 @@ import threading
 import time
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import ExitStack, closing, suppress
+from traceback import format_list
 from typing import Any, Literal, Self, cast
 
 from telha_queue._internal.platform import after_fork
@@ -740,7 +741,8 @@ class Worker:
             for job in batch:
                 if isinstance(job.write_result, JobRecord):
                     with suppress(Exception):  # a closed terminal must not stop the writer
-                        self._on_outcome(job.write_result, self._executor.telemetry.of(job).stack)
+                        stack = format_list(self._executor.telemetry.of(job).stack)
+                        self._on_outcome(job.write_result, "".join(stack))
         for job in self.counters.add(batch):
             if isinstance(job.write_result, JobRecord):
                 if isinstance(job.outcome, Failed):

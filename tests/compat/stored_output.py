@@ -44,7 +44,8 @@ def record(queue):
     app = App("unused")
     [chat] = queue.enqueue_many(ACME, [declare(app, []).spec(0)])
     send_signal(queue, ACME, chat.job_id, "turn", 1, idempotency_key="turn 1")
-    with patch("telha_queue.worker.retry_classification.format_error", str):  # a traceback has local paths
+    # A traceback has local paths.
+    with patch("telha_queue.worker.execution.outcome._format_section", lambda _, error, *rest: str(error)):
         run_due(queue, app.tasks)
 
 

@@ -8,7 +8,8 @@ from telha_queue import Scope
 from telha_queue.errors import PayloadTooLarge, PermissionDenied
 from telha_queue.testing import run_due
 from telha_queue.worker import ErrorRules, Job, Permanent, Released, Retry, task
-from telha_queue.worker.execution.outcome import MAX_ERROR_CHARACTERS, Requeued, format_error
+from telha_queue.worker.execution.outcome import MAX_ERROR_CHARACTERS, Requeued, failure_of, format_error
+from telha_queue.worker.processes import pipe
 from telha_queue.worker.retry_classification import classify_exception
 
 ACME = Scope.named("acme")
@@ -113,3 +114,13 @@ def test_lease_conflict_is_logged_with_one_job_id(queue, start_worker, caplog):
     assert start_worker(handler).wait_idle()
     [line] = [line for line in caplog.messages if "rejected" in line]
     assert line == f"job {job.job_id}: outcome rejected: lease generation 1 has ended: the job is pending"
+
+
+def test_frames_leave_a_process_whatever_the_message_says():
+    with pytest.raises(ValueError, match="remote") as caught:
+        raise ValueError('remote\n  File "other.py", line 1, in other\nCaused by Other: text') from KeyError(1)
+    failed = failure_of(caught.value)
+    body = pipe.encode_outcome(1, failed).removeprefix(pipe.encode_message(pipe.FAILED, 1, b""))
+    assert pipe.decode_outcome(pipe.FAILED, body) == failed
+    found = [(name, message, [each.path for each in frames]) for name, message, frames in failed.exceptions()]
+    assert found == [("ValueError", "remote", [__file__]), ("KeyError", "1", [])]

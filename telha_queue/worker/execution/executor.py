@@ -13,6 +13,7 @@ import threading
 from collections.abc import Callable, Sequence
 from contextlib import ExitStack, suppress
 from functools import partial
+from traceback import FrameSummary
 
 from telha_queue.queue import Queue
 from telha_queue.worker.execution.backoff import with_backoff
@@ -26,11 +27,11 @@ from telha_queue.worker.execution.outcome import (
     Failed,
     Outcome,
     Requeued,
-    format_error,
+    failure_of,
     limit_result_size,
 )
 from telha_queue.worker.execution.running_job import RunningJob
-from telha_queue.worker.execution.stacks import format_stack, thread_stack
+from telha_queue.worker.execution.stacks import handler_frames, thread_stack
 from telha_queue.worker.execution.thread_pool import ThreadPool
 from telha_queue.worker.hooks import Hooks
 from telha_queue.worker.leasing.cooldowns import Cooldowns
@@ -165,7 +166,7 @@ class Executor:
         else:
             self._limited.give_up(job)
         expired = self._claim_outcomes(_expired_jobs(holder, job, reason))
-        stack = self._stack(holder) if expired and not job.is_starting else ""
+        stack = self._stack(holder) if expired and not job.is_starting else []
         for each in expired:
             self.telemetry.of(each).stack = stack
         self._limited.put(holder, {each: self._timeout_failure(each, reason, len(expired) > 1) for each in expired})
@@ -177,14 +178,14 @@ class Executor:
             if not self._stop_handler(holder) and holder.thread_id:
                 self._abandon_thread(holder)
 
-    def _stack(self, holder: RunningJob) -> str:
+    def _stack(self, holder: RunningJob) -> list[FrameSummary]:
         limits = holder.task.limits
         with suppress(Exception):  # the handler may end meanwhile
             if limits.is_process:
                 is_over = all(job.has_outcome for job in holder.jobs)  # the signal can interrupt a system call
-                return format_stack(self._processes.stack(holder)) if is_over else ""
-            return format_stack(self._loop.stack(holder) if limits.is_async else thread_stack(holder.thread_id))
-        return ""
+                return handler_frames(self._processes.stack(holder)) if is_over else []
+            return handler_frames(self._loop.stack(holder) if limits.is_async else thread_stack(holder.thread_id))
+        return []
 
     def _claim_outcomes(self, jobs: Sequence[RunningJob]) -> list[RunningJob]:
         """Claim every job before notifying any, or a batch handler that returns early would complete the others."""
@@ -342,7 +343,7 @@ class Executor:
                 else:
                     self._monitor.set_timeouts(job, limits.timeout_secs, limits.progress_secs)
         except Exception as error:  # noqa: BLE001  # a storage error or malformed tick header fails the attempt
-            return Failed(format_error(error))
+            return failure_of(error)
         return None
 
     def _finish_on_loop(self, holder: RunningJob, outcomes: list[Outcome] | None) -> None:

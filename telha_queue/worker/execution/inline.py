@@ -166,7 +166,14 @@ def _write_outcome(queue: Queue, task: AnyTask, record: JobRecord, outcome: Outc
         if isinstance(outcome, Done):
             return queue.complete(record, result=outcome.result, late=task.limits.late)
         if isinstance(outcome, Failed):
-            return queue.fail(record, **outcome._asdict(), default_max_attempts=task.limits.default_max_attempts)
+            return queue.fail(
+                record,
+                outcome.error,
+                retryable=outcome.retryable,
+                delay_secs=outcome.delay_secs,
+                cause=outcome.cause,
+                default_max_attempts=task.limits.default_max_attempts,
+            )
         return requeue(queue, record, outcome)
     except LeaseConflict:
         stored = queue.get(record.scope, record.job_id)

@@ -21,7 +21,7 @@ from typing import Any, SupportsIndex, TypeVar
 from telha_queue.config import CONTROL_KINDS, HARD_PAYLOAD_BYTES
 from telha_queue.worker.execution.event_loop import LoopThread
 from telha_queue.worker.execution.forks import ForkBoundary
-from telha_queue.worker.execution.outcome import CANCELLED, DONE, Done, Failed, Outcome, format_error, limit_result_size
+from telha_queue.worker.execution.outcome import CANCELLED, DONE, Done, Failed, Outcome, failure_of, limit_result_size
 from telha_queue.worker.hooks import Hooks, Lifespan, Manager, create_manager
 from telha_queue.worker.job import Job
 from telha_queue.worker.logs import current_job
@@ -240,7 +240,7 @@ def _outcome_of_value(task: AnyTask, job: Job, value: object) -> Outcome:
     try:
         result = task.encoded(value)
     except Exception as error:  # noqa: BLE001  # the codec and the value are user code
-        return Failed(f"the return value cannot be stored: {format_error(error)}", retryable=False)
+        return failure_of(error, retryable=False).prefixed("the return value cannot be stored: ")
     return _NULL if result == _NULL.result else limit_result_size(Done(result), HARD_PAYLOAD_BYTES)
 
 
@@ -297,7 +297,7 @@ def _spare(attempt: _Attempt, outcome: Outcome) -> Outcome:
     """Retry a job at once, in a smaller batch, if its permanent error may have been caused by another job."""
     may_retry = attempt.is_error_shared and attempt.job.attempt != attempt.job.record.max_attempts
     if may_retry and isinstance(outcome, Failed) and not outcome.retryable:
-        return Failed(outcome.error, delay_secs=0)
+        return outcome._replace(retryable=True, delay_secs=0)
     return outcome
 
 

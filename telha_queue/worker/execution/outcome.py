@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import gc
 import os
-import re
 import traceback
+from collections.abc import Sequence
 from pathlib import Path
 from types import FrameType, TracebackType
 from typing import NamedTuple
@@ -18,6 +18,8 @@ MAX_ERROR_CHARACTERS = 3500
 """Limit on the stored error text. An event in the job's trail holds at most 4 KiB."""
 _SUMMARY_CHARACTERS = 1000
 _MAX_EXCEPTIONS = 8
+MAX_FRAMES = 50
+_SOURCE_CHARACTERS = 200
 RUNTIME_DIRS = tuple(os.path.join(Path(__file__).parents[2], name, "") for name in ("app", "worker", "workflows"))
 
 
@@ -28,13 +30,48 @@ class Done(NamedTuple):
     """The encoded return value, if the task has `keeps_result`."""
 
 
+class Frame(NamedTuple):
+    """One call in a traceback."""
+
+    path: str
+    line: int
+    function: str
+    source: str
+
+
+class Raised(NamedTuple):
+    """An exception, in a form that can leave its process."""
+
+    name: str
+    """The class, or "" if the worker describes the failure in its own words."""
+    message: str
+    frames: tuple[Frame, ...] = ()
+
+
 class Failed(NamedTuple):
-    """The attempt failed. The fields are arguments of `Queue.fail`."""
+    """The attempt failed. The first four fields are arguments of `Queue.fail`."""
 
     error: str
     retryable: bool = True
     delay_secs: float | None = None
     cause: str = "error"
+    raised: tuple[Raised, ...] = ()
+    """For monitoring: the exception, then its group members and causes."""
+
+    def exceptions(self) -> tuple[Raised, ...]:
+        """Return `raised`, or one entry with the summary if there was no exception."""
+        return self.raised or (Raised("", self.error.partition("\n")[0].removeprefix(f"{self.cause}: ")),)
+
+    def with_stack(self, stack: Sequence[traceback.FrameSummary]) -> Failed:
+        """Add the place where a handler was when it timed out."""
+        text = f"{self.error}\n{''.join(traceback.format_list(stack))}".rstrip()
+        return self._replace(error=text, raised=(self.exceptions()[0]._replace(frames=_frames(stack)),))
+
+    def prefixed(self, prefix: str) -> Failed:
+        """Begin the error with the worker's own explanation."""
+        text = prefix + self.error
+        first, *others = self.exceptions()
+        return self._replace(error=text, raised=(Raised("", text.partition("\n")[0], first.frames), *others))
 
 
 class Requeued(NamedTuple):
@@ -64,13 +101,13 @@ def rejection_failure(outcome: Outcome, error: JobError) -> Failed:
     if isinstance(outcome, Done):
         return Failed(f"the result was rejected: {summarize(error)}", retryable=False)
     if isinstance(outcome, Failed):
-        original = outcome.error[:_SUMMARY_CHARACTERS]
-        return Failed(f"the failure was rejected: {summarize(error)}\n{original}", retryable=False)
+        original = Failed(outcome.error[:_SUMMARY_CHARACTERS], retryable=False, raised=outcome.raised)
+        return original.prefixed(f"the failure was rejected: {summarize(error)}\n")
     # Shutdown releases jobs without a delay, and such a job is not at fault.
     return Failed(f"the release was rejected: {summarize(error)}", retryable=outcome.delay_secs == 0)
 
 
-def format_error(error: BaseException) -> str:
+def failure_of(error: BaseException, *, retryable: bool = True, delay_secs: float | None = None) -> Failed:
     """Describe an exception, then its group members and causes, in at most MAX_ERROR_CHARACTERS.
 
     Each has its type, message and notes, followed by as much of the end of its traceback as fits.
@@ -80,23 +117,28 @@ def format_error(error: BaseException) -> str:
     if omitted > 0:  # keep both ends: the root cause comes last
         del related[_MAX_EXCEPTIONS // 2 : -_MAX_EXCEPTIONS // 2]
     sections: list[str] = []
+    raised = []
     remaining = MAX_ERROR_CHARACTERS
     for index, (label, member) in enumerate(related):
+        stack = traceback.extract_tb(member.__traceback__ and skip_worker_frames(member.__traceback__))
+        message = error_message(member)[:_SUMMARY_CHARACTERS].partition("\n")[0]
+        raised.append(Raised(type(member).__qualname__, message, _frames(stack)))
         gap = f"({omitted} more exceptions)\n" if omitted > 0 and index == _MAX_EXCEPTIONS // 2 else ""
-        sections.append(_format_section(gap + label, member, remaining // (len(related) - index)))
+        sections.append(_format_section(gap + label, member, stack, remaining // (len(related) - index)))
         remaining -= len(sections[-1]) + 1
-    return "\n".join(sections)
+    return Failed("\n".join(sections), retryable, delay_secs, raised=tuple(raised))
 
 
-def parse_error(text: str) -> list[tuple[str, str, list[tuple[str, ...]]]]:
-    """Split an error text into exceptions: the class name or "", the message, and (path, line, function, source)s."""
-    errors = []
-    for section in re.split(r"\n(?:Caused by|While handling|Group member) ", text):
-        summary = section.partition("\n")[0]
-        name, _, message = summary.partition(": ")
-        frames = re.findall(r'\n  File "(.*)", line (\d+), in (.*)(?:\n    (.*))?', section)
-        errors.append(("", summary, frames) if " " in name else (name, message, frames))
-    return errors
+def _frames(stack: Sequence[traceback.FrameSummary]) -> tuple[Frame, ...]:
+    return tuple(
+        Frame(each.filename, each.lineno or 0, each.name, (each.line or "")[:_SOURCE_CHARACTERS])
+        for each in stack[-MAX_FRAMES:]
+    )
+
+
+def format_error(error: BaseException) -> str:
+    """Return the text of `failure_of`."""
+    return failure_of(error).error
 
 
 def free_locals(error: BaseException) -> None:
@@ -134,14 +176,14 @@ def _related_errors(error: BaseException) -> list[tuple[str, BaseException]]:
     return list(found.values())
 
 
-def _format_section(label: str, error: BaseException, limit: int) -> str:
+def _format_section(label: str, error: BaseException, stack: traceback.StackSummary, limit: int) -> str:
     text = label + summarize(error)[: limit // 2]
     notes = vars(error).get("__notes__")
     if isinstance(notes, (list, tuple)):
         text += "".join(f"\n{note}" for note in notes if isinstance(note, str))[: limit // 4]
     if error.__traceback__ is None:
         return text
-    frames = "".join(traceback.format_tb(skip_worker_frames(error.__traceback__))).rstrip()
+    frames = "".join(stack.format()).rstrip()
     remaining = limit - len(text) - 1
     return f"{text}\n{frames if len(frames) <= remaining else '...' + frames[3 - remaining :]}"
 

@@ -18,13 +18,12 @@ from multiprocessing.connection import Connection, wait
 from traceback import FrameSummary
 from typing import Any
 
-from telha_queue.worker.execution.outcome import RUNTIME_DIRS
+from telha_queue.worker.execution.outcome import MAX_FRAMES, RUNTIME_DIRS
 
 if sys.platform != "win32":
     _STACK_SIGNAL = signal.SIGRTMAX - 2 if hasattr(signal, "SIGRTMAX") else signal.SIGUSR2  # QEMU reserves the last two
     """Makes `faulthandler` dump the stack of a task process, even while native code holds its GIL."""
 _DUMP_SECS = 0.25
-_MAX_FRAMES = 50
 
 
 def thread_stack(thread_id: int) -> list[FrameSummary]:
@@ -36,7 +35,7 @@ def thread_stack(thread_id: int) -> list[FrameSummary]:
 def task_stack(task: Any, thread_id: int) -> list[FrameSummary]:
     """Follow what an asyncio task awaits. `Task.get_stack` returns only the outermost coroutine."""
     frames: list[FrameSummary] = []
-    while isinstance(task, asyncio.Task) and len(frames) < _MAX_FRAMES:
+    while isinstance(task, asyncio.Task) and len(frames) < MAX_FRAMES:
         coroutine: Any = task.get_coro()
         if getattr(coroutine, "cr_running", False):
             return thread_stack(thread_id)
@@ -80,9 +79,9 @@ def process_stack(pid: int, dumps: Connection) -> list[FrameSummary]:
     return [FrameSummary(path, int(line), name) for path, line, name in reversed(found)]
 
 
-def format_stack(frames: list[FrameSummary]) -> str:
-    """Format a stack like a traceback that starts at the handler."""
+def handler_frames(frames: list[FrameSummary]) -> list[FrameSummary]:
+    """Return the part of a stack that starts at the handler."""
     invoker = os.path.join(os.path.dirname(__file__), "invoker.py")
     start = max((index for index, frame in enumerate(frames) if frame.filename == invoker), default=0)
     own = [*dropwhile(lambda frame: frame.filename.startswith(RUNTIME_DIRS), frames[start:])]
-    return "".join(traceback.format_list(own[-_MAX_FRAMES:]))
+    return own[-MAX_FRAMES:]

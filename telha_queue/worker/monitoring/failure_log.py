@@ -14,7 +14,6 @@ from telha_queue.worker.execution.outcome import (
     MAX_ERROR_CHARACTERS,
     Failed,
     error_message,
-    parse_error,
     skip_worker_frames,
 )
 from telha_queue.worker.logs import job_fields
@@ -40,8 +39,8 @@ class FailureLog:
 
     def add(self, leased: JobRecord, stored: JobRecord, failed: Failed, error: BaseException | None) -> None:
         """Log a failure. `error` is its exception, if this process has it."""
-        name, _, frames = parse_error(failed.error)[0]
-        group = stored.kind, stored.state, name, *frames[-1:]
+        name, _, frames = failed.exceptions()[0]
+        group = stored.kind, stored.state, name or failed.cause, *frames[-1:]
         with self._lock:
             count = self._groups[group]
             if has_traceback := count < MAX_TRACEBACKS and (count > 0 or len(self._groups) < MAX_GROUPS):

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from typing import Any
 
-from telha_queue.worker.execution.outcome import Failed, parse_error
+from telha_queue.worker.execution.outcome import Failed, Frame
 
 Scopes = tuple[Any, Any]
 """An isolation scope and a current scope."""
@@ -60,12 +60,12 @@ def capture_death(failed: Failed, error: BaseException | None) -> None:
         else:
             values = [
                 {"type": name or failed.cause, "value": message, "stacktrace": {"frames": [*map(_frame, frames)]}}
-                for name, message, frames in reversed(parse_error(failed.error))
+                for name, message, frames in reversed(failed.exceptions())
             ]
             sentry.capture_event({"level": "error", "exception": {"values": values}})
         sentry.Scope.get_current_scope().add_event_processor(lambda event, hint: None)
 
 
-def _frame(frame: tuple[str, ...]) -> dict[str, Any]:
+def _frame(frame: Frame) -> dict[str, Any]:
     path, line, function, source = frame
-    return {"filename": path, "abs_path": path, "lineno": int(line), "function": function, "context_line": source}
+    return {"filename": path, "abs_path": path, "lineno": line, "function": function, "context_line": source}

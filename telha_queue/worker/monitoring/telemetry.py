@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass
 from importlib import import_module
 from sys import modules
+from traceback import FrameSummary
 from typing import Any
 
 from telha_queue.worker.execution.outcome import Failed, Outcome, free_locals
@@ -36,7 +37,7 @@ class Observation:
     span: Any = None
     scopes: sentry.Scopes | None = None
     error: BaseException | None = None
-    stack: str = ""
+    stack: Sequence[FrameSummary] = ()
     """Where the handler was when it timed out."""
     received: dict[str, Any] | None = None
     """The context from the other end of a task process's pipe."""
@@ -119,7 +120,7 @@ class Telemetry:
         seen = self.open.pop(job, None) or Observation()
         error, seen.error = seen.error, None
         if outcome.cause == "timeout":
-            outcome, error = outcome._replace(error=f"{outcome.error}\n{seen.stack}".rstrip()), None
+            outcome, error = outcome.with_stack(seen.stack), None
         with ExitStack() as stack:
             if seen.span is not None:
                 stack.callback(tracing.end_span, seen.span, outcome)

@@ -17,7 +17,7 @@ from telha_queue.config import TRACE_HEADERS
 from telha_queue.errors import InvalidArgument
 from telha_queue.facade import arguments as check
 from telha_queue.job import JobRecord
-from telha_queue.worker.execution.outcome import Failed, Outcome, parse_error
+from telha_queue.worker.execution.outcome import Failed, Outcome
 
 if TYPE_CHECKING:
     from opentelemetry.context import Context
@@ -163,7 +163,7 @@ def end_span(span: Span, outcome: Outcome) -> None:
     if isinstance(outcome, Failed):
         from opentelemetry import trace
 
-        name, message, _ = parse_error(outcome.error)[0]
+        name, message, _ = outcome.exceptions()[0]
         error_type = (name or "_OTHER") if outcome.cause == "error" else outcome.cause
         event = {"exception.type": error_type, "exception.message": message, "exception.stacktrace": outcome.error}
         span.add_event("exception", event)

@@ -25,7 +25,7 @@ from telha_queue.queue import Queue
 from telha_queue.worker.execution.event_loop import LoopThread
 from telha_queue.worker.execution.forks import ForkBoundary, flush_output
 from telha_queue.worker.execution.invoker import Invoker
-from telha_queue.worker.execution.outcome import Failed, Outcome, format_error, free_locals
+from telha_queue.worker.execution.outcome import Failed, Outcome, failure_of, free_locals
 from telha_queue.worker.execution.stacks import serve_stacks
 from telha_queue.worker.hooks import Hooks
 from telha_queue.worker.job import Job
@@ -280,7 +280,7 @@ class _Runner:
         try:
             self._invoker.lifespan.open()
         except ConfigError as error:  # the jobs are not at fault, so the rules do not apply
-            return [Failed(f"the process could not start: {format_error(error)}")] * len(jobs)
+            return [failure_of(error).prefixed("the process could not start: ")] * len(jobs)
         if kind not in self._started_kinds:  # its import, or a resource, may have set up logging
             self._started_kinds.add(kind)
             self._logs.apply(self._channel.send_log)

@@ -16,7 +16,7 @@ from telha_queue import errors
 from telha_queue.errors import ConfigError, JobError, StorageError
 from telha_queue.job import JobRecord
 from telha_queue.scope import Scope
-from telha_queue.worker.execution.outcome import Done, Failed, Outcome, Requeued
+from telha_queue.worker.execution.outcome import Done, Failed, Frame, Outcome, Raised, Requeued
 from telha_queue.worker.task import AnyTask, TaskWrapper, unwrap_task
 
 # Worker to child. A batch is sent as BATCHED_JOB messages and a final JOB. CLOSE ends the lifespan and the process.
@@ -128,7 +128,9 @@ def decode_outcome(tag: bytes, body: bytes) -> Outcome | None:
     if tag == DONE:
         return Done(body[1:] if body else None)
     if tag == FAILED:
-        return Failed(**json.loads(body))
+        failed = Failed(**json.loads(body))
+        raised = [Raised(name, message, tuple(map(Frame._make, frames))) for name, message, frames in failed.raised]
+        return failed._replace(raised=tuple(raised))
     if tag == REQUEUED:
         return Requeued(**json.loads(body))
     return None

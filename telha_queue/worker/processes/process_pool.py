@@ -31,7 +31,7 @@ from telha_queue._internal.platform import IS_LINUX, IS_WINDOWS
 from telha_queue._internal.process import describe_exit, pidfd_open, reserve_standard_descriptors
 from telha_queue.errors import ConfigError, JobError
 from telha_queue.worker.emitting import detach_output
-from telha_queue.worker.execution.outcome import Failed, Outcome, Requeued, format_error
+from telha_queue.worker.execution.outcome import Failed, Outcome, Requeued, failure_of, format_error
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.execution.stacks import process_stack
 from telha_queue.worker.hooks import CLOSE_TIMEOUT_SECS, NO_HOOKS, Hooks
@@ -113,7 +113,7 @@ class ProcessPool:
             try:
                 child = self._acquire()
             except Exception as error:  # noqa: BLE001  # resource limit or missing permission
-                fallback = Failed(f"no process could be started: {format_error(error)}")
+                fallback = failure_of(error).prefixed("no process could be started: ")
                 break
             try:
                 child.run(holder, bodies, contexts or {}, outcomes, on_start)
