@@ -25,7 +25,13 @@ from uuid import UUID
 from telha_queue._internal._facade import QueueBase, kind_filter, new_jobs, scope_key, token, tokens, worker
 from telha_queue._internal.clock import MAX_TIME_US, Clock, ForkedClock, GuardedClock
 from telha_queue._internal.platform import require_rocksdb
-from telha_queue._internal.process import close_queues_before_stores, reserve_standard_descriptors, unwatch, watch
+from telha_queue._internal.process import (
+    PerProcess,
+    close_queues_before_stores,
+    reserve_standard_descriptors,
+    unwatch,
+    watch,
+)
 from telha_queue.bulk import Bulk, BulkReport, action_of
 from telha_queue.config import MAX_BATCH_JOBS, MAX_CHECKED_LEASES, MAX_IDEMPOTENCY_KEY_BYTES, MAX_SECS, QueueConfig
 from telha_queue.data import Data
@@ -139,8 +145,6 @@ class Queue(QueueBase):
 
     _is_shared = False
     _survives_fork = False
-    _combiner: Callable[[], Any] | None = None
-    """A weak reference to the `Combiner` of the App that has opened this queue, for the steps of its workflows."""
     _connect_again: Callable[[], Queue] | None = None
 
     # Opening and closing
@@ -159,6 +163,7 @@ class Queue(QueueBase):
         self._keepers: set[LeaseKeeper] = set()
         # close() calls each of these while the queue is still usable. Workers release their jobs this way.
         self._before_close: set[Callable[[], object]] = set()
+        self._shared_calls: PerProcess[Any] = PerProcess()  # see facade/shared_calls.py, which imports this module
         self._clock = clock
         self._is_closed = False
         self._start_settings(engine)
@@ -246,6 +251,7 @@ class Queue(QueueBase):
         """Make `close` stop waiting for a database or server `wait_secs` from now. Other engines ignore this."""
 
     def _close(self) -> None:
+        self._shared_calls.pop()
         self._before_close.clear()
         with self._reaper_lock:
             reaper, self._reaper = self._reaper, None
@@ -1399,6 +1405,11 @@ class Queue(QueueBase):
 
     def _override_of(self, spec: OverrideSpec) -> LimitOverride:
         return LimitOverride(self._scope_of(spec.scope), spec.key, spec.running, *_rates_of(spec), spec.waiting)
+
+    def _step_transaction(self) -> Transaction:
+        """Like `transaction`, but it may share a write with concurrent ones."""
+        calls = self._shared_calls.get()
+        return self.transaction() if calls is None else calls.combiner.transaction()
 
     def _commit(self, work: WriteSet, needs_sync: bool) -> TransactionResult:
         for scope in work.groups:

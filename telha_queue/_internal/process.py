@@ -9,10 +9,34 @@ import signal
 import sys
 from contextlib import ExitStack, suppress
 from functools import cache
-from typing import Protocol
+from typing import Generic, Protocol, TypeVar
 from weakref import WeakSet
 
 from telha_queue._internal.platform import O_PATH, after_fork
+
+T = TypeVar("T")
+
+
+class PerProcess(Generic[T]):
+    """Holds a value for each process. Takes no lock.
+
+    A forked child starts without one. It keeps its parent's alive, whose finalizers could disturb the parent.
+    """
+
+    def __init__(self) -> None:
+        self._values: dict[int, T] = {}
+
+    def get(self) -> T | None:
+        """Return this process's value, if any."""
+        return self._values.get(os.getpid())
+
+    def setdefault(self, value: T) -> T:
+        """Store a value unless this process has one, and return the one that it then has."""
+        return self._values.setdefault(os.getpid(), value)
+
+    def pop(self) -> T | None:
+        """Remove and return this process's value, if any."""
+        return self._values.pop(os.getpid(), None)
 
 
 class OpenQueue(Protocol):

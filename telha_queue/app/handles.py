@@ -11,10 +11,11 @@ from typing import Any, Generic, TypeVar
 from uuid import UUID
 
 from telha_queue._internal.retry_period import Unanswered, run_until
-from telha_queue.app.source import Access, QueueSource
+from telha_queue.app.source import QueueSource
 from telha_queue.config import MAX_INLINE_BYTES
 from telha_queue.errors import InvalidType, JobFailed, NotEnded, ServerUnreachable, TooBusy
 from telha_queue.facade import arguments as check
+from telha_queue.facade.shared_calls import SharedCalls
 from telha_queue.facade.unfinished import is_retrying
 from telha_queue.job import JobRecord, JobState, shown_error
 from telha_queue.output import Item, OutputReader, Reset
@@ -70,7 +71,7 @@ class _Timeout:
             raise self._error(None)
         return await read
 
-    async def access(self) -> Access:
+    async def access(self) -> SharedCalls:
         if (access := self._source.access_if_open()) is not None:
             return access
         return await self.wait(self._source.in_thread(self._source.access))

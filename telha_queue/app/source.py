@@ -4,9 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import logging
-import os
 import time
-import weakref
 from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor, wait
 from contextlib import suppress
@@ -15,13 +13,13 @@ from functools import cached_property, partial
 from typing import Any, TypeVar
 from uuid import UUID
 
+from telha_queue._internal.process import PerProcess
 from telha_queue._internal.retry_period import LAST_ATTEMPT_SECS, QueuedCalls
-from telha_queue.app.combining import Combiner
 from telha_queue.app.inline_queue import InlineQueue
 from telha_queue.app.location import Location
-from telha_queue.app.waiting import Waiters
 from telha_queue.errors import ConfigError, InvalidArgument, InvalidType
 from telha_queue.facade.queue_cache import QueueCache
+from telha_queue.facade.shared_calls import SharedCalls, shared_calls
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope, is_tenant_text, key_form
 from telha_queue.worker.codecs import JSON, MSGPACK
@@ -48,16 +46,6 @@ class _Executors:
         """Those of `shared` that have not ended. Their callers may have left."""
 
 
-class Access:
-    """One process's queue, with the threads that its callers share. They end when this object is freed."""
-
-    def __init__(self, queue: Queue) -> None:
-        self.queue = queue
-        self.combiner = Combiner(queue)
-        self.waiters = Waiters(queue)
-        queue._combiner = weakref.ref(self.combiner)
-
-
 class QueueSource:
     """Opens a queue on first use in each process. Thread-safe."""
 
@@ -73,10 +61,9 @@ class QueueSource:
         """The directory's queue that was last returned. It may be closed, or inherited, which shared mode allows."""
         self.quick_kinds: set[str] = set()
         """The tasks whose codecs may run on an event loop; see `note_codec`."""
-        self._opened: dict[int, Access] = {}
-        """By process id."""
+        self._opened: PerProcess[SharedCalls] = PerProcess()
         self._queues = QueueCache()
-        self._executors: dict[int, _Executors] = {}
+        self._executors: PerProcess[_Executors] = PerProcess()
 
     @cached_property
     def location(self) -> Location:
@@ -87,17 +74,18 @@ class QueueSource:
         """Return this process's queue."""
         return self.inline or self.access().queue
 
-    def access(self) -> Access:
+    def access(self) -> SharedCalls:
         """Open this process's queue, if necessary. Ignores `inline`."""
-        queue, access = self._queues.get(None, self.location.open), self._opened.get(os.getpid())
+        queue, access = self._queues.get(None, self.location.open), self._opened.get()
         if access is None or access.queue is not queue:
-            access = self._opened[os.getpid()] = Access(queue)
+            self._opened.pop()
+            self._opened.setdefault(access := shared_calls(queue))
         self.recent = queue if self.location.is_directory else None
         return access
 
-    def access_if_open(self) -> Access | None:
+    def access_if_open(self) -> SharedCalls | None:
         """Like `access`, but return None instead of blocking, and during `App.testing`."""
-        access = self._opened.get(os.getpid())
+        access = self._opened.get()
         return None if access is None or access.queue._is_closed or self.inline is not None else access
 
     def in_thread(self, function: Callable[..., T], /, *args: Any, **kwargs: Any) -> asyncio.Future[T]:
@@ -138,7 +126,7 @@ class QueueSource:
             read.cancel()
 
     def _own_executors(self) -> _Executors:
-        return self._executors.get(os.getpid()) or self._executors.setdefault(os.getpid(), _Executors())
+        return self._executors.get() or self._executors.setdefault(_Executors())
 
     def note_codec(self, task: Task[..., Any]) -> None:
         """Build a task's validators, and add it to `quick_kinds` unless they call the application's code."""
@@ -158,10 +146,10 @@ class QueueSource:
 
     def close(self) -> None:
         """Close this process's queue, if it is open."""
-        if (executors := self._executors.pop(os.getpid(), None)) is not None:
+        if (executors := self._executors.pop()) is not None:
             wait(executors.calls.copy(), _CLOSE_SECS)  # such a call would open the queue again
         self.recent = None
-        self._opened.pop(os.getpid(), None)
+        self._opened.pop()
         self._queues.close()
 
     def default_scope(self, kind: str) -> Scope:

@@ -308,8 +308,7 @@ class Job(JobBase):
     @contextmanager
     def _fenced(self, *, resets_attempts: bool = False) -> Iterator[Transaction]:
         """Open a transaction that commits only while the lease is held, and counts as progress."""
-        combiner = self.queue._combiner and self.queue._combiner()
-        with (combiner or self.queue).transaction() as tx:
+        with self.queue._step_transaction() as tx:
             tx.extend(self.record, resets_attempts=resets_attempts)
             yield tx
         if resets_attempts and self.record.attempts:

@@ -1,6 +1,7 @@
 """Concurrent enqueues share a write, and each caller keeps its own guarantees."""
 
 import asyncio
+import gc
 import logging
 import os
 import signal
@@ -13,10 +14,10 @@ import pytest
 from opentelemetry.sdk.trace import TracerProvider
 
 from telha_queue import App, JobSpec
-from telha_queue.app import combining, waiting
 from telha_queue.client.channel_pool import NOT_SENT
 from telha_queue.client.shielding import CallFailed
 from telha_queue.errors import BacklogFull, InvalidArgument, JobError, JobNotFound, StorageError, StorageFull
+from telha_queue.facade import combining, shared_waits
 from telha_queue.server.grpc.dispatcher import internal_error
 from telha_queue.wire.messages import CALLS
 from telha_queue.worker import Worker
@@ -129,7 +130,7 @@ def test_locked_row_holds_up_only_its_caller(postgres, postgres_url, writes, opt
 
 
 def test_threads_keep_their_order_and_get_their_results(live_app, monkeypatch):
-    for module in combining, waiting:
+    for module in combining, shared_waits:
         monkeypatch.setattr(module, "DIRECT_CALLS", 1)
     task = live_app.task()(echo)
 
@@ -144,8 +145,8 @@ def test_threads_keep_their_order_and_get_their_results(live_app, monkeypatch):
 
 
 def test_long_waits_are_woken_and_a_purged_job_fails_only_its_own(live_app, monkeypatch):
-    monkeypatch.setattr(waiting, "_NEW_SECS", 0)
-    monkeypatch.setattr(waiting, "_WATCH_SECS", 3600)
+    monkeypatch.setattr(shared_waits, "_NEW_SECS", 0)
+    monkeypatch.setattr(shared_waits, "_WATCH_SECS", 3600)
     task = live_app.task()(echo)
     never, purged, later = task.options(delay_secs=3600).enqueue(""), task.enqueue(""), task.enqueue("x" * 5000)
     purged.cancel()
@@ -304,3 +305,36 @@ def test_log_handler_can_enqueue_a_job_whose_write_logs(live_app, monkeypatch):
     except BaseException:
         handler.createLock()  # the exit would wait for the old one
         raise
+
+
+@pytest.mark.parametrize("live_app", ["postgresql"], indirect=True)
+def test_writer_needs_no_log_handler_and_its_records_keep_their_order(live_app, monkeypatch, caplog):
+    task, store = live_app.task()(echo), combining._Writer._store
+    names = ["psycopg", "telha_queue.postgres", "psycopg.pq", "telha_queue"] * 5
+
+    def log_and_store(self, batch):
+        for name in names:
+            logging.getLogger(name).warning("writing")
+        return store(self, batch)
+
+    task.enqueue("")
+    monkeypatch.setattr(combining, "DIRECT_CALLS", 0)
+    monkeypatch.setattr(combining._Writer, "_store", log_and_store)
+    with ThreadPoolExecutor(1) as threads, caplog.handler.lock:
+        threads.submit(task.enqueue, "").result(TIMEOUT_SECS)
+    live_app.close()
+    assert [record.name for record in caplog.records if record.msg == "writing"] == names
+
+
+@pytest.mark.parametrize("is_closed", [True, False])
+def test_writer_ends_with_its_app(tmp_path, is_closed):
+    before, app = set(threading.enumerate()), App(tmp_path / "jobs")
+    task = app.task()(echo)
+    for _ in range(2):
+        asyncio.run(task.enqueue_async(""))
+    [writer] = [each for each in set(threading.enumerate()) - before if each.name == "telha-write"]
+    if is_closed:
+        app.close()
+    else:
+        del app, task
+    wait_until(lambda: gc.collect() >= 0 and not writer.is_alive())

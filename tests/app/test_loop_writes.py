@@ -8,8 +8,8 @@ import socket
 import pytest
 
 from telha_queue import App
-from telha_queue.app import combining
 from telha_queue.errors import BacklogFull
+from telha_queue.facade import combining
 from telha_queue.shared import pool
 from tests.conftest import FAST_CONFIG
 from tests.owners import end_owners, owner_pids, wait_exit

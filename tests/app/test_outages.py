@@ -129,7 +129,7 @@ def test_unsent_enqueues_fail_with_the_write_ahead(live_app, monkeypatch):
         wait_until(lambda: time.monotonic() > combiner._writer._due_at)
         raise ServerUnreachable("down", outcome="unknown")
 
-    monkeypatch.setattr("telha_queue.app.combining.MAX_BATCH_JOBS", 1)
+    monkeypatch.setattr("telha_queue.facade.combining.MAX_BATCH_JOBS", 1)
     monkeypatch.setattr(combiner._writer, "admits", lambda _: True)
     monkeypatch.setattr(combiner._writer, "_store", store)
 

@@ -14,9 +14,9 @@ from itertools import repeat
 
 from telha_queue._internal.green import green_library
 from telha_queue._internal.retry_period import Unanswered
-from telha_queue.app.background import Background, Inbox, Request, answer, wake
 from telha_queue.engines.optional import ANY_JOB, reads_finished_jobs
 from telha_queue.errors import NotEnded, UnsupportedByEngine
+from telha_queue.facade.background import Background, Inbox, Request, answer, wake
 from telha_queue.facade.waiting import finished_among, read_again
 from telha_queue.job import ID_BYTES, JobRecord
 from telha_queue.queue import Queue

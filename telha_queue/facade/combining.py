@@ -3,12 +3,10 @@
 from __future__ import annotations
 
 import asyncio
-import inspect
-import logging
 import math
-import os
 import threading
 import time
+import weakref
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from itertools import chain, groupby, repeat
@@ -19,12 +17,13 @@ from telha_queue._internal._facade import NewJob, new_job
 from telha_queue._internal.green import green_library
 from telha_queue._internal.named_tuples import field_values
 from telha_queue._internal.retry_period import is_late
-from telha_queue.app.background import Background, Inbox, Request, answer
-from telha_queue.app.loop_writes import LoopWrites
 from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.engines.interface import JobGroup, TransactionResult
 from telha_queue.engines.optional import has_database, shares_directory
 from telha_queue.errors import CorruptRecord, JobError, ServerUnreachable, StorageError, TooBusy
+from telha_queue.facade.background import Background, Inbox, Request, answer
+from telha_queue.facade.log_relay import LogRelay
+from telha_queue.facade.loop_writes import LoopWrites
 from telha_queue.job import JobRecord, JobSpec, Unique
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
@@ -68,10 +67,12 @@ class Combiner:
 
     def __init__(self, queue: Queue) -> None:
         self._queue = queue
-        self._pid = os.getpid()
         self._writer = _Writer(queue)
         self._thread = Background(_THREAD_NAME, self._writer.serve)
-        self._thread.finish_before_closing(queue)
+        # Store the remaining requests before the queue is closed or the program exits, even if their callers left.
+        drain = partial(_call_each, self._thread.drain, self._writer.logs.drain)
+        queue._before_close.add(drain)
+        weakref.finalize(queue, drain)
         self._direct_calls: list[None] = []
         """A counter that needs no lock."""
         self._is_server = not (queue._is_shared or has_database(queue._engine))
@@ -83,7 +84,7 @@ class Combiner:
 
     def enqueue(self, scope: Scope, kind: str, payload: bytes, options: Mapping[str, Any]) -> JobRecord:
         """Like `Queue.enqueue`."""
-        request = self._request(None, scope, kind, payload, options) if self._is_crowded() else None
+        request = self._request(None, scope, kind, payload, options)
         return self._write(request, partial(self._queue.enqueue, scope, kind, payload, **options))
 
     def enqueue_unless_locked(
@@ -92,7 +93,7 @@ class Combiner:
         """Like `enqueue`, but return None, with nothing stored, if a row of the database is locked."""
         if not has_database(engine := self._queue._engine):
             return self.enqueue(scope, kind, payload, options)
-        request = None if options or not self._is_crowded() else self._request(None, scope, kind, payload, options)
+        request = None if options else self._request(None, scope, kind, payload, options)
         enqueue = partial(self._queue.enqueue, scope, kind, payload, **options)
         try:
             return cast(JobRecord, self._write(request, partial(engine.database.without_waiting, enqueue)))
@@ -129,23 +130,30 @@ class Combiner:
 
     def transaction(self) -> Transaction:
         """Like `Queue.transaction`. One that updates a single job and writes data, as a step does, may be combined."""
-        if os.getpid() != self._pid:  # a forked child inherits the queue, but not the thread
-            return self._queue.transaction()
         return Transaction(self._commit, self._queue._now_us, self._queue._max_payload_bytes)
 
     def _commit(self, work: WriteSet) -> TransactionResult:
         request = None
-        if self._is_crowded() and len(work.changes) == 1 and not (work.groups or self._is_server):
+        if len(work.changes) == 1 and not (work.groups or self._is_server):
             size_bytes = sum(len(key) + len(value or b"") for key, value in work.puts)
-            request = _Write(None, None, work, size_bytes) if self._writer.admits(size_bytes) else None
+            request = _Write(None, None, work, size_bytes) if self._shares_write(None, size_bytes) else None
         return self._write(request, partial(self._queue._commit, work, False))
+
+    def _shares_write(self, loop: asyncio.AbstractEventLoop | None, size_bytes: int) -> bool:
+        """Decide whether the writer takes an item from a coroutine or, without a loop, from this thread."""
+        if loop is None and (
+            not self._is_crowded()
+            or is_late()  # the writer would give it a new retry period
+            or threading.current_thread().name == _THREAD_NAME  # a finalizer there would wait for itself
+        ):
+            return False
+        return self._writer.admits(size_bytes)
 
     def _is_crowded(self) -> bool:
         return len(self._direct_calls) >= DIRECT_CALLS and self._combines_threads and not green_library()
 
     def _write(self, request: _Write | None, write_alone: Callable[[], T]) -> T:
-        # The writer would give a late call a new retry period.
-        if request is not None and not is_late() and not _may_hold_up_writer():
+        if request is not None:
             self._thread.submit(request)
             request.block(math.inf)
             if request.outcome is not None:
@@ -164,8 +172,12 @@ class Combiner:
         payload: bytes,
         options: Mapping[str, Any],
     ) -> _Write | None:
-        """Validate a job in its caller, or return None if it could hold up the others."""
-        if type(payload) is not bytes or not self._writer.admits(len(payload)) or (options and self._blocks(options)):
+        """Validate a job in its caller, or return None if it needs a write of its own."""
+        if (
+            type(payload) is not bytes
+            or not self._shares_write(loop, len(payload))
+            or (options and self._blocks(options))
+        ):
             return None
         fields = field_values(JobSpec(kind, payload, **options))[2:] if options else _DEFAULTS
         job = new_job(kind, payload, *fields, self._queue._max_payload_bytes, self._queue._now_us())
@@ -183,11 +195,13 @@ class _Writer:
         self._queue = queue
         self._database = queue._engine.database if has_database(queue._engine) else None
         self._due_at = math.inf
+        self.logs = LogRelay()
 
     def admits(self, size_bytes: int) -> bool:
         return size_bytes <= MAX_ITEM_BYTES and time.monotonic() <= self._due_at
 
     def serve(self, inbox: Inbox[_Write]) -> None:
+        self.logs.adopt_thread()
         by_scope: dict[bytes | None, list[_Write]] = {None: []}
         begun, size_bytes = [], 0
         for _ in range(min(len(inbox.requests), MAX_BATCH_JOBS)):
@@ -247,12 +261,9 @@ class _Writer:
         return engine.enqueue_many(key, jobs, False, queue._now_us())
 
 
-def _may_hold_up_writer() -> bool:
-    """Whether the caller is on the writer's thread, or in a log handler, whose lock the writer needs to log."""
-    frame, in_logging = inspect.currentframe(), vars(logging)
-    while frame is not None and frame.f_globals is not in_logging:
-        frame = frame.f_back
-    return frame is not None or threading.current_thread().name == _THREAD_NAME
+def _call_each(*functions: Callable[[], None]) -> None:
+    for function in functions:
+        function()
 
 
 def _is_rejection(error: BaseException) -> bool:

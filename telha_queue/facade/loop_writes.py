@@ -13,7 +13,7 @@ from contextlib import suppress
 from threading import get_ident
 from typing import TYPE_CHECKING, Generic
 
-from telha_queue.app.background import Background, R, wake
+from telha_queue.facade.background import Background, R, wake
 from telha_queue.queue import Queue
 
 if TYPE_CHECKING:

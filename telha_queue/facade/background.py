@@ -17,8 +17,6 @@ from contextvars import Context
 from copy import copy
 from typing import Any, Generic, TypeVar
 
-from telha_queue.queue import Queue
-
 _SIGNAL_CHECK_SECS = 0.05
 _DRAIN_SECS = 5
 
@@ -26,7 +24,9 @@ _DRAIN_SECS = 5
 class Request:
     """One caller's request. Its outcome is a value, or an exception that the caller raises."""
 
-    __slots__ = ("_answered", "future", "is_open", "outcome")
+    __slots__ = ("_answered", "future", "is_open", "outcome", "thread")
+    thread: object
+    """Keeps the `Background` alive until it has served the request, even if the caller has left."""
 
     def __init__(self, loop: asyncio.AbstractEventLoop | None) -> None:
         """With a loop, the caller awaits `future`, and otherwise it calls `block`. It then calls `result`."""
@@ -89,7 +89,8 @@ class Inbox(Generic[R]):
 
     def notify(self, *, closes: bool = False) -> None:
         """End the current or the next `wait`."""
-        self.is_closed |= closes
+        if closes:
+            self.is_closed = True
         if self._arrival.locked():
             with suppress(RuntimeError):
                 self._arrival.release()
@@ -114,39 +115,37 @@ class Inbox(Generic[R]):
 class Background(Generic[R]):
     """A daemon thread that calls `serve` whenever its inbox has requests.
 
-    It starts on first use, and ends once this object is freed, so `serve` must not refer to it.
+    It starts on first use, and ends once this object is freed. While it is idle, it keeps nothing else alive.
     """
 
     def __init__(self, name: str, serve: Callable[[Inbox[R]], None]) -> None:
         self._inbox: Inbox[R] = Inbox()
+        self.drain = self._inbox.drain
+        """Waits briefly until every request has been served. Does not keep this object alive."""
         self._name = name
         self._serve = serve
         self._is_running = False
         self._claim = threading.Lock()
         weakref.finalize(self, self._inbox.notify, closes=True).atexit = False
 
-    def drain(self) -> None:
-        """Wait briefly until every request has been served."""
-        self._inbox.drain()
-
-    def finish_before_closing(self, queue: Queue) -> None:
-        """Serve the remaining requests before a queue is closed or the program exits, even if their callers left."""
-        queue._before_close.add(self._inbox.drain)
-        weakref.finalize(queue, self._inbox.drain)
-
     def submit(self, request: R) -> None:
         """Pass a request to the thread. Raises RuntimeError, without effect, if no thread can be started."""
         if not self._is_running:
-            arguments = _run, self._claim, self._inbox, self._serve
+            arguments = _run, self._claim, self._inbox, weakref.ref(self)
             threading.Thread(target=Context().run, args=arguments, name=self._name, daemon=True).start()
             self._is_running = True
+        request.thread = self
         self._inbox.requests.append(request)
         self._inbox.notify()
 
 
-def _run(claim: threading.Lock, inbox: Inbox[R], serve: Callable[[Inbox[R]], None]) -> None:
+def _run(claim: threading.Lock, inbox: Inbox[R], thread: weakref.ref[Background[R]]) -> None:
     if claim.acquire(blocking=False):  # concurrent first callers each start a thread
-        while not inbox.is_closed or inbox.requests:
+        while not inbox.is_closed:
             inbox.is_being_served = bool(inbox.requests)
-            serve(inbox) if inbox.is_being_served else inbox.wait()
-        inbox.is_being_served = False
+            if inbox.is_being_served and (background := thread()) is not None:
+                background._serve(inbox)
+                inbox.is_being_served = False  # first, because freeing its queue drains the inbox
+                del background
+            else:
+                inbox.wait()
