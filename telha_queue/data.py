@@ -26,7 +26,7 @@ def family_prefix(name: str) -> bytes:
 
 def row_key(name: str, key: bytes) -> bytes:
     """Validate a family name and key, and combine them into the stored key."""
-    checked = check.blob("key", key, MAX_KEY_BYTES)
+    checked = check.blob("key", key, MAX_KEY_BYTES, is_fixed=True)
     if not checked:
         raise InvalidArgument("key is empty")
     return family_prefix(name) + checked
@@ -65,8 +65,12 @@ class Data:
         To get the next page, pass the last key as `after`. A page is cut short before it exceeds 16 MiB, but always
         includes the first row, so only an empty page marks the end.
         """
-        stored_prefix = self._prefix + check.blob("prefix", prefix, MAX_KEY_BYTES)
-        after_key = stored_prefix[:-1] if after is None else self._prefix + check.blob("after", after, MAX_KEY_BYTES)
+        stored_prefix = self._prefix + check.blob("prefix", prefix, MAX_KEY_BYTES, is_fixed=True)
+        after_key = (
+            stored_prefix[:-1]
+            if after is None
+            else self._prefix + check.blob("after", after, MAX_KEY_BYTES, is_fixed=True)
+        )
         max_rows = check.integer("limit", limit, 1, MAX_SCAN)
         rows = self._engine.data_scan(stored_prefix, after_key, max_rows, MAX_BATCH_BYTES)
         return [(key[len(self._prefix) :], value) for key, value in rows]

@@ -58,10 +58,11 @@ class InvalidPath(InvalidArgument):
 
 
 class PayloadTooLarge(InvalidArgument):
-    """A payload, continuation or batch exceeds its size limit."""
+    """A payload, continuation or batch exceeds its size limit. The message names any setting that raises it."""
 
-    def __init__(self, what: str, *, size_bytes: int, limit_bytes: int) -> None:
-        super().__init__(f"{what} is {size_bytes} bytes; the limit is {limit_bytes} bytes")
+    def __init__(self, what: str, *, size_bytes: int, limit_bytes: int, setting: str | None = None) -> None:
+        origin = f", set by {setting}" if setting else ""
+        super().__init__(f"{what} is {size_bytes} bytes; the limit is {limit_bytes} bytes{origin}")
         self.size_bytes = size_bytes
         self.limit_bytes = limit_bytes
 

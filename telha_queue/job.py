@@ -7,6 +7,7 @@ epoch.
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from datetime import timedelta
 from enum import IntEnum
 from typing import Literal, NamedTuple
 from uuid import UUID
@@ -204,9 +205,9 @@ class Unique(NamedTuple):
     """
 
     key: str
-    until: str | float = "done"
+    until: str | float | timedelta = "done"
     on_conflict: str = "return"
-    max_wait_secs: float | None = None
+    max_wait_secs: float | timedelta | None = None
 
     @classmethod
     def one_waiting(cls, key: str) -> Unique:
@@ -217,7 +218,7 @@ class Unique(NamedTuple):
         return cls(key, until="leased")
 
     @classmethod
-    def debounce(cls, key: str, max_wait_secs: float) -> Unique:
+    def debounce(cls, key: str, max_wait_secs: float | timedelta) -> Unique:
         """Run once for a burst of enqueues, with the last payload.
 
         Pass `delay_secs` with each enqueue. The job is due that long after the last one, but no later than

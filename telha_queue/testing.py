@@ -17,8 +17,10 @@ from __future__ import annotations
 
 import threading
 from collections.abc import Callable, Iterator
+from datetime import datetime, timedelta
 
 from telha_queue._internal.clock import MAX_TIME_US, Clock
+from telha_queue._internal.times import to_epoch_us, to_secs
 from telha_queue.config import QueueConfig
 from telha_queue.engines.memory import MemoryEngine
 from telha_queue.errors import InvalidType
@@ -49,7 +51,7 @@ class ManualClock:
     the clock is set back, the queue stays at the latest time it has seen. A shared queue does not accept a clock.
     """
 
-    def __init__(self, start_us: int = START_US) -> None:
+    def __init__(self, start_us: int | datetime = START_US) -> None:
         self._lock = threading.Lock()
         self._now_us = _validate_time(start_us)
         self._callbacks: list[Callable[[], object]] = []
@@ -58,9 +60,9 @@ class ManualClock:
         """Return the time in microseconds since the Unix epoch."""
         return self._now_us
 
-    def advance(self, secs: float) -> int:
+    def advance(self, secs: float | timedelta) -> int:
         """Advance by `secs` seconds and return the new time."""
-        return self.advance_us(round(secs * 1_000_000))
+        return self.advance_us(round(to_secs(secs) * 1_000_000))
 
     def advance_us(self, us: int) -> int:
         """Advance by `us` microseconds and return the new time."""
@@ -68,7 +70,7 @@ class ManualClock:
             self._now_us = _validate_time(self._now_us + us)
         return self._notify()
 
-    def set_us(self, at_us: int) -> int:
+    def set_us(self, at_us: int | datetime) -> int:
         """Set the clock forwards or backwards and return the new time."""
         with self._lock:
             self._now_us = _validate_time(at_us)
@@ -171,7 +173,8 @@ def _inventory(queue: Queue) -> str:
     return "the queue holds " + (", ".join(f"{n} {kind}" for kind, n in sorted(kinds.items())) or "no jobs")
 
 
-def _validate_time(at_us: int) -> int:
+def _validate_time(at_us: int | datetime) -> int:
+    at_us = to_epoch_us("the time", at_us)
     if type(at_us) is not int or not 0 <= at_us <= MAX_TIME_US:
         raise ValueError(f"a timestamp must be an int from 0 to {MAX_TIME_US}, not {at_us!r}")
     return at_us

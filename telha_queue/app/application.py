@@ -8,11 +8,13 @@ import time
 from collections.abc import Callable, Coroutine, Generator, Iterable, Mapping
 from contextlib import contextmanager, suppress
 from dataclasses import replace
+from datetime import timedelta
 from functools import partial
 from typing import Any, Concatenate, ParamSpec, Protocol, TypeVar, Unpack, overload
 from uuid import UUID
 
 from telha_queue._internal.retry_period import DEFAULT_PERIOD_SECS
+from telha_queue._internal.times import to_secs
 from telha_queue.app.definitions import has_ambiguous_name, redefines
 from telha_queue.app.handlers import call_directly, task_handler, tolerate_removed_fields, workflow_handler
 from telha_queue.app.handles import WorkflowHandle
@@ -100,15 +102,16 @@ class App:
         token: str | None = None,
         tls: bool | str = False,
         config: QueueConfig | None = None,
-        patience_secs: float = DEFAULT_PERIOD_SECS,
+        patience_secs: float | timedelta = DEFAULT_PERIOD_SECS,
         lifespan: Mapping[str, ResourceFactory] | None = None,
         middleware: Iterable[Middleware] = (),
         rules: ErrorRules | None = None,
     ) -> None:
         def locate() -> Location:
             given = location() if callable(location) and not isinstance(location, os.PathLike) else location
-            return replace(Location.parse(given, token, tls, config), patience_secs=patience_secs)
+            return replace(Location.parse(given, token, tls, config), patience_secs=self._patience_secs)
 
+        patience_secs = to_secs(patience_secs)
         if type(patience_secs) not in (int, float) or not patience_secs >= 0:
             raise ConfigError(f"patience_secs must be a number of at least 0, not {short_repr(patience_secs)}")
         self._config = config
@@ -150,7 +153,7 @@ class App:
         kind: str | None = None,
         *,
         batch: int,
-        batch_wait_secs: float | None = None,
+        batch_wait_secs: float | timedelta | None = None,
         **options: Unpack[TaskOptions],
     ) -> Callable[[Callable[..., Any]], AppTask[..., Any]]: ...
 
@@ -414,8 +417,8 @@ class App:
             return self._decorator(name, None, options, adapt, classes)(kind)
         if kind is not None and not isinstance(kind, str):
             raise ConfigError(f"a kind must be a string, not {short_repr(kind)}")
-        overrides = [options.pop(f"backoff_{field}", None) for field in ("base_secs", "factor", "cap_secs")]
-        backoff = Backoff(*overrides) if overrides != [None] * 3 else None
+        base, factor, cap = [options.pop(f"backoff_{field}", None) for field in ("base_secs", "factor", "cap_secs")]
+        backoff = Backoff(to_secs(base), factor, to_secs(cap)) if [base, factor, cap] != [None] * 3 else None
         options = {"codec": TYPED, "keeps_result": True, **options}
         if options["codec"] is None:
             raise ConfigError("an App's task needs a codec; for raw payloads, use telha_queue.worker.task")

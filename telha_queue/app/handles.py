@@ -7,10 +7,12 @@ import math
 import time
 from collections.abc import AsyncGenerator, Callable, Generator, Iterator
 from contextlib import suppress
+from datetime import timedelta
 from typing import Any, Generic, TypeVar
 from uuid import UUID
 
 from telha_queue._internal.retry_period import Unanswered, run_until
+from telha_queue._internal.times import to_secs
 from telha_queue.app.source import QueueSource
 from telha_queue.config import MAX_INLINE_BYTES
 from telha_queue.errors import InvalidType, JobFailed, NotEnded, ServerUnreachable, TooBusy
@@ -115,7 +117,7 @@ class Handle(Generic[R_co]):
         """The job's scope."""
         return self._enqueued.scope
 
-    def result(self, timeout_secs: float) -> R_co:
+    def result(self, timeout_secs: float | timedelta) -> R_co:
         """Wait for the job and return its function's return value. A timeout of 0 checks once.
 
         Raises JobFailed if the job is dead, and NotEnded on timeout, which leaves the job unchanged. Raises
@@ -125,6 +127,7 @@ class Handle(Generic[R_co]):
         outage, it raises ServerUnreachable when the retry period ends, or a few seconds after a nonzero timeout. In the
         latter case, the error is also a NotEnded.
         """
+        timeout_secs = to_secs(timeout_secs)
         check.duration_us("timeout_secs", timeout_secs)
         if self._source.inline is not None:
             return self._result_of(self._finished_record(timeout_secs, timeout_secs))
@@ -156,8 +159,9 @@ class Handle(Generic[R_co]):
         result: R_co = self._task.result_of(record)
         return result
 
-    async def result_async(self, timeout_secs: float) -> R_co:
+    async def result_async(self, timeout_secs: float | timedelta) -> R_co:
         """Like `result`. Any number of calls may wait at once. Cancelling one ends its wait, and not the job."""
+        timeout_secs = to_secs(timeout_secs)
         check.duration_us("timeout_secs", timeout_secs)
         source = self._source
         if source.inline is not None:  # a job that it runs may wait in turn
@@ -175,18 +179,22 @@ class Handle(Generic[R_co]):
         self._source.note_codec(self._task)
         return self._result_of(record)
 
-    def output(self, after: int = 0, *, timeout_secs: float | None = None) -> Generator[Item | Reset]:
+    def output(self, after: int = 0, *, timeout_secs: float | timedelta | None = None) -> Generator[Item | Reset]:
         """Yield the job's output from after a position, until the job is completed or dead; `result` says which.
 
         On a `Reset`, discard the items above its `to`. To resume, pass the position of the last event. Raises NotEnded
         if no event arrives for `timeout_secs`, which during `App.testing` is a day of the manual clock by default.
         """
+        timeout_secs = to_secs(timeout_secs)
         inline, timeout = self._source.inline, self._output_timeout(timeout_secs)
         reader = self._output_reader(timeout.run(self._source.queue), after, timeout)
         return reader.follow(timeout_secs) if inline is None else inline._follow(reader, timeout_secs)
 
-    async def output_async(self, after: int = 0, *, timeout_secs: float | None = None) -> AsyncGenerator[Item | Reset]:
+    async def output_async(
+        self, after: int = 0, *, timeout_secs: float | timedelta | None = None
+    ) -> AsyncGenerator[Item | Reset]:
         """Like `output`, for `async for`. Any number of readers share two threads."""
+        timeout_secs = to_secs(timeout_secs)
         source = self._source
         if source.inline is not None:
             events = self.output(after, timeout_secs=timeout_secs)

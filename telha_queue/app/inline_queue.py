@@ -8,9 +8,11 @@ import threading
 from collections.abc import Callable, Generator
 from concurrent.futures import ThreadPoolExecutor
 from contextvars import ContextVar, copy_context
+from datetime import timedelta
 from typing import TypeVar
 from uuid import UUID
 
+from telha_queue._internal.times import to_secs
 from telha_queue.config import QueueConfig
 from telha_queue.engines.memory import MemoryEngine
 from telha_queue.errors import NotEnded
@@ -60,13 +62,13 @@ class InlineQueue(Queue):
         """Run the due jobs, including those that they enqueue, and return their records in order."""
         return self.advance(0)
 
-    def advance(self, secs: float) -> list[JobRecord]:
+    def advance(self, secs: float | timedelta) -> list[JobRecord]:
         """Let `secs` seconds pass, running each job at its due time. Returns their records in order.
 
         The clock does not stop at lease deadlines. A lease that expires meanwhile is reaped at the next due time or at
         the end, and its backoff starts then. After a simulated crash, advance past the TTL, then past the backoff.
         """
-        return self._run_until(check.duration_us("secs", secs), lambda: False)
+        return self._run_until(check.duration_us("secs", to_secs(secs)), lambda: False)
 
     def wait(self, scope: Scope, job_id: UUID, timeout_secs: float) -> JobRecord:
         """Like `advance`, but stop once the job is completed or dead, and return it. Raises NotEnded otherwise."""

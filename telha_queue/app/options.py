@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from datetime import datetime, timedelta
 from typing import Any, Literal, TypedDict
 from uuid import UUID
 
@@ -73,11 +74,11 @@ class WorkflowOptions(HandlerOptions, total=False):
     set, or JSON keys that collide as strings. A custom codec needs `name`, `encode` and `decode`, and for results
     `encode_result` and `decode_result`.
     """
-    backoff_base_secs: float | None
+    backoff_base_secs: float | timedelta | None
     """The delay before the second attempt. This and the next two default to the queue's settings."""
     backoff_factor: float | None
     """Multiplies the delay after each further attempt."""
-    backoff_cap_secs: float | None
+    backoff_cap_secs: float | timedelta | None
     """The longest delay."""
 
 
@@ -112,8 +113,8 @@ class WorkerOptions(TypedDict, total=False):
     rules: ErrorRules | None
     jitter: float
     worker_id: str | None
-    lease_ttl_secs: float | None
-    grace_secs: float
+    lease_ttl_secs: float | timedelta | None
+    grace_secs: float | timedelta
     reaper: bool
     late: str
     health: str | None
@@ -153,10 +154,10 @@ class WorkerOptions(TypedDict, total=False):
     job uses an attempt and is retried, whatever the error rules say. A process that is idle at shutdown gets ten
     seconds to close them; one that is killed in mid-job does not close them.
     """
-    timeout_secs: float | None
+    timeout_secs: float | timedelta | None
     retries_timeout: bool | None
     applies_max_attempts: bool
-    lease_grace_secs: float | None
+    lease_grace_secs: float | timedelta | None
     preset: str | None
     stored_schedules: bool
     health_public: bool
@@ -169,13 +170,13 @@ class JobOptions(TypedDict, total=False):
 
     scope: Scope | UUID | str
     priority: int
-    not_before: int | None
-    delay_secs: float | None
+    not_before: int | datetime | None
+    delay_secs: float | timedelta | None
     idempotency_key: str | None
     max_attempts: int | None
     headers: Mapping[str, str] | None
-    expires_at: int | None
-    expires_secs: float | None
+    expires_at: int | datetime | None
+    expires_secs: float | timedelta | None
     unique: Unique | None
     depends_on: Iterable[Handle[Any] | UUID | JobRecord | JobSpec] | None
     dependency_policy: str

@@ -151,7 +151,9 @@ class Transport:
         data = call.encode_request(request)
         limit_bytes = self.greeting.max_message_bytes
         if len(data) > limit_bytes:
-            raise PayloadTooLarge("the request", size_bytes=len(data), limit_bytes=limit_bytes)
+            raise PayloadTooLarge(
+                "the request", size_bytes=len(data), limit_bytes=limit_bytes, setting="the server's max_message_bytes"
+            )
         metadata, options = (
             (*self._headers, (headers.SKIP_LOCKED, "1")) if skips_locked() else self._headers,
             {} if name in _CALLS_WITHOUT_TIMEOUT else {"timeout": self.timeout_secs},

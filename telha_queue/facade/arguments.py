@@ -17,7 +17,9 @@ from uuid import UUID
 from telha_queue._internal.clock import MAX_TIME_US, Clock
 from telha_queue._internal.named_tuples import field_names, field_values
 from telha_queue._internal.text import unprintable
+from telha_queue._internal.times import to_secs
 from telha_queue.config import (
+    HARD_PAYLOAD_BYTES,
     MAX_ATTEMPTS,
     MAX_BATCH_BYTES,
     MAX_BATCH_JOBS,
@@ -116,11 +118,11 @@ def name(label: str, value: str, limit_bytes: int) -> str:
     return text
 
 
-def blob(label: str, value: bytes, limit_bytes: int) -> bytes:
-    """Validate a bytes-like value, copying it if it could be mutated."""
+def blob(label: str, value: bytes, limit_bytes: int, is_fixed: bool = False) -> bytes:
+    """Validate a bytes-like value, copying it if mutable. The limit is `max_payload_bytes`, unless it `is_fixed`."""
     if type(value) is bytes:
         if len(value) > limit_bytes:
-            raise PayloadTooLarge(label, size_bytes=len(value), limit_bytes=limit_bytes)
+            raise too_large(label, len(value), limit_bytes, is_fixed)
         return value
     if not isinstance(value, (bytes, bytearray, memoryview)):
         hint = "; encode it" if isinstance(value, str) else ""
@@ -133,8 +135,14 @@ def blob(label: str, value: bytes, limit_bytes: int) -> bytes:
         if not view.c_contiguous:
             raise InvalidArgument(f"{label} is a non-contiguous memoryview; copy it with bytes()")
         if view.nbytes > limit_bytes:
-            raise PayloadTooLarge(label, size_bytes=view.nbytes, limit_bytes=limit_bytes)
+            raise too_large(label, view.nbytes, limit_bytes, is_fixed)
         return view.tobytes()
+
+
+def too_large(label: str, size_bytes: int, limit_bytes: int, is_fixed: bool = False) -> PayloadTooLarge:
+    """Return the error for an oversized value. It names `max_payload_bytes` if raising that would admit the value."""
+    setting = None if is_fixed or size_bytes > HARD_PAYLOAD_BYTES else "the queue's max_payload_bytes"
+    return PayloadTooLarge(label, size_bytes=size_bytes, limit_bytes=limit_bytes, setting=setting)
 
 
 def bounded_list(label: str, items: Iterable[T], limit: int = MAX_BATCH_JOBS) -> list[T]:
@@ -577,7 +585,7 @@ def _unique(unique: Unique, now_us: int) -> tuple[str, int, int]:
                 f"until must be one of {names} or a number of seconds, not {short_repr(unique.until)}"
             )
         return key, until, on_conflict
-    lifetime_us = duration_us("until", unique.until)
+    lifetime_us = duration_us("until", to_secs(unique.until))
     if lifetime_us == 0:
         raise InvalidArgument("until must be greater than 0 seconds")
     return key, min(now_us + lifetime_us, MAX_TIME_US), on_conflict
@@ -593,7 +601,7 @@ def _max_wait_us(unique: Unique) -> int:
         return 0
     if unique.max_wait_secs is None:
         raise InvalidArgument("on_conflict='debounce' requires max_wait_secs, as in Unique.debounce(key, 60)")
-    max_wait_us = duration_us("max_wait_secs", unique.max_wait_secs)
+    max_wait_us = duration_us("max_wait_secs", to_secs(unique.max_wait_secs))
     if max_wait_us == 0:
         raise InvalidArgument(f"max_wait_secs must be greater than 0, not {unique.max_wait_secs}")
     return max_wait_us
@@ -721,7 +729,8 @@ def outcome_count(count: int) -> None:
 
 def continuation(value: bytes, max_payload_bytes: int) -> bytes:
     """Validate checkpoint data. It is stored inline in the job's row, so it is also limited to 1 MiB."""
-    return blob("continuation", value, min(max_payload_bytes, MAX_CONTINUATION_BYTES))
+    limit_bytes = min(max_payload_bytes, MAX_CONTINUATION_BYTES)
+    return blob("continuation", value, limit_bytes, is_fixed=limit_bytes == MAX_CONTINUATION_BYTES)
 
 
 def progress(fraction: float, text: str | None) -> tuple[int, str | None]:

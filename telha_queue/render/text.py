@@ -7,9 +7,9 @@ from datetime import UTC, datetime, timedelta
 from telha_queue._internal.text import clipped as clipped
 from telha_queue._internal.text import printable as printable
 from telha_queue._internal.text import size as size
+from telha_queue._internal.times import EPOCH, to_epoch_us
 
-_EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
-_MAX_DATETIME_US = (datetime.max.replace(tzinfo=UTC) - _EPOCH) // timedelta(microseconds=1)
+_MAX_DATETIME_US = (datetime.max.replace(tzinfo=UTC) - EPOCH) // timedelta(microseconds=1)
 
 
 def plural(count: int, noun: str) -> str:
@@ -21,7 +21,7 @@ def timestamp(at_us: int) -> str:
     """Format a timestamp in UTC to the millisecond: 2026-11-30T22:19:04.125Z."""
     if at_us > _MAX_DATETIME_US:
         return f"{at_us} µs"  # beyond the year 9999
-    when = _EPOCH + timedelta(microseconds=at_us)
+    when = EPOCH + timedelta(microseconds=at_us)
     return when.replace(tzinfo=None).isoformat(timespec="milliseconds") + "Z"
 
 
@@ -30,14 +30,14 @@ def iso_time(at_us: int) -> str:
 
     Times before 1970 or after 9999 are clamped, so that every parser accepts the result.
     """
-    when = _EPOCH + timedelta(microseconds=min(max(at_us, 0), _MAX_DATETIME_US))
+    when = EPOCH + timedelta(microseconds=min(max(at_us, 0), _MAX_DATETIME_US))
     return when.replace(tzinfo=None).isoformat(timespec="microseconds") + "Z"
 
 
 def microseconds(when: datetime) -> int:
     """Convert to microseconds since the epoch, treating a naive datetime as UTC."""
     aware = when if when.tzinfo is not None else when.replace(tzinfo=UTC)
-    return (aware - _EPOCH) // timedelta(microseconds=1)
+    return to_epoch_us("the time", aware)
 
 
 def duration(us: int) -> str:

@@ -8,9 +8,11 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
+from datetime import timedelta
 from typing import Any, Literal, TypeVar, cast
 from uuid import UUID
 
+from telha_queue._internal.times import to_secs
 from telha_queue.config import SCHEDULE_KIND
 from telha_queue.errors import (
     BacklogFull,
@@ -49,7 +51,7 @@ def set_schedule(
     job: JobSpec,
     *,
     cron: str | None = None,
-    every_secs: float | None = None,
+    every_secs: float | timedelta | None = None,
     zone: str = "UTC",
     misfire: str = "one",
     skips_overlap: bool = False,
@@ -68,7 +70,7 @@ def set_schedule(
     It is safe to call at every program start: an unchanged definition writes nothing, a paused schedule stays paused,
     and a due tick is kept unless the timing changes. Raises InvalidArgument, and BacklogFull under a `waiting` limit.
     """
-    definition = Definition(job, cron, every_secs, zone, misfire, skips_overlap)
+    definition = Definition(job, cron, to_secs(every_secs), zone, misfire, skips_overlap)
     return _change(queue, scope, name, lambda current: current.define(definition))
 
 
@@ -79,7 +81,7 @@ def add_schedule(
     job: JobSpec,
     *,
     cron: str | None = None,
-    every_secs: float | None = None,
+    every_secs: float | timedelta | None = None,
     zone: str = "UTC",
     misfire: str = "one",
     skips_overlap: bool = False,
@@ -90,7 +92,7 @@ def add_schedule(
     def add(current: _Current) -> StoredSchedule:
         if current.job is not None:
             raise ScheduleExists(f"scope {scopes.label(scope)} already has a schedule named {name!r}; edit it instead")
-        return current.define(Definition(job, cron, every_secs, zone, misfire, skips_overlap), paused)
+        return current.define(Definition(job, cron, to_secs(every_secs), zone, misfire, skips_overlap), paused)
 
     return _change(queue, scope, name, add)
 
@@ -108,7 +110,7 @@ def edit_schedule(
             f"edit_schedule() got an unexpected keyword argument {unknown[0]!r}; use {', '.join(Definition._fields)}"
         )
     if changes.get("every_secs") is not None:
-        changes = {"cron": None, "zone": "UTC", **changes}
+        changes = {"cron": None, "zone": "UTC", **changes, "every_secs": to_secs(changes["every_secs"])}
     elif changes.get("cron") is not None:
         changes = {"every_secs": None, **changes}
 

@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable
 from contextlib import suppress
 from typing import Any
 
+from telha_queue._internal.times import to_secs
 from telha_queue.errors import InvalidArgument, JobError, PermissionDenied, UniqueConflict
 from telha_queue.facade import arguments as check
 from telha_queue.job import JobSpec, Unique
@@ -80,5 +81,5 @@ def _raising(job: JobSpec, unique: Unique, now_us: int) -> JobSpec:
         return job  # the queue rejects it with the same error
     with suppress(InvalidArgument):  # likewise
         if max_wait_us and (check.not_before_us(job.not_before, job.delay_secs, now_us) or 0) > now_us + max_wait_us:
-            job = job._replace(not_before=None, delay_secs=unique.max_wait_secs)
+            job = job._replace(not_before=None, delay_secs=to_secs(unique.max_wait_secs))
     return job._replace(unique=unique._replace(on_conflict="raise", max_wait_secs=None))

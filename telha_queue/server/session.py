@@ -569,7 +569,7 @@ def _authorize_key(principal: Principal, permission: Permission, family: str, ke
     A workflow's row belongs to the scope that its key starts with. Any other key requires all scopes.
     """
     principal.require(permission)
-    key, scope = blob("key", key, MAX_KEY_BYTES), None
+    key, scope = blob("key", key, MAX_KEY_BYTES, is_fixed=True), None
     if family == STEPS_FAMILY:
         with suppress(InvalidScope):
             scope = Scope(key[:SCOPE_BYTES])

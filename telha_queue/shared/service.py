@@ -300,7 +300,7 @@ class Service:
             routes[name] = Route(name, self._checks[name][:count], function, False)
         routes["clients"] = Route("clients", (), self.clients, True)
         routes["describe"] = Route("describe", (), lambda: describe_process(self._queue, self._addresses()), True)
-        check_request = partial(blob, "the request", limit_bytes=MAX_BATCH_BYTES)
+        check_request = partial(blob, "the request", limit_bytes=MAX_BATCH_BYTES, is_fixed=True)
         routes["renew"] = Route("renew", (check_request,), partial(_renew, self._queue), True)
         read_finished = partial(_finished_among, self._queue)
         routes["finished_among"] = Route("finished_among", (check_keys,), read_finished, True, True)

@@ -98,7 +98,7 @@ def _checks(queue: Queue) -> dict[str, Check | None]:
     limit_bytes = queue.config.max_payload_bytes
     job = partial(check_job, partial(_job_with_options, limit_bytes), limit_bytes)
     jobs = partial(check_jobs, job)
-    key_prefix = partial(check.blob, "key", limit_bytes=1 + MAX_FAMILY_BYTES + MAX_KEY_BYTES)
+    key_prefix = partial(check.blob, "key", limit_bytes=1 + MAX_FAMILY_BYTES + MAX_KEY_BYTES, is_fixed=True)
 
     def current_time(at_us: int) -> int:
         return queue.now_us() if queue._clock is None else queue._now_us.advance_to(check_time(at_us))
@@ -235,7 +235,7 @@ def _position(position: bytes) -> bytes:
 
 def _kinds(kinds: tuple[tuple[str, bool], ...] | bytes) -> Kinds:
     if isinstance(kinds, bytes):
-        return check.kind_filter(decompress(check.blob("kinds", kinds, _MAX_TERMS_BYTES)))
+        return check.kind_filter(decompress(check.blob("kinds", kinds, _MAX_TERMS_BYTES, is_fixed=True)))
     return check.kind_filter(
         Exact(check.name("kind", text, MAX_KIND_BYTES)) if check.flag("is_exact", is_exact) else text
         for text, is_exact in kinds
@@ -244,7 +244,7 @@ def _kinds(kinds: tuple[tuple[str, bool], ...] | bytes) -> Kinds:
 
 def _terms(encoded: bytes) -> LeaseTerms:
     """The terms arrive encoded, so that the cache also saves decoding them."""
-    scope, kinds, worker_id, ttl_us, *rest = decode(check.blob("terms", encoded, _MAX_TERMS_BYTES))
+    scope, kinds, worker_id, ttl_us, *rest = decode(check.blob("terms", encoded, _MAX_TERMS_BYTES, is_fixed=True))
     prefetch = _prefetch(*rest) if rest else None
     return check_optional(_scope, scope), check_optional(_kinds, kinds), worker(worker_id), _lease_ttl(ttl_us), prefetch
 
@@ -330,7 +330,7 @@ def _failure(failure: FailureInfo) -> FailureInfo:
 def _job_with_options(limit_bytes: int, job: NewJob) -> NewJob:
     """Times are not compared with the clock: a job may expire on its way here, or before its call is retried."""
     headers = None if job.headers is None else dict(zip(job.headers[::2], job.headers[1::2], strict=True))
-    packed_ids = check.blob("depends_on", job.depends_on or b"", MAX_DEPENDENCIES * ID_BYTES)
+    packed_ids = check.blob("depends_on", job.depends_on or b"", MAX_DEPENDENCIES * ID_BYTES, is_fixed=True)
     depends_on = [UUID(bytes=job_id) for job_id in unpack_ids(packed_ids)] or None
     valid = check.new_job(
         job.kind, job.payload, job.priority, None, None, job.idempotency_key, job.max_attempts, headers, None, None,

@@ -11,11 +11,13 @@ import os
 import threading
 from collections.abc import Callable, Generator, Iterator, Mapping
 from contextlib import contextmanager, suppress
+from datetime import timedelta
 from functools import partial
 from typing import Any, Protocol
 from uuid import UUID
 
 from telha_queue._internal._worker import JobBase
+from telha_queue._internal.times import to_secs
 from telha_queue.errors import ConfigError, InvalidArgument, JobError, JobNotFound, LeaseConflict, UnsupportedByEngine
 from telha_queue.facade.arguments import progress
 from telha_queue.facade.limit_arguments import reported_cost
@@ -71,11 +73,11 @@ class Lost:
     def __bool__(self) -> bool:
         return self.reason is not None
 
-    def wait(self, timeout_secs: float | None = None) -> bool:
+    def wait(self, timeout_secs: float | timedelta | None = None) -> bool:
         """Block until the lease is lost or the timeout expires. Returns True if it is lost."""
         event = threading.Event()
         self.on_set(event.set)
-        event.wait(timeout_secs)
+        event.wait(to_secs(timeout_secs))
         self._remove_waiter(event.set)
         return self.reason is not None
 
@@ -224,6 +226,15 @@ class Job(JobBase):
         return self.record.attempts + 1
 
     @property
+    def is_last_attempt(self) -> bool:
+        """Whether the job has no attempt left after this one. A permanent error or an expiry can end it sooner."""
+        return self.attempt >= self._attempt_limit()
+
+    def _attempt_limit(self) -> int:
+        task_limit = None if self._task is None else self._task.limits.default_max_attempts
+        return self.record.max_attempts or task_limit or self.queue.config.max_attempts
+
+    @property
     def queue(self) -> Queue:
         """The job's queue, for enqueuing follow-up jobs. Raises JobError in a task with `process=True`."""
         queue: Queue = self._queue
@@ -248,7 +259,7 @@ class Job(JobBase):
         self.is_completed = True
 
     @contextmanager
-    def releasing(self, *, delay_secs: float = 0) -> Generator[Transaction]:
+    def releasing(self, *, delay_secs: float | timedelta = 0) -> Generator[Transaction]:
         """Open a `Transaction` that releases this job atomically with the other operations in the block.
 
         The release is the last operation, and uses no attempt. This should be the handler's last action: the job may
@@ -261,7 +272,7 @@ class Job(JobBase):
         try:
             with self.queue.transaction() as tx:
                 yield tx
-                tx.release(self.record, delay_secs=delay_secs)
+                tx.release(self.record, delay_secs=to_secs(delay_secs))
                 self._flush()
                 self._release_ended = ended
             self._released = tx.jobs[-1]

@@ -19,10 +19,10 @@ from telha_queue.errors import (
     JobError,
     JobNotFound,
     LeaseConflict,
-    PayloadTooLarge,
     StorageError,
     TooBusy,
 )
+from telha_queue.facade.arguments import too_large
 from telha_queue.facade.batching import batches
 from telha_queue.output import MAX_POSITION, PAGE_ROWS, RESET, OutputKeys
 from telha_queue.transaction import Transaction, checkpoint_hooks
@@ -106,7 +106,7 @@ class OutputWriter:
     def add(self, item: bytes) -> None:
         """Check the size of an item's JSON, and pass it to `extend`."""
         if len(item) > self._max_item_bytes:
-            raise PayloadTooLarge("the emitted value", size_bytes=len(item), limit_bytes=self._max_item_bytes)
+            raise too_large("the emitted value", len(item), self._max_item_bytes)
         self.extend((item,))
 
     def extend(self, items: Sequence[bytes]) -> None:

@@ -14,8 +14,10 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable
+from datetime import timedelta
 from typing import TypeVar
 
+from telha_queue._internal.times import to_secs
 from telha_queue.config import MAX_SECS
 from telha_queue.errors import BacklogFull, ConfigError, IdempotencyConflict, JobError
 from telha_queue.job import JobRecord, Unique
@@ -48,7 +50,7 @@ _SCHEDULING_FAILED = "cannot enqueue the following ticks: "
 def periodic(
     cron: str | None = None,
     *,
-    every_secs: float | None = None,
+    every_secs: float | timedelta | None = None,
     zone: str = "UTC",
     misfire: str = "one",
     scope: Scope | None = None,
@@ -62,7 +64,7 @@ def periodic(
     """
     if (cron is None) == (every_secs is None):
         raise ConfigError("@periodic requires exactly one of cron and every_secs, as in @periodic('*/5 * * * *')")
-    schedule = Cron(cron, zone) if cron is not None else Interval(every_secs)  # type: ignore[arg-type]
+    schedule = Cron(cron, zone) if cron is not None else Interval(to_secs(every_secs))  # type: ignore[arg-type]
     if cron is None and zone != "UTC":  # not an error, because released programs may pass both
         log.warning("@periodic ignores the zone %r, because an interval has none; remove it, or use cron", zone)
     recurrence = Recurrence(schedule, misfire, scope)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from copy import copy
 from typing import Any, NamedTuple
 
+from telha_queue._internal.times import to_secs
 from telha_queue.config import MAX_SECS, QueueConfig
 from telha_queue.errors import ConfigError, InvalidArgument
 from telha_queue.facade import arguments as check
@@ -76,7 +77,9 @@ def resolve_policy(preset: str | None, **arguments: Any) -> Policy:
     """Override the preset, or the defaults, with the arguments that were given. Raises ConfigError."""
     if preset is not None and preset not in list(PRESETS):
         raise ConfigError(f"preset must be {' or '.join(map(repr, PRESETS))}, not {preset!r}")
-    given = {name: value for name, value in arguments.items() if value is not None and value is not DEFAULT_LATE}
+    given: dict[str, Any] = {
+        name: to_secs(value) for name, value in arguments.items() if value is not None and value is not DEFAULT_LATE
+    }
     policy = (Policy() if preset is None else PRESETS[preset])._replace(**given)
     if not isinstance(policy.rules, ErrorRules):
         raise ConfigError(f"rules must be an ErrorRules object, not {policy.rules!r}")

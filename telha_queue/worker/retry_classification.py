@@ -16,10 +16,11 @@ from collections.abc import Iterable
 from contextlib import suppress
 from copy import copy
 from dataclasses import dataclass, replace
-from datetime import UTC, timedelta
+from datetime import UTC, datetime, timedelta
 from numbers import Number
 from typing import SupportsFloat
 
+from telha_queue._internal.times import to_epoch_us, to_secs
 from telha_queue.config import MAX_SECS
 from telha_queue.errors import BacklogFull, ConfigError, LeaseConflict, StorageError, short_repr
 from telha_queue.facade.limit_arguments import limit_name
@@ -48,12 +49,12 @@ class Retry(Exception):
 
     A delay is a number, a `timedelta` or the value of a Retry-After header, and is clamped to the valid range. A
     missing or malformed header gives the default. A `timedelta`, or a number of up to one day, in place of the
-    message is also the delay.
+    message is also the delay. `delay_secs` may also be an aware `datetime`, which is compared with the system clock.
     """
 
     delay_secs: float | None = None  # for a subclass that does not call __init__
 
-    def __init__(self, message: _Message = "", *, delay_secs: _Delay = None) -> None:
+    def __init__(self, message: _Message = "", *, delay_secs: _Delay | datetime = None) -> None:
         super().__init__(_store_delay(self, message, delay_secs) or "asked for another attempt")
 
 
@@ -65,7 +66,7 @@ class Released(Exception):
 
     delay_secs: float = 0
 
-    def __init__(self, message: _Message = "", *, delay_secs: _Delay = _NO_DELAY) -> None:
+    def __init__(self, message: _Message = "", *, delay_secs: _Delay | datetime = _NO_DELAY) -> None:
         super().__init__(_store_delay(self, message, delay_secs) or "given back")
 
 
@@ -89,15 +90,17 @@ class Throttled(Released):
     limit: str | None = None
 
     def __init__(
-        self, message: _Message = "", *, delay_secs: _Delay = _THROTTLE_SECS, limit: str | None = None
+        self, message: _Message = "", *, delay_secs: _Delay | datetime = _THROTTLE_SECS, limit: str | None = None
     ) -> None:
         super().__init__(_store_delay(self, message, delay_secs) or "throttled")
         self.limit = None if limit is None else limit_name(limit)
 
 
-def _store_delay(error: Retry | Released, message: _Message, delay: _Delay) -> _Message:
+def _store_delay(error: Retry | Released, message: _Message, delay: _Delay | datetime) -> _Message:
     """Set the exception's delay, and return its message. Raises ValueError for a delay of an unsupported type."""
     delay = None if isinstance(delay, _Default) else delay
+    if isinstance(delay, datetime):
+        delay = to_epoch_us("delay_secs", delay) / 1_000_000 - time.time()
     if delay is None and _is_delay(error, message):
         delay = message
     if isinstance(delay, bool) or not isinstance(delay, (SupportsFloat, timedelta, str, bytes, type(None))):
@@ -105,7 +108,7 @@ def _store_delay(error: Retry | Released, message: _Message, delay: _Delay) -> _
             f"delay_secs must be a number from 0 to {_max_secs(error)}, a timedelta or a Retry-After value, "
             f"not {short_repr(delay)}"
         )
-    if (secs := _to_secs(error, delay)) is not None:
+    if (secs := _clamped_secs(error, delay)) is not None:
         error.delay_secs = secs
     return message
 
@@ -114,7 +117,7 @@ def _is_delay(error: Retry | Released, message: _Message) -> bool:
     """Whether a positional argument is a delay. Earlier releases took any number as a message, such as an id."""
     if isinstance(message, bool) or not isinstance(message, Number):
         return isinstance(message, timedelta)
-    if is_too_long := (_to_secs(error, message) or 0) > MAX_THROTTLE_SECS:
+    if is_too_long := (_clamped_secs(error, message) or 0) > MAX_THROTTLE_SECS:
         log.warning("%s: a number above one day is only a message; to wait, pass delay_secs", type(error).__name__)
     return not is_too_long
 
@@ -123,7 +126,7 @@ def _max_secs(error: Retry | Released) -> float:
     return MAX_THROTTLE_SECS if isinstance(error, Throttled) else MAX_SECS
 
 
-def _to_secs(error: Retry | Released, delay: _Delay) -> float | None:
+def _clamped_secs(error: Retry | Released, delay: _Delay) -> float | None:
     """Convert a delay, and clamp it to the exception's range. Returns None if it is missing or malformed."""
     if delay is None:
         return None
@@ -132,9 +135,7 @@ def _to_secs(error: Retry | Released, delay: _Delay) -> float | None:
         if isinstance(delay, (str, bytes)):
             secs = _parse_retry_after(delay if isinstance(delay, str) else delay.decode())
         else:
-            secs = (
-                delay.total_seconds() if isinstance(delay, timedelta) else delay if type(delay) is int else float(delay)
-            )
+            secs = delay if type(delay) is int else float(to_secs(delay))
     if secs != secs:  # `math.isnan` overflows on a large integer
         log.warning(
             "%s: %s is neither seconds nor an HTTP date; using the default delay",
@@ -156,7 +157,7 @@ def _parse_retry_after(value: str) -> float:
 
 def _longest_delay(errors: Iterable[Retry | Released]) -> float | None:
     """Converts the delays again, because a subclass may have set the attribute itself."""
-    return max((secs for each in errors if (secs := _to_secs(each, each.delay_secs)) is not None), default=None)
+    return max((secs for each in errors if (secs := _clamped_secs(each, each.delay_secs)) is not None), default=None)
 
 
 TRANSIENT = (LeaseConflict, StorageError, ConnectionError, TimeoutError, InterruptedError, BlockingIOError)

@@ -16,6 +16,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
+from datetime import datetime, timedelta
 from enum import Enum
 from typing import (
     Any,
@@ -34,6 +35,7 @@ from typing import (
 from uuid import UUID
 
 from telha_queue._internal._worker import Binder
+from telha_queue._internal.times import to_epoch_us, to_secs
 from telha_queue.config import MAX_BATCH_JOBS, MAX_KIND_BYTES
 from telha_queue.errors import ConfigError, InvalidArgument
 from telha_queue.facade import arguments as check
@@ -165,29 +167,32 @@ class _Task(Generic[R]):
         self,
         *,
         priority: int | _Unset = _UNSET,
-        not_before: int | _Unset | None = _UNSET,
-        delay_secs: float | _Unset | None = _UNSET,
+        not_before: int | datetime | _Unset | None = _UNSET,
+        delay_secs: float | timedelta | _Unset | None = _UNSET,
         idempotency_key: str | _Unset | None = _UNSET,
         max_attempts: int | _Unset | None = _UNSET,
         headers: Mapping[str, str] | _Unset | None = _UNSET,
-        expires_at: int | _Unset | None = _UNSET,
-        expires_secs: float | _Unset | None = _UNSET,
+        expires_at: int | datetime | _Unset | None = _UNSET,
+        expires_secs: float | timedelta | _Unset | None = _UNSET,
         unique: Unique | _Unset | None = _UNSET,
         depends_on: Iterable[UUID | JobRecord | JobSpec] | _Unset | None = _UNSET,
         dependency_policy: str | _Unset = _UNSET,
         group: str | _Unset | None = _UNSET,
         cost: int | _Unset = _UNSET,
     ) -> Self:
-        """Return a copy of the task with these `Queue.enqueue` arguments overridden."""
+        """Return a copy of the task with these `Queue.enqueue` arguments overridden.
+
+        A duration may be a `timedelta`, and a time an aware `datetime`. Raises InvalidType for a naive one.
+        """
         overrides = {
             "priority": priority,
-            "not_before": not_before,
-            "delay_secs": delay_secs,
+            "not_before": not_before if not_before is _UNSET else to_epoch_us("not_before", not_before),
+            "delay_secs": delay_secs if delay_secs is _UNSET else to_secs(delay_secs),
             "idempotency_key": idempotency_key,
             "max_attempts": max_attempts,
             "headers": headers,
-            "expires_at": expires_at,
-            "expires_secs": expires_secs,
+            "expires_at": expires_at if expires_at is _UNSET else to_epoch_us("expires_at", expires_at),
+            "expires_secs": expires_secs if expires_secs is _UNSET else to_secs(expires_secs),
             "unique": unique,
             "depends_on": depends_on,
             "dependency_policy": dependency_policy,
@@ -372,8 +377,8 @@ def unwrap_task(value: object) -> object:
 class HandlerOptions(TypedDict, total=False):
     """The options that `task` shares with `App.task` and `App.workflow`."""
 
-    timeout_secs: float | None
-    progress_secs: float | None
+    timeout_secs: float | timedelta | None
+    progress_secs: float | timedelta | None
     retries_timeout: bool
     concurrency: int | None
     priority: int
@@ -412,7 +417,12 @@ def task(
 
 @overload
 def task(
-    kind: str, *, batch: int, batch_wait_secs: float | None = ..., codec: None = None, **options: Unpack[_TaskOptions]
+    kind: str,
+    *,
+    batch: int,
+    batch_wait_secs: float | timedelta | None = ...,
+    codec: None = None,
+    **options: Unpack[_TaskOptions],
 ) -> Callable[[Callable[[list[Job]], R]], BytesBatchTask[R]]: ...
 
 
@@ -421,7 +431,7 @@ def task(
     kind: str,
     *,
     batch: int,
-    batch_wait_secs: float | None = ...,
+    batch_wait_secs: float | timedelta | None = ...,
     codec: Codec | CodecFactory,
     **options: Unpack[_TaskOptions],
 ) -> _BatchDecorator: ...
@@ -432,8 +442,8 @@ def task(
     *,
     codec: Codec | CodecFactory | None = None,
     process: bool = False,
-    timeout_secs: float | None = None,
-    progress_secs: float | None = None,
+    timeout_secs: float | timedelta | None = None,
+    progress_secs: float | timedelta | None = None,
     retries_timeout: bool = True,
     concurrency: int | None = None,
     priority: int = 128,
@@ -441,7 +451,7 @@ def task(
     cost: int = 1,
     keeps_result: bool = False,
     batch: int | None = None,
-    batch_wait_secs: float | None = None,
+    batch_wait_secs: float | timedelta | None = None,
     output: Any = None,
     on_cancel: OnCancel = "notify",
 ) -> Any:
@@ -471,14 +481,14 @@ def task(
 
     def decorate(function: Callable[..., Any]) -> Any:
         limits = Limits(
-            timeout_secs=timeout_secs,
-            progress_secs=progress_secs,
+            timeout_secs=to_secs(timeout_secs),
+            progress_secs=to_secs(progress_secs),
             retries_timeout=retries_timeout,
             concurrency=concurrency,
             is_async=is_async_handler(awaiting(function, is_process=process)),
             is_process=process,
             batch=batch,
-            batch_wait_secs=batch_wait_secs,
+            batch_wait_secs=to_secs(batch_wait_secs),
             on_cancel=on_cancel,
         )
         defaults = {"priority": priority, "max_attempts": max_attempts}

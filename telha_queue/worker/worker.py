@@ -25,11 +25,13 @@ import threading
 import time
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import ExitStack, closing, suppress
+from datetime import timedelta
 from traceback import format_list
 from typing import Any, Literal, Self, cast
 
 from telha_queue._internal.platform import after_fork
 from telha_queue._internal.process import reserve_standard_descriptors
+from telha_queue._internal.times import to_secs
 from telha_queue.config import MAX_FILTER_KINDS
 from telha_queue.errors import (
     ConfigError,
@@ -169,23 +171,24 @@ class Worker:
         rules: ErrorRules | None = None,
         jitter: float = 0.0,
         worker_id: str | None = None,
-        lease_ttl_secs: float | None = None,
-        grace_secs: float = GRACE_SECS,
+        lease_ttl_secs: float | timedelta | None = None,
+        grace_secs: float | timedelta = GRACE_SECS,
         reaper: bool = True,
         late: str = DEFAULT_LATE,
         health: str | None = None,
         middleware: Iterable[Middleware] = (),
         lifespan: Mapping[str, ResourceFactory] | None = None,
-        timeout_secs: float | None = None,
+        timeout_secs: float | timedelta | None = None,
         retries_timeout: bool | None = None,
         applies_max_attempts: bool = False,
-        lease_grace_secs: float | None = None,
+        lease_grace_secs: float | timedelta | None = None,
         preset: str | None = None,
         stored_schedules: bool = False,
         health_public: bool = False,
         max_memory_bytes: int | None = None,
         early_reclaim: bool = True,
     ) -> None:
+        lease_ttl_secs, grace_secs = to_secs(lease_ttl_secs), to_secs(grace_secs)
         policy = resolve_policy(
             preset,
             rules=rules,
@@ -400,7 +403,7 @@ class Worker:
             self._executor.open_resources()
             on_error.pop_all()
 
-    def stop(self, grace_secs: float | None = None) -> bool:
+    def stop(self, grace_secs: float | timedelta | None = None) -> bool:
         """Stop leasing, wait up to `grace_secs` for running handlers, and release the remaining jobs.
 
         Returns True if every handler finished and every outcome was written. A released job does not use up an
@@ -426,7 +429,7 @@ class Worker:
             self._has_stopped.wait()
             return self._is_drained
         try:
-            self._is_drained = self._stop(self.grace_secs if grace_secs is None else grace_secs)
+            self._is_drained = self._stop(self.grace_secs if grace_secs is None else to_secs(grace_secs))
         finally:
             self.queue._before_close.discard(self._on_queue_closing)
             _started_workers.discard(self)
@@ -546,7 +549,7 @@ class Worker:
         may_wait = code == EXIT_DRAINED and self._has_run_out and not self._executor.has_cancelled
         return ExitPlan(code, None if may_wait else self._exit_at, has_abandoned_work=False)
 
-    def wait_idle(self, timeout_secs: float = 60, *, wait_for_limits: bool = False) -> bool:
+    def wait_idle(self, timeout_secs: float | timedelta = 60, *, wait_for_limits: bool = False) -> bool:
         """Block until no job is running and a new poll finds no due job for this worker.
 
         It waits for partial batches, but not for jobs that are delayed, in backoff or paused indefinitely. With
@@ -554,7 +557,7 @@ class Worker:
         holds back, unless they are oversized; a token then needs `read:work_item`. Returns False on timeout or if the
         worker is not running.
         """
-        deadline = time.monotonic() + timeout_secs
+        deadline = time.monotonic() + to_secs(timeout_secs)
         while self._poller.is_alive and self._slots.wait_drained(deadline - time.monotonic(), self._should_abort):
             jobs_leased, remaining_secs = self._slots.jobs_leased, deadline - time.monotonic()
             if remaining_secs <= 0:

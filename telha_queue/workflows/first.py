@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from datetime import timedelta
 from typing import Any
 
 from telha_queue.job import JobRecord, JobSpec, JobState, Unique
@@ -15,7 +16,9 @@ MAX_CHILDREN = 32
 """Each needs a wake job."""
 
 
-def first(replay: Replay, name: str, specs: Sequence[JobSpec], timeout_secs: float | None) -> tuple[int, Any]:
+def first(
+    replay: Replay, name: str, specs: Sequence[JobSpec], timeout_secs: float | timedelta | None
+) -> tuple[int, Any]:
     """See `Flow.first`."""
     if not 1 <= len(specs) <= MAX_CHILDREN:
         replay.halt(InvalidStep(f"first {name!r} has {len(specs)} children; give it 1 to {MAX_CHILDREN}"))

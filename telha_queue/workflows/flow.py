@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import inspect
 from collections.abc import Awaitable, Callable, Iterable, Sequence
+from datetime import datetime, timedelta
 from typing import TYPE_CHECKING, Any, Literal, NoReturn, ParamSpec, TypeVar, overload
 from uuid import UUID
 
@@ -156,11 +157,16 @@ class Flow(_BaseFlow):
         children: Iterable[TaskSpec[R]],
         *,
         partial: Literal[False] = False,
-        timeout_secs: float | None = None,
+        timeout_secs: float | timedelta | None = None,
     ) -> list[R]: ...
     @overload
     def gather(  # type: ignore[overload-overlap]
-        self, name: str, children: Iterable[TaskSpec[R]], *, partial: bool, timeout_secs: float | None = None
+        self,
+        name: str,
+        children: Iterable[TaskSpec[R]],
+        *,
+        partial: bool,
+        timeout_secs: float | timedelta | None = None,
     ) -> list[R | ChildFailed]: ...
     @overload
     def gather(
@@ -169,14 +175,19 @@ class Flow(_BaseFlow):
         children: Iterable[JobSpec],
         *,
         partial: Literal[False] = False,
-        timeout_secs: float | None = None,
+        timeout_secs: float | timedelta | None = None,
     ) -> list[bytes]: ...
     @overload
     def gather(
-        self, name: str, children: Iterable[JobSpec], *, partial: bool, timeout_secs: float | None = None
+        self, name: str, children: Iterable[JobSpec], *, partial: bool, timeout_secs: float | timedelta | None = None
     ) -> list[bytes | ChildFailed]: ...
     def gather(
-        self, name: str, children: Iterable[JobSpec], *, partial: bool = False, timeout_secs: float | None = None
+        self,
+        name: str,
+        children: Iterable[JobSpec],
+        *,
+        partial: bool = False,
+        timeout_secs: float | timedelta | None = None,
     ) -> list[Any]:
         """Enqueue jobs in the workflow's scope, wait without a worker until all have ended, and return their results.
 
@@ -200,13 +211,15 @@ class Flow(_BaseFlow):
 
     @overload
     def first(  # type: ignore[overload-overlap]
-        self, name: str, children: Iterable[TaskSpec[R]], *, timeout_secs: float | None = None
+        self, name: str, children: Iterable[TaskSpec[R]], *, timeout_secs: float | timedelta | None = None
     ) -> tuple[int, R]: ...
     @overload
     def first(
-        self, name: str, children: Iterable[JobSpec], *, timeout_secs: float | None = None
+        self, name: str, children: Iterable[JobSpec], *, timeout_secs: float | timedelta | None = None
     ) -> tuple[int, bytes]: ...
-    def first(self, name: str, children: Iterable[JobSpec], *, timeout_secs: float | None = None) -> tuple[int, Any]:
+    def first(
+        self, name: str, children: Iterable[JobSpec], *, timeout_secs: float | timedelta | None = None
+    ) -> tuple[int, Any]:
         """Like `gather`, but return the index and result of the earliest of up to 32 children to complete.
 
         The others are cancelled. Raises ChildFailed if all are dead, or none has completed after `timeout_secs`.
@@ -253,12 +266,12 @@ class Flow(_BaseFlow):
         restart(self._replay, spec)
 
     @overload
-    def wait(self, name: str, value_type: type[R], *, timeout_secs: float) -> R | None: ...
+    def wait(self, name: str, value_type: type[R], *, timeout_secs: float | timedelta) -> R | None: ...
     @overload
     def wait(self, name: str, value_type: type[R], *, timeout_secs: None = None) -> R: ...
     @overload
-    def wait(self, name: str, value_type: Any = Any, *, timeout_secs: float | None = None) -> Any: ...
-    def wait(self, name: str, value_type: Any = Any, *, timeout_secs: float | None = None) -> Any:
+    def wait(self, name: str, value_type: Any = Any, *, timeout_secs: float | timedelta | None = None) -> Any: ...
+    def wait(self, name: str, value_type: Any = Any, *, timeout_secs: float | timedelta | None = None) -> Any:
         """Wait without a worker for a signal of this name, and return its value, or None after `timeout_secs`.
 
         Each call consumes one signal, which may have been sent earlier. Raises BadPayload, and discards the signal, if
@@ -274,20 +287,20 @@ class Flow(_BaseFlow):
     ) -> tuple[str, Any]: ...
     @overload
     def wait_any(
-        self, name: str, signals: Sequence[str], value_type: Any = Any, *, timeout_secs: float | None
+        self, name: str, signals: Sequence[str], value_type: Any = Any, *, timeout_secs: float | timedelta | None
     ) -> tuple[str, Any] | None: ...
     def wait_any(
-        self, name: str, signals: Sequence[str], value_type: Any = Any, *, timeout_secs: float | None = None
+        self, name: str, signals: Sequence[str], value_type: Any = Any, *, timeout_secs: float | timedelta | None = None
     ) -> tuple[str, Any] | None:
         """Like `wait`, for the first of up to 32 signals. Returns its name and value, or None after a timeout."""
         replay = self._replay
         step = replay.take("wait", name, waits.digest_of(name, signals))
         return waits.received(replay, step or waits.wait(replay, name, signals, value_type, timeout_secs), value_type)
 
-    def sleep(self, name: str, secs: float) -> None:
+    def sleep(self, name: str, secs: float | timedelta | datetime) -> None:
         """Wait without a worker until `secs` have passed since the workflow first reached this step.
 
-        A negative time counts as 0, as it does for the timeout of a wait.
+        Given an aware `datetime`, it waits until then. A negative time counts as 0, as for the timeout of a wait.
         """
         if self._replay.take("sleep", name) is None:
             waits.sleep(self._replay, name, secs)
@@ -330,11 +343,16 @@ class AsyncFlow(_BaseFlow):
         children: Iterable[TaskSpec[R]],
         *,
         partial: Literal[False] = False,
-        timeout_secs: float | None = None,
+        timeout_secs: float | timedelta | None = None,
     ) -> list[R]: ...
     @overload
     async def gather(  # type: ignore[overload-overlap]
-        self, name: str, children: Iterable[TaskSpec[R]], *, partial: bool, timeout_secs: float | None = None
+        self,
+        name: str,
+        children: Iterable[TaskSpec[R]],
+        *,
+        partial: bool,
+        timeout_secs: float | timedelta | None = None,
     ) -> list[R | ChildFailed]: ...
     @overload
     async def gather(
@@ -343,14 +361,19 @@ class AsyncFlow(_BaseFlow):
         children: Iterable[JobSpec],
         *,
         partial: Literal[False] = False,
-        timeout_secs: float | None = None,
+        timeout_secs: float | timedelta | None = None,
     ) -> list[bytes]: ...
     @overload
     async def gather(
-        self, name: str, children: Iterable[JobSpec], *, partial: bool, timeout_secs: float | None = None
+        self, name: str, children: Iterable[JobSpec], *, partial: bool, timeout_secs: float | timedelta | None = None
     ) -> list[bytes | ChildFailed]: ...
     async def gather(
-        self, name: str, children: Iterable[JobSpec], *, partial: bool = False, timeout_secs: float | None = None
+        self,
+        name: str,
+        children: Iterable[JobSpec],
+        *,
+        partial: bool = False,
+        timeout_secs: float | timedelta | None = None,
     ) -> list[Any]:
         """See `Flow.gather`."""
         return await self._start(
@@ -359,14 +382,14 @@ class AsyncFlow(_BaseFlow):
 
     @overload
     async def first(  # type: ignore[overload-overlap]
-        self, name: str, children: Iterable[TaskSpec[R]], *, timeout_secs: float | None = None
+        self, name: str, children: Iterable[TaskSpec[R]], *, timeout_secs: float | timedelta | None = None
     ) -> tuple[int, R]: ...
     @overload
     async def first(
-        self, name: str, children: Iterable[JobSpec], *, timeout_secs: float | None = None
+        self, name: str, children: Iterable[JobSpec], *, timeout_secs: float | timedelta | None = None
     ) -> tuple[int, bytes]: ...
     async def first(
-        self, name: str, children: Iterable[JobSpec], *, timeout_secs: float | None = None
+        self, name: str, children: Iterable[JobSpec], *, timeout_secs: float | timedelta | None = None
     ) -> tuple[int, Any]:
         """See `Flow.first`."""
         return await self._start(lambda: first(self._replay, name, [*children], timeout_secs))
@@ -384,12 +407,12 @@ class AsyncFlow(_BaseFlow):
         await self._start(restart, self._replay, spec)
 
     @overload
-    async def wait(self, name: str, value_type: type[R], *, timeout_secs: float) -> R | None: ...
+    async def wait(self, name: str, value_type: type[R], *, timeout_secs: float | timedelta) -> R | None: ...
     @overload
     async def wait(self, name: str, value_type: type[R], *, timeout_secs: None = None) -> R: ...
     @overload
-    async def wait(self, name: str, value_type: Any = Any, *, timeout_secs: float | None = None) -> Any: ...
-    async def wait(self, name: str, value_type: Any = Any, *, timeout_secs: float | None = None) -> Any:
+    async def wait(self, name: str, value_type: Any = Any, *, timeout_secs: float | timedelta | None = None) -> Any: ...
+    async def wait(self, name: str, value_type: Any = Any, *, timeout_secs: float | timedelta | None = None) -> Any:
         """See `Flow.wait`."""
         received = await self.wait_any(name, [name], value_type, timeout_secs=timeout_secs)
         return None if received is None else received[1]
@@ -400,10 +423,10 @@ class AsyncFlow(_BaseFlow):
     ) -> tuple[str, Any]: ...
     @overload
     async def wait_any(
-        self, name: str, signals: Sequence[str], value_type: Any = Any, *, timeout_secs: float | None
+        self, name: str, signals: Sequence[str], value_type: Any = Any, *, timeout_secs: float | timedelta | None
     ) -> tuple[str, Any] | None: ...
     async def wait_any(
-        self, name: str, signals: Sequence[str], value_type: Any = Any, *, timeout_secs: float | None = None
+        self, name: str, signals: Sequence[str], value_type: Any = Any, *, timeout_secs: float | timedelta | None = None
     ) -> tuple[str, Any] | None:
         """See `Flow.wait_any`."""
         replay = self._replay
@@ -411,7 +434,7 @@ class AsyncFlow(_BaseFlow):
             step = await self._start(waits.wait, replay, name, signals, value_type, timeout_secs)
         return waits.received(replay, step, value_type)
 
-    async def sleep(self, name: str, secs: float) -> None:
+    async def sleep(self, name: str, secs: float | timedelta | datetime) -> None:
         """See `Flow.sleep`."""
         if self._replay.take("sleep", name) is None:
             await self._start(waits.sleep, self._replay, name, secs)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
+from datetime import timedelta
 from itertools import islice
 from typing import Any, NoReturn
 from uuid import UUID
@@ -57,7 +58,7 @@ class Gather:
 
     step_type = "gather"
 
-    def __init__(self, replay: Replay, timeout_secs: float | None, *, partial: bool = False) -> None:
+    def __init__(self, replay: Replay, timeout_secs: float | timedelta | None, *, partial: bool = False) -> None:
         self._replay, self._timeout_secs, self._is_partial = replay, timeout_secs, partial
         self._parent = replay.job.record
         self._unfinished: list[UUID] = []

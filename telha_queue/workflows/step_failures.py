@@ -44,8 +44,7 @@ class StepFailures:
             return False
         job, limits = self._job, self._job._task.limits
         outcome = classify_exception(error, limits.rules._without_unknown_retries())
-        max_attempts = job.record.max_attempts or limits.default_max_attempts or job.queue.config.max_attempts
-        return not isinstance(outcome, Failed) or (outcome.retryable and job.attempt < max_attempts)
+        return not isinstance(outcome, Failed) or (outcome.retryable and not job.is_last_attempt)
 
     def hold(self, step: Step, error: Exception) -> None:
         """Describe an error before the workflow's function can change it."""

@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
+from datetime import datetime, timedelta
 from typing import TYPE_CHECKING, Any
 
+from telha_queue._internal.times import to_epoch_us, to_secs
 from telha_queue.config import SIGNAL_KIND
 from telha_queue.errors import ConfigError, InvalidArgument
 from telha_queue.facade import arguments as check
@@ -30,7 +32,7 @@ _CLOCK_MARGIN_US = 60_000_000
 """On PostgreSQL, each producer estimates the time of its jobs."""
 
 
-def sleep(replay: Replay, name: str, secs: float) -> None:
+def sleep(replay: Replay, name: str, secs: float | timedelta | datetime) -> None:
     """See `Flow.sleep`."""
     step = replay.begin("sleep", name)
     if step.ended_at is None:
@@ -42,8 +44,11 @@ def sleep(replay: Replay, name: str, secs: float) -> None:
             replay.end(step)
 
 
-def deadline_of(step: Step, parameter: str, secs: float) -> int:
+def deadline_of(step: Step, parameter: str, secs: float | timedelta | datetime) -> int:
     """Return the time that is `secs` after the start of a step. A time that has passed means now."""
+    if isinstance(secs, datetime):
+        secs = timedelta(microseconds=to_epoch_us(parameter, secs) - step.started_at)
+    secs = to_secs(secs)
     return step.started_at + (0 if isinstance(secs, int | float) and secs < 0 else check.duration_us(parameter, secs))
 
 
@@ -52,7 +57,9 @@ def digest_of(name: str, signals: Sequence[str]) -> str:
     return "" if signals == [name] else value_digest(signals)
 
 
-def wait(replay: Replay, name: str, signals: Sequence[str], value_type: Any, timeout_secs: float | None) -> Step:
+def wait(
+    replay: Replay, name: str, signals: Sequence[str], value_type: Any, timeout_secs: float | timedelta | None
+) -> Step:
     """Return the stored step of `Flow.wait_any`."""
     step = replay.begin("wait", name, digest_of(name, signals))
     if step.ended_at is not None:

@@ -192,3 +192,11 @@ def test_lease_conflict_reports_job_state(queue, lease, assert_rejected, end, st
 def test_job_state_formats_as_name_or_number():
     assert [str(state) for state in JobState] == ["pending", "leased", "completed", "failed", "dead"]
     assert (f"{JobState.DEAD}", f"{JobState.DEAD:d}", int(JobState.DEAD)) == ("dead", "4", 4)
+
+
+def test_size_error_names_only_a_setting_that_helps(queue):
+    scope, large = Scope.named("acme"), bytes(2**20 + 1)
+    with pytest.raises(InvalidArgument, match=r"set by the queue's max_payload_bytes$"):
+        queue.enqueue(scope, "a", large)
+    with pytest.raises(InvalidArgument, match=r"the limit is \d+ bytes$"):
+        queue.data("notes").get(large)

@@ -240,7 +240,7 @@ def test_job_with_outcome_is_not_sent_to_child(pool, lease_job):
 
 @pytest.mark.matrix
 def test_unreadable_payload_fails_attempt(pool, lease_job, monkeypatch):
-    def unreadable(record):
+    def unreadable(*arguments):
         raise CorruptionError("the payload is gone")
 
     job = lease_job(worker_tasks.report_pid, word="x")

@@ -69,7 +69,9 @@ def test_invalid_or_oversized_result_fails_permanently(make_queue, start_worker,
     dead = [small.wait(ACME, handler.enqueue(small, ACME).job_id, TIMEOUT_SECS) for handler in (wrong, large)]
     assert [(job.state, job.dead_reason, job.attempts) for job in dead] == [(JobState.DEAD, "not_retryable", 1)] * 2
     assert "a task without a codec returns bytes or None, not str" in dead[0].last_error
-    assert dead[1].last_error == "the result is 1001 bytes; the limit is 1000 bytes"
+    assert (
+        dead[1].last_error == "the result is 1001 bytes; the limit is 1000 bytes, set by the queue's max_payload_bytes"
+    )
 
 
 def test_keeps_result_requires_result_codec(queue):

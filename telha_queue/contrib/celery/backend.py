@@ -362,7 +362,7 @@ def _failing_task_if_too_large() -> Iterator[None]:
     try:
         yield
     except PayloadTooLarge as error:
-        raise EncodeError(f"cannot store the result: {error}; raise the queue's max_payload_bytes") from error
+        raise EncodeError(f"cannot store the result: {error}") from error
 
 
 class Callbacks:

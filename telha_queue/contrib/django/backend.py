@@ -42,7 +42,8 @@ from telha_queue.contrib.django.results import (
     parse_error,
 )
 from telha_queue.contrib.private_names import expect_names
-from telha_queue.errors import ConfigError, JobError, JobNotFound, PayloadTooLarge
+from telha_queue.errors import ConfigError, JobError, JobNotFound
+from telha_queue.facade.arguments import too_large
 from telha_queue.worker import ErrorRules, Job, Released
 from telha_queue.worker.execution.event_loop import LoopExecutor
 
@@ -253,7 +254,7 @@ def _call(job: Job, result: TaskResult[Any]) -> bytes:
     # async_to_sync runs a new event loop, and sends the coroutine's ORM calls back to this thread and its connections.
     encoded = encode_json(async_to_sync(_await)(job, call) if iscoroutinefunction(result.task.func) else call())
     if len(encoded) > (limit_bytes := job.queue.config.max_payload_bytes):
-        raise PayloadTooLarge("the return value", size_bytes=len(encoded), limit_bytes=limit_bytes)
+        raise too_large("the return value", len(encoded), limit_bytes)
     return encoded
 
 

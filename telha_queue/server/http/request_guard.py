@@ -120,7 +120,8 @@ class RequestGuard:
         except TimeoutError:
             raise InvalidArgument(f"the request body was not received within {self._body_secs:g} s") from None
         if size_bytes > limit_bytes:
-            raise PayloadTooLarge("the request", size_bytes=size_bytes, limit_bytes=limit_bytes)
+            setting = "the server's max_message_bytes" if limit_bytes == self._max_bytes else None
+            raise PayloadTooLarge("the request", size_bytes=size_bytes, limit_bytes=limit_bytes, setting=setting)
         return bytes(body)
 
     async def _reject_upload(self, error: JobError, upload: _Upload, send: Send) -> None:

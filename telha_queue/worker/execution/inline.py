@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import ExitStack
+from datetime import timedelta
 
 from telha_queue._internal._facade import token
 from telha_queue.config import SCHEDULE_KIND
@@ -60,7 +61,7 @@ def run_due(
     middleware: Iterable[Middleware] = (),
     lifespan: Mapping[str, ResourceFactory] | None = None,
     applies_max_attempts: bool = False,
-    lease_grace_secs: float | None = None,
+    lease_grace_secs: float | timedelta | None = None,
     late: str | None = None,
     preset: str | None = None,
     stored_schedules: bool = False,

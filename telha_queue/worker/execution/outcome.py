@@ -11,6 +11,7 @@ from types import FrameType, TracebackType
 from typing import NamedTuple
 
 from telha_queue.errors import InvalidArgument, JobError, PermissionDenied, UnsupportedByEngine
+from telha_queue.facade.arguments import too_large
 
 REJECTIONS = (InvalidArgument, PermissionDenied, UnsupportedByEngine)
 """Errors with which the queue or server permanently rejects an outcome while the lease remains valid."""
@@ -92,7 +93,7 @@ CANCELLED = Failed("the handler was cancelled")
 def limit_result_size(outcome: Outcome, limit_bytes: int) -> Outcome:
     """Turn an oversized result into a permanent failure, since a retry would produce the same result."""
     if isinstance(outcome, Done) and outcome.result is not None and len(outcome.result) > limit_bytes:
-        return Failed(f"the result is {len(outcome.result)} bytes; the limit is {limit_bytes} bytes", retryable=False)
+        return Failed(str(too_large("the result", len(outcome.result), limit_bytes)), retryable=False)
     return outcome
 
 

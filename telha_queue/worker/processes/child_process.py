@@ -59,8 +59,9 @@ class _ChildJob(Job):
     Thread-safe. Threads started by the handler may still call it after the attempt has finished.
     """
 
-    def __init__(self, record: JobRecord, channel: _Channel, number: int, context: bytes) -> None:
+    def __init__(self, record: JobRecord, max_attempts: int, channel: _Channel, number: int, context: bytes) -> None:
         super().__init__(record)
+        self._max_attempts = max_attempts
         self._channel = channel
         self.number = number
         self._context = context
@@ -71,6 +72,9 @@ class _ChildJob(Job):
     @property
     def queue(self) -> Queue:
         raise JobError("job.queue is not available with process=True; use it from a thread or async task")
+
+    def _attempt_limit(self) -> int:
+        return self._max_attempts
 
     def checkpoint(self, continuation: bytes, *, durable: bool = False) -> None:
         if (output := self._output) is not None:
@@ -197,7 +201,7 @@ class _Channel:
 
     def _dispatch(self, tag: bytes, number: int, body: bytes) -> None:
         if tag in (pipe.JOB, pipe.BATCHED_JOB):
-            self._incoming[number] = _ChildJob(pipe.decode_job(body), self, number, self._contexts.pop(number, b""))
+            self._incoming[number] = _ChildJob(*pipe.decode_job(body), self, number, self._contexts.pop(number, b""))
             if tag == pipe.JOB:
                 self._active, self._incoming = self._incoming, {}
                 self.calls.put(list(self._active.values()))

@@ -35,7 +35,7 @@ MAX_MESSAGE_BYTES = 256 << 20
 """Also detects stray output on the pipe: printable text read as a length prefix is at least twice this large."""
 
 _HEADER = struct.Struct(">cI")
-_SIZES = struct.Struct(">III")
+_JOB_HEADER = struct.Struct(">IIII")
 
 
 def encode_message(tag: bytes, number: int, body: bytes = b"") -> bytes:
@@ -68,23 +68,24 @@ class _RecordSource:
         return Scope(scope, self._scope_name)
 
 
-def encode_job(record: JobRecord) -> bytes:
-    """Encode the lengths of the key, value and scope name, then those three fields, then the payload.
+def encode_job(record: JobRecord, max_attempts: int) -> bytes:
+    """Encode the attempt limit, the lengths of the key, value and scope name, those three fields, then the payload.
 
     Raises StorageError if the payload cannot be read.
     """
     key, value, name = record.key, record.value, (record.scope.name or "").encode()
-    return b"".join((_SIZES.pack(len(key), len(value), len(name)), key, value, name, record.payload))
+    return b"".join((_JOB_HEADER.pack(max_attempts, len(key), len(value), len(name)), key, value, name, record.payload))
 
 
-def decode_job(body: bytes) -> JobRecord:
-    """Decode the body of a JOB message."""
-    parts, offset = [], _SIZES.size
-    for size_bytes in _SIZES.unpack_from(body):
+def decode_job(body: bytes) -> tuple[JobRecord, int]:
+    """Decode the body of a JOB message to the record and its attempt limit."""
+    max_attempts, *sizes = _JOB_HEADER.unpack_from(body)
+    parts, offset = [], _JOB_HEADER.size
+    for size_bytes in sizes:
         parts.append(body[offset : offset + size_bytes])
         offset += size_bytes
     key, value, name = parts
-    return JobRecord(key, value, _RecordSource(body[offset:], name.decode() or None))
+    return JobRecord(key, value, _RecordSource(body[offset:], name.decode() or None)), max_attempts
 
 
 def encode_checkpoint(continuation: bytes, durable: bool) -> bytes:

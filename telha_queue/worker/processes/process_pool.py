@@ -105,7 +105,7 @@ class ProcessPool:
         outcomes: dict[RunningJob, Outcome] = {}
         for job in holder.jobs:
             try:
-                bodies[job] = pipe.encode_job(job.record)
+                bodies[job] = pipe.encode_job(job.record, job._attempt_limit())
             except Exception as error:  # noqa: BLE001  # unreadable payload: classify it as if the handler had raised
                 outcomes[job] = classify_exception(error, self._settings.rules)
         fallback: Outcome = Requeued()

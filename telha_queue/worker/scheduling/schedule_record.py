@@ -14,8 +14,9 @@ from uuid import UUID
 
 from telha_queue._internal._facade import new_job
 from telha_queue._internal.named_tuples import field_values
+from telha_queue._internal.times import to_secs
 from telha_queue.config import CONTROL_KINDS, HARD_PAYLOAD_BYTES, MAX_ATTEMPTS, MAX_US, SCHEDULE_KIND, TRACE_HEADERS
-from telha_queue.errors import ConfigError, InvalidArgument, InvalidType, PayloadTooLarge, short_repr
+from telha_queue.errors import ConfigError, InvalidArgument, InvalidType, short_repr
 from telha_queue.facade import arguments as check
 from telha_queue.job import UNTIL_DONE, JobRecord, JobSpec, Unique
 from telha_queue.worker.monitoring.tracing import PropagatedHeaders
@@ -122,7 +123,7 @@ class ScheduleRecord(NamedTuple):
         """Raise PayloadTooLarge unless this record and all its successors fit into a payload."""
         size_bytes = len(ScheduleRecord(self.name, self.definition, None).spec(0).payload) + _STATE_BYTES
         if size_bytes > max_payload_bytes:
-            raise PayloadTooLarge("the schedule with its payload", size_bytes=size_bytes, limit_bytes=max_payload_bytes)
+            raise check.too_large("the schedule with its payload", size_bytes, max_payload_bytes)
 
 
 def key_of(name: str) -> str:
@@ -176,6 +177,8 @@ def validated(name: str, definition: Definition) -> Definition:
 def _validated_job(job: JobSpec, skips_overlap: bool) -> JobSpec:
     if not isinstance(job, JobSpec):
         raise InvalidType(f"a schedule's job must be a JobSpec, such as task.spec(...), not {type(job).__name__}")
+    if type(job.unique) is Unique:
+        job = job._replace(unique=job.unique._replace(until=to_secs(job.unique.until)))
     for option in _SINGLE_JOB_OPTIONS:
         if getattr(job, option) not in (None, (), []):
             raise InvalidArgument(f"{option} applies to a single job, so a schedule's job cannot have it; remove it")

@@ -1,0 +1,98 @@
+"""`timedelta` and `datetime` mean the same as the numbers that they replace."""
+
+from datetime import UTC, datetime, timedelta, timezone
+
+import pytest
+
+from telha_queue import App, Flow, Unique
+from telha_queue.errors import ConfigError, InvalidType, JobFailed, NotEnded
+from telha_queue.schedules import edit_schedule, set_schedule
+from telha_queue.testing import ManualClock
+from telha_queue.worker import Released, Retry, Throttled, periodic
+
+HOUR = timedelta(hours=1)
+START = datetime(2030, 1, 1, 2, 0, 0, 1, timezone(2 * HOUR))
+START_US, HOUR_US = 1_893_456_000_000_001, 3_600_000_000
+
+
+def one() -> int:
+    return 1
+
+
+def test_options_give_the_same_spec(app: App):
+    task = app.task(one)
+    modern = task.options(not_before=START, expires_at=START, delay_secs=HOUR, expires_secs=HOUR / 7200)
+    plain = task.options(not_before=START_US, expires_at=START_US, delay_secs=3600, expires_secs=0.5)
+    assert repr(modern.spec()) == repr(plain.spec())
+    with pytest.raises(InvalidType, match="not_before must have a time zone"):
+        task.options(not_before=datetime(2030, 1, 1))
+
+
+def test_worker_and_unique_keys(live_app: App):
+    task = live_app.task(one, timeout_secs=HOUR, progress_secs=HOUR)
+    record = task.options(unique=Unique.debounce("a", HOUR), delay_secs=2 * HOUR).enqueue().record()
+    assert record.not_before == pytest.approx(live_app.queue.now_us() + HOUR_US, abs=HOUR_US / 10)
+    once = task.options(unique=Unique("b", until=HOUR), not_before=datetime.now(UTC))
+    with live_app.worker(lease_ttl_secs=HOUR, grace_secs=HOUR, timeout_secs=HOUR, lease_grace_secs=HOUR) as worker:
+        handle = once.enqueue()
+        assert handle.result(HOUR) == 1
+        assert list(handle.output(timeout_secs=HOUR)) == []
+        assert once.enqueue().job_id == handle.job_id
+        assert worker.wait_idle(HOUR)
+        assert worker.stop(HOUR)
+
+
+def test_app_settings(tmp_path):
+    App(tmp_path, patience_secs=HOUR).task(batch=2, batch_wait_secs=HOUR)(lambda: None)
+    with pytest.raises(ConfigError, match="at least 0, not -3600"):
+        App(tmp_path, patience_secs=-HOUR)
+
+
+def test_backoff(app: App):
+    @app.task(backoff_base_secs=HOUR, backoff_cap_secs=2 * HOUR)
+    def fail() -> None:
+        raise ConnectionError
+
+    with app.testing(clock=ManualClock(START)):
+        handle = fail.enqueue()
+        with pytest.raises(NotEnded):
+            handle.result(HOUR)
+        assert handle.record().not_before == START_US + 3 * HOUR_US
+
+
+def test_flow(app: App):
+    late = app.task(one).options(delay_secs=9 * HOUR)
+
+    @app.workflow
+    def pause(flow: Flow, until: datetime) -> None:
+        flow.sleep("until", until)
+        flow.sleep("past", START)
+        flow.sleep("for", HOUR)
+        flow.wait("signal", timeout_secs=HOUR)
+        flow.gather("late", [late.spec()], partial=True, timeout_secs=HOUR)
+
+    with app.testing(clock=ManualClock(START), replay=True):
+        run = pause.enqueue(START + HOUR)
+        run.result(5 * HOUR)
+        assert [(step.ended_at - START_US) / HOUR_US for step in run.steps()] == [1, 1, 2, 3, 4]
+        with pytest.raises(JobFailed, match="must have a time zone"):
+            pause.enqueue(datetime(2030, 1, 1)).result(HOUR)
+
+
+def test_schedules(app: App):
+    task = app.task(one)
+    with app.testing(clock=ManualClock(START)) as queue:
+        spec = task.options(unique=Unique("a", HOUR / 2)).spec()
+        set_schedule(queue, app.scope, "hourly", spec, every_secs=HOUR)
+        assert [job.kind for job in queue.advance(2 * HOUR)].count("one") == 2
+        edit_schedule(queue, app.scope, "hourly", every_secs=2 * HOUR)
+        assert [job.kind for job in queue.advance(2 * HOUR)].count("one") == 1
+    assert periodic(every_secs=HOUR)(task).task.recurrence.schedule.text == "every 3600 s"
+
+
+@pytest.mark.parametrize("error", [Retry, Released, Throttled])
+def test_delay_until_a_time(error):
+    assert error(delay_secs=datetime.now(UTC) + HOUR).delay_secs == pytest.approx(3600, abs=120)
+    assert error(delay_secs=datetime.now(UTC) - HOUR).delay_secs == 0
+    with pytest.raises(InvalidType, match="delay_secs must have a time zone"):
+        error(delay_secs=datetime(2030, 1, 1))
