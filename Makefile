@@ -116,6 +116,18 @@ test-django: ## Test the Django backend with Django 6 (needs micromamba, or DJAN
 	@$(SYSTEM) system postgresql
 	@scripts/test-django.sh $(ARGS)
 
+# The example's packages get their own environment, so that no other target depends on them.
+EXAMPLE := docs/examples/pdf_search
+build/example/.installed: pyproject.toml $(EXAMPLE)/requirements.txt .venv/.made
+	@$(PY) -m venv $(@D)
+	@TELHA_COMPILE=0 $(@D)/bin/pip --disable-pip-version-check -qq install --editable ".[postgres,server]" \
+		-r $(EXAMPLE)/requirements.txt
+	@touch $@
+
+.PHONY: test-example
+test-example: compile build/example/.installed ## Install and test the PDF search example (downloads a 90 MB model)
+	@cd $(EXAMPLE) && "$(CURDIR)/build/example/bin/python" -m pytest $(ARGS)
+
 .PHONY: test-celery
 test-celery: build ## Run Celery's integration tests on both engines (8 minutes): make test-celery [CELERY_STORES=redis]
 	@$(SYSTEM) $(TELHA_ROCKSDB) postgresql redis-server

@@ -1,0 +1,202 @@
+"""Semantic search over each tenant's PDFs. See docs/guides/fastapi.md for the commands.
+
+PDF_QUEUE   the queue: a directory or a PostgreSQL URL
+PDF_DATA    the folder for uploads and the index, which the web server and the parsing workers share
+PDF_MODEL   a model on the Hugging Face Hub, or a folder with tokenizer.json and onnx/model.onnx
+
+There is no authentication. In production, take the tenant from the caller's credentials instead of the URL.
+"""
+
+import hashlib
+import os
+import sqlite3
+from collections.abc import Callable, Iterator
+from contextlib import closing, contextmanager
+from datetime import timedelta
+from functools import cache
+from pathlib import Path
+from threading import Lock
+from typing import Annotated, Any, NamedTuple
+from uuid import UUID, uuid4
+
+import numpy as np
+from fastapi import FastAPI, HTTPException, Query, Request, UploadFile
+from fastapi.responses import JSONResponse
+from pypdf import PdfReader
+from pypdf.errors import PyPdfError
+
+from telha_queue import App, Flow, JobState, QueueConfig, current_job, errors
+from telha_queue.worker import ErrorRules
+
+DATA = Path(os.environ.get("PDF_DATA", "pdf-data")).resolve()
+MODEL = os.environ.get("PDF_MODEL", "Xenova/all-MiniLM-L6-v2")
+MAX_UPLOAD_BYTES = 50 * 2**20
+PAGES_PER_JOB = 10  # keeps each result well below the queue's max_payload_bytes
+CHUNK_WORDS = 120
+SEARCH_TIMEOUT = timedelta(seconds=30)
+
+
+class Chunk(NamedTuple):
+    """A passage of a document."""
+
+    page: int
+    start: int
+    text: str
+
+
+class Index:
+    """Chunks and their vectors, in SQLite. Thread-safe. On several machines, use a vector database instead."""
+
+    def __init__(self, connection: sqlite3.Connection) -> None:
+        self._connection = connection
+        self._lock = Lock()
+        connection.execute(
+            "CREATE TABLE IF NOT EXISTS chunks "
+            "(tenant, digest, name, page, start, text, vector, PRIMARY KEY (tenant, digest, page, start))"
+        )
+
+    def add(self, tenant: str, digest: str, name: str, chunks: list[Chunk], vectors: list[list[float]]) -> None:
+        """Store chunks. Idempotent, because a step can run twice."""
+        pairs = zip(chunks, np.array(vectors, np.float32), strict=True)
+        rows = [(tenant, digest, name, *chunk, vector.tobytes()) for chunk, vector in pairs]
+        with self._lock, self._connection:
+            self._connection.executemany("REPLACE INTO chunks VALUES (?, ?, ?, ?, ?, ?, ?)", rows)
+
+    def nearest(self, tenant: str, query: list[float]) -> list[dict[str, Any]]:
+        """Return the tenant's five most similar chunks."""
+        with self._lock:
+            rows = self._connection.execute("SELECT name, page, text, vector FROM chunks WHERE tenant = ?", [tenant])
+            hits = [
+                {"name": name, "page": page, "text": text, "score": float(np.frombuffer(vector, np.float32) @ query)}
+                for name, page, text, vector in rows
+            ]
+        return sorted(hits, key=lambda hit: -hit["score"])[:5]
+
+
+@contextmanager
+def open_index() -> Iterator[Index]:
+    """Open the index, creating it if necessary."""
+    DATA.mkdir(parents=True, exist_ok=True)
+    with closing(sqlite3.connect(DATA / "index.db", timeout=30, check_same_thread=False)) as connection:
+        yield Index(connection)
+
+
+@cache
+def load_model() -> Callable[[list[str]], list[list[float]]]:
+    """Load the model on first use. As a lifespan resource, it would be loaded by every worker and task process."""
+    from huggingface_hub import hf_hub_download
+    from onnxruntime import InferenceSession
+    from tokenizers import Padding, Tokenizer, Truncation
+
+    def locate(name: str) -> str:
+        return str(Path(MODEL, name)) if Path(MODEL).is_dir() else hf_hub_download(MODEL, name)
+
+    tokenizer = Tokenizer.from_file(locate("tokenizer.json")).compile()
+    session = InferenceSession(locate("onnx/model.onnx"))
+
+    def encode(texts: list[str]) -> list[list[float]]:
+        encodings = tokenizer.encode_batch(texts, padding=Padding(), truncation=Truncation(max_length=256))
+        ids = np.array([each.ids for each in encodings], np.int64)
+        mask = np.array([each.attention_mask for each in encodings], np.int64)
+        tokens = session.run(None, {"input_ids": ids, "attention_mask": mask, "token_type_ids": np.zeros_like(ids)})[0]
+        sums = (tokens * mask[..., None]).sum(axis=1)
+        return (sums / np.linalg.norm(sums, axis=1, keepdims=True)).tolist()
+
+    return encode
+
+
+jobs = App(
+    os.environ.get("PDF_QUEUE", "pdf-jobs"),
+    scope=None,  # every job must name its tenant
+    config=QueueConfig(fairness="fair"),  # tenants take turns
+    lifespan={"index": open_index},
+    rules=ErrorRules(permanent=(PyPdfError,)),
+)
+
+
+@jobs.task(process=True, timeout_secs=timedelta(minutes=1))
+def count_pages(digest: str) -> int:
+    """Count pages in a task process, which can be killed if a PDF makes the parser hang."""
+    return len(PdfReader(DATA / digest).pages)
+
+
+@jobs.task(process=True, timeout_secs=timedelta(minutes=5))
+def parse(digest: str, first: int) -> list[Chunk]:
+    """Split the text of some pages into chunks."""
+    chunks = []
+    for number, page in enumerate(PdfReader(DATA / digest).pages[first : first + PAGES_PER_JOB], first + 1):
+        words = page.extract_text().split()
+        for start in range(0, len(words), CHUNK_WORDS):
+            chunks.append(Chunk(number, start, " ".join(words[start : start + CHUNK_WORDS])))
+    return chunks
+
+
+@jobs.task(batch=32, concurrency=1)
+def embed(text: list[str]) -> list[list[float]]:
+    """Return a unit vector for each job's text. A batch can mix documents, queries and tenants."""
+    return load_model()(text)
+
+
+def store(digest: str, name: str, chunks: list[Chunk], vectors: list[list[float]]) -> None:
+    """Make chunks searchable by the job's tenant."""
+    job = current_job()
+    job.resources["index"].add(job.scope.name, digest, name, chunks, vectors)
+
+
+@jobs.workflow
+def ingest(flow: Flow, digest: str, name: str) -> int:
+    """Index an uploaded PDF, and return its number of chunks."""
+    [pages] = flow.gather("count", [count_pages.spec(digest)])
+    parts = flow.gather("parse", [parse.spec(digest, first) for first in range(0, pages, PAGES_PER_JOB)])
+    for number, chunks in enumerate(parts, 1):
+        vectors = flow.gather("embed", [embed.spec(chunk.text) for chunk in chunks])
+        flow.step("store", store, digest, name, chunks, vectors)
+        flow.job.progress(number / len(parts))
+    return sum(map(len, parts))
+
+
+app = FastAPI(title="PDF search")
+
+
+@app.exception_handler(errors.InvalidScope)
+@app.exception_handler(errors.JobNotFound)
+def not_found(request: Request, error: Exception) -> JSONResponse:
+    """Report an invalid tenant, or a document that the tenant does not have."""
+    return JSONResponse({"detail": str(error)}, 404)
+
+
+@app.post("/{tenant}/documents", status_code=202)
+def upload(tenant: str, file: UploadFile, request: Request) -> dict[str, str]:
+    """Save a PDF and start indexing it. Jobs carry its digest instead of its content."""
+    workflow = ingest.options(scope=tenant)
+    content = file.file.read(MAX_UPLOAD_BYTES + 1)
+    if len(content) > MAX_UPLOAD_BYTES:
+        raise HTTPException(413, f"a PDF can have at most {MAX_UPLOAD_BYTES} bytes")
+    digest = hashlib.sha256(content).hexdigest()
+    DATA.mkdir(parents=True, exist_ok=True)
+    partial = DATA / f"{uuid4()}.part"  # a worker may be reading an earlier upload of this file
+    partial.write_bytes(content)
+    partial.replace(DATA / digest)
+    run = workflow.enqueue(digest, file.filename or digest)
+    return {"status_url": str(request.url_for("status", tenant=tenant, job_id=run.job_id))}
+
+
+@app.get("/{tenant}/documents/{job_id}")
+def status(tenant: str, job_id: UUID) -> dict[str, Any]:
+    """Report the progress of an upload."""
+    run = ingest.options(scope=tenant).handle(job_id)
+    record = run.record()
+    chunks = run.result(0) if record.state is JobState.COMPLETED else None
+    return {"state": str(record.state), "progress": record.progress, "chunks": chunks, "error": record.dead_reason}
+
+
+@app.get("/{tenant}/search")
+def search(tenant: str, q: Annotated[str, Query(min_length=1, max_length=1000)]) -> list[dict[str, Any]]:
+    """Find passages by meaning. A worker embeds the query, ahead of the tenant's documents."""
+    job = embed.options(scope=tenant, priority=0, expires_secs=SEARCH_TIMEOUT).enqueue(q)
+    try:
+        vector = job.result(SEARCH_TIMEOUT)
+    except (errors.NotEnded, errors.JobFailed):
+        raise HTTPException(503, "the query was not embedded; check the embedding worker") from None
+    with open_index() as index:
+        return index.nearest(tenant, vector)
