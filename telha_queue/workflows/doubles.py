@@ -38,6 +38,8 @@ class DoubleFormat:
                 return format_of(Any).encode(value)
             with suppress(Exception):  # what the real function would store
                 encoded = format_of(type(value)).encode(value)
+        # Values of different types can have the same JSON, so a serial number follows it, written in white space.
+        encoded += f"{len(self._kept):b}".replace("0", " ").replace("1", "\t").encode()
         self._kept[encoded] = _copy(value)
         return encoded
 
