@@ -120,7 +120,7 @@ class App:
         self._rules = resolve_policy(None, rules=rules).rules
         self._source = QueueSource(locate)
         if isinstance(location, os.PathLike) or not callable(location):
-            self._source.location = locate()
+            self._source.known_location = locate()
         self._source.scope = self._optional_scope(scope)
         self._declared: dict[str, BoundTask[..., Any, Any]] = {}
 
@@ -391,7 +391,7 @@ class App:
         """Add the app's defaults and tasks. Their copies tell child processes the location, and give ticks a scope."""
         copies = [each.options() for each in self.tasks]
         for each in copies:
-            each._process_state = vars(self._source).get("location")  # a test does not look it up
+            each._process_state = self._source.known_location  # a test does not look it up
             if (recurrence := each.recurrence) and not (recurrence.scope or scope):
                 each.recurrence = Recurrence(recurrence.schedule, recurrence.misfire, self.scope)
         return {

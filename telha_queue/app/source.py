@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import asyncio
 import logging
+import threading
 import time
 from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor, wait
 from contextlib import suppress
 from contextvars import copy_context
-from functools import cached_property, partial
+from functools import partial
 from typing import Any, TypeVar
 from uuid import UUID
 
@@ -51,6 +52,9 @@ class QueueSource:
 
     def __init__(self, locate: Callable[[], Location]) -> None:
         self._locate = locate
+        self._locating: PerProcess[threading.RLock] = PerProcess()
+        """By process, because a fork may copy a lock that is held."""
+        self.known_location: Location | None = None
         self.scope: Scope | None = None
         self._has_warned_of_uuid = False
         self.functions: dict[str, Callable[..., Any]] = {}
@@ -65,10 +69,13 @@ class QueueSource:
         self._queues = QueueCache()
         self._executors: PerProcess[_Executors] = PerProcess()
 
-    @cached_property
+    @property
     def location(self) -> Location:
         """Where the queue is. The first use may call the application."""
-        return self._locate()
+        if self.known_location is None:
+            with self._locating.setdefault(threading.RLock()):
+                self.known_location = self.known_location or self._locate()
+        return self.known_location
 
     def queue(self) -> Queue:
         """Return this process's queue."""
@@ -76,11 +83,12 @@ class QueueSource:
 
     def access(self) -> SharedCalls:
         """Open this process's queue, if necessary. Ignores `inline`."""
-        queue, access = self._queues.get(None, self.location.open), self._opened.get()
+        location = self.known_location or self.location  # saves a call per job
+        queue, access = self._queues.get(None, location.open), self._opened.get()
         if access is None or access.queue is not queue:
             self._opened.pop()
             self._opened.setdefault(access := shared_calls(queue))
-        self.recent = queue if self.location.is_directory else None
+        self.recent = queue if location.is_directory else None
         return access
 
     def access_if_open(self) -> SharedCalls | None:
@@ -138,9 +146,9 @@ class QueueSource:
 
     def relocate(self, location: Location, queue: Queue | None = None) -> None:
         """Replace the location. `queue` is one that the caller has opened there."""
-        if queue is not None or location != vars(self).get("location"):
+        if queue is not None or location != self.known_location:
             self.close()
-            self.location = location
+            self.known_location = location
         if queue is not None:
             self._queues.get(None, lambda: queue)
 

@@ -1,6 +1,8 @@
 """An app's defaults, workers for some of its tasks, producers that lack its tasks, and mocks as steps."""
 
 import asyncio
+import threading
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from datetime import date
 from unittest.mock import AsyncMock, MagicMock, Mock, create_autospec
@@ -158,3 +160,33 @@ def test_mock_replaces_a_step(app, kind, is_async, value):
     with app.testing(replay=True):
         assert app.workflow(on_loop if is_async else in_thread).enqueue().result(0)
     double.assert_called_once_with(5)
+
+
+def test_mock_tells_apart_values_with_the_same_json(app):
+    values = [RECEIPT, {"day": "2026-01-02"}, "2026-01-02", RECEIPT.day]
+    double = create_autospec(charge, side_effect=values)
+
+    @app.workflow
+    def pay(flow: Flow) -> bool:
+        return [flow.step("charge", double, cents) for cents in range(4)] == values
+
+    with app.testing(replay=True):
+        assert pay.enqueue().result(0)
+
+
+def test_slow_location_is_looked_up_once_and_blocks_no_other_app():
+    started, may_end, calls = threading.Event(), threading.Event(), []
+
+    def locate():
+        started.set()
+        calls.append(may_end.wait(TIMEOUT_SECS))
+        return "slow"
+
+    slow = App(locate)
+    with ThreadPoolExecutor(4) as threads:
+        for _ in range(4):
+            threads.submit(lambda: slow._source.location)
+        assert started.wait(TIMEOUT_SECS)
+        assert App(lambda: "other")._source.location.is_directory
+        may_end.set()
+    assert calls == [True]
