@@ -16,7 +16,7 @@ from uuid import UUID
 from telha_queue.cli.job_lines import format_line, import_key
 from telha_queue.config import WAKE_KIND
 from telha_queue.data import STEPS_FAMILY
-from telha_queue.errors import InvalidArgument, JobNotFound
+from telha_queue.errors import CorruptRecord, InvalidArgument, JobNotFound
 from telha_queue.facade.batching import batches
 from telha_queue.job import FINISHED_STATES, MAX_DEPENDENCIES, JobRecord, JobSpec, JobState, shown_error
 from telha_queue.membership import DEADLINE_PASSED, IMPORTED_HEADER, RACE_LOST, moved_to
@@ -26,7 +26,7 @@ from telha_queue.worker.codecs.job_fields import job_of
 from telha_queue.workflows.children import child_of
 from telha_queue.workflows.control import barrier
 from telha_queue.workflows.rows import Rows
-from telha_queue.workflows.steps import Step, decode_step, encode_step
+from telha_queue.workflows.steps import IMPORT_EVENT, Step, decode_step, encode_step, last_retry
 
 _ROW_TYPES = b"s", b"r", b"d", b"c", b"k", b"m"
 """The others describe leases, the checkpoint and the output, none of which a copy has."""
@@ -42,7 +42,9 @@ def read(queue: Queue, workflow: JobRecord) -> dict[str, Any] | None:
     jobs = _collect(queue, workflow, decode_step(rows[keys.open_step]), rows) if keys.open_step in rows else []
     for key, row in rows.items():
         if key.startswith(keys.steps) and key != keys.rewind:
-            rows[key] = encode_step(decode_step(row)._replace(retry_event=0, lease=0, output=0))
+            step = decode_step(row)
+            retry_event = 0 if last_retry(workflow) > step.retry_event else IMPORT_EVENT
+            rows[key] = encode_step(step._replace(retry_event=retry_event, lease=0, output=0))
         elif key.startswith(keys.deferred):
             job = queue.get_by_idempotency_key(workflow.scope, row.decode(errors="replace"))
             if job is not None and job.state not in FINISHED_STATES:
@@ -122,14 +124,28 @@ def parse(job_id: UUID, spec: JobSpec, progress: Any) -> Carried:
         return Carried(job_id, spec, {}, [])
     try:
         rows = {bytes.fromhex(key): b64decode(row, validate=True) for key, row in progress["rows"].items()}
+        _check_rows(rows)
         jobs = []
         for each in progress["jobs"]:
+            if not isinstance(each["error"], str | None):
+                raise TypeError("the error of a job must be a string or null")
             source = each["line"]["source"]
             job = parse(UUID(source["job_id"]), job_of(each["line"], {})[1], source.get("progress"))
             jobs.append(job._replace(waits_for=tuple(map(UUID, source.get("waits_for", ()))), error=each["error"]))
-    except (ValueError, TypeError, KeyError, AttributeError) as error:
+    except (ValueError, TypeError, KeyError, AttributeError, CorruptRecord) as error:
         raise InvalidArgument(f"source.progress is damaged ({error}); remove it to start the workflow again") from None
     return Carried(job_id, spec, rows, jobs)
+
+
+def _check_rows(rows: dict[bytes, bytes]) -> None:
+    """Reject rows that would kill the copy, whose key would then keep out a corrected line."""
+    if not any(suffix.startswith(b"s") for suffix in rows):
+        raise ValueError("it has no steps")
+    for suffix, row in rows.items():
+        if not suffix.startswith(_ROW_TYPES):
+            raise ValueError("a row has an unknown type")
+        if suffix.startswith(b"s") and any(suffix[1:]):  # number 0 is the request to rewind
+            decode_step(row)
 
 
 def check_rights(queue: Queue, scope: Scope) -> None:

@@ -108,10 +108,11 @@ class Replay:
         self.last_restart: Step | None = None
         self.has_restarted = False
         """Whether this run has ended with a restart, so that another must follow under the same lease."""
-        self._may_have_ended = job.record.lease_generation > 1 and not follows_restart
+        has_run = job.record.lease_generation > 1 or IMPORTED_HEADER in job.headers
+        self._may_have_ended = has_run and not follows_restart
         if not follows_restart:
             checkpoints.load()
-        if follows_restart or job.record.lease_generation > 1 or IMPORTED_HEADER in job.headers:
+        if follows_restart or has_run:
             if (rewind := self.rows.get(self.rows.rewind)) is not None:
                 self._discard_from(int.from_bytes(rewind))
             self._history.load()

@@ -11,13 +11,15 @@ from telha_queue._internal.named_tuples import attribute_only, field_names
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import CorruptRecord, InvalidArgument, InvalidTransition, InvalidType, short_repr
 from telha_queue.job import JobRecord, JobState
+from telha_queue.membership import IMPORTED_HEADER
 from telha_queue.scope import Scope
 from telha_queue.workflows.rows import Rows
 
 if TYPE_CHECKING:
     from telha_queue.render.source import Source
 
-
+IMPORT_EVENT = 1
+"""See `last_retry`. A real retry follows at least two events."""
 _EXCLUSION = "\nneeds telha-queue 0.3"
 """Ends a stored name, so that release 0.2.0 finds a mismatch and shows why. No valid name has a line break."""
 
@@ -120,9 +122,13 @@ def _is_valid(step: Step) -> bool:
 
 
 def last_retry(workflow: JobRecord) -> int:
-    """Return the current value for `Step.retry_event`, or 0 if the trail shows no retry."""
+    """Return the current value for `Step.retry_event`, or 0 if the trail shows no retry.
+
+    An import counts as a retry before any real one. The export marks the steps that need none as having seen it.
+    """
+    earliest = IMPORT_EVENT if IMPORTED_HEADER in workflow.headers else 0
     trail = enumerate(workflow.events, workflow.events_dropped)
-    return max((index for index, event in trail if event.transition == "retried"), default=0)
+    return max((index for index, event in trail if event.transition == "retried"), default=earliest)
 
 
 def read_open_step(rows: Rows) -> Step | None:

@@ -165,3 +165,76 @@ def test_jobs_of_an_ended_workflow_are_imported_except_losers(telha, open_queue,
     assert "0 retried, 1 skipped because their workflows" in telha("jobs", "retry", "--all").stdout
     report = load(telha("jobs", "export", "--kind", "pay").stdout, "--path", str(tmp_path / "new"), "--create")
     assert (report["created"], report["refused"]) == (1, 1)
+
+
+@pytest.mark.parametrize("from_step", [None, 1])
+def test_copy_remembers_a_retry_after_a_defer(telha, open_queue, load, target, from_step):
+    calls = Calls()
+
+    def function(flow):
+        flow.defer("refund", JobSpec("refund"))
+        flow.wait("approved")
+
+    def corrected(flow):
+        flow.defer("refund", JobSpec("refund"))
+        calls("passed")
+
+    with open_queue() as queue:
+        Run(queue, function).run()
+        job_id = queue.list(ACME, kinds="flow")[0].job_id
+        queue.cancel(ACME, job_id)
+        run_due(queue, CONTROL_TASKS, scope=ACME)
+    assert telha("jobs", "retry", str(job_id), *(["--from-step", "1"] if from_step else [])).exit_code == 0
+    load(telha("jobs", "export").stdout, *target[0])
+    with target[1]() as queue:
+        tasks = [workflow_task(corrected), *CONTROL_TASKS]
+        run_due(queue, tasks, scope=ACME)
+        assert not calls
+        queue.complete(queue.lease_next(ACME, "refund", worker_id="w"))
+        run_due(queue, tasks, scope=ACME)
+        (copy,) = queue.list(ACME, kinds="flow")
+        assert str(copy.state) == "completed" if from_step else "may have run" in copy.last_error
+
+
+@pytest.mark.parametrize("is_retried", [False, True])
+def test_copy_runs_a_dead_child_only_after_a_retry(telha, open_queue, load, target, is_retried):
+    def function(flow):
+        flow.gather("all", [JobSpec("pay")])
+
+    with open_queue() as queue:
+        run = Run(queue, function)
+        run.run()
+        queue.cancel(ACME, queue.list(ACME, kinds="pay")[0].job_id)
+        if is_retried:
+            run.run()
+            queue.retry(ACME, queue.list(ACME, kinds="flow")[0].job_id)
+    load(telha("jobs", "export").stdout, *target[0])
+    with target[1]() as queue:
+        run_due(queue, [workflow_task(function)], scope=ACME)
+        assert [str(job.state) for job in queue.list(ACME, kinds="pay")] == ["pending" if is_retried else "dead"]
+
+
+@pytest.mark.parametrize(
+    "damage",
+    [
+        lambda progress: progress.pop("jobs"),
+        lambda progress: progress["rows"].clear(),
+        lambda progress: progress["rows"].update({"7300000001": "e30="}),
+        lambda progress: progress["rows"].update({"": ""}),
+        lambda progress: progress["jobs"][0].update(error=1),
+        lambda progress: progress["jobs"][0]["line"].update(priority=-5),
+    ],
+)
+def test_damaged_progress_is_rejected_and_can_be_corrected(telha, open_queue, load, tmp_path, damage):
+    payroll, options = Payroll(), ["--path", str(tmp_path / "new"), "--create"]
+    with open_queue() as queue:
+        payroll.begin(queue)
+    lines = telha("jobs", "export").stdout
+    (line,) = (each for each in map(json.loads, lines.splitlines()) if each["kind"] == "flow")
+    damage(line["source"]["progress"])
+    result = telha("jobs", "enqueue", "--jsonl", "-", *options, stdin=json.dumps(line).encode())
+    assert result.exit_code
+    assert "line 1: " in result.stderr
+    load(lines, *options)
+    with Queue.open(tmp_path / "new") as queue:
+        assert payroll.finish(queue) == ["ada", "deposit", "tax"]
