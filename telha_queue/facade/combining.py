@@ -201,7 +201,8 @@ class _Writer:
         return size_bytes <= MAX_ITEM_BYTES and time.monotonic() <= self._due_at
 
     def serve(self, inbox: Inbox[_Write]) -> None:
-        self.logs.adopt_thread()
+        if self._queue._engine.capabilities.networked:  # otherwise, no thread waits for this one
+            self.logs.adopt_thread()
         by_scope: dict[bytes | None, list[_Write]] = {None: []}
         begun, size_bytes = [], 0
         for _ in range(min(len(inbox.requests), MAX_BATCH_JOBS)):

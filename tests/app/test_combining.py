@@ -310,7 +310,7 @@ def test_log_handler_can_enqueue_a_job_whose_write_logs(live_app, monkeypatch):
 @pytest.mark.parametrize("live_app", ["postgresql"], indirect=True)
 def test_writer_needs_no_log_handler_and_its_records_keep_their_order(live_app, monkeypatch, caplog):
     task, store = live_app.task()(echo), combining._Writer._store
-    names = ["psycopg", "telha_queue.postgres", "psycopg.pq", "telha_queue"] * 5
+    names = ["psycopg", "telha_queue.postgres", "asyncio", "root", "created.during.the.write"] * 5
 
     def log_and_store(self, batch):
         for name in names:
