@@ -61,12 +61,10 @@ def worker_queue(path: str | None, *, create: bool = False) -> AbstractContextMa
 def open_and_log(address: str, is_directory: bool, create: bool, opener: Callable[[bool], Queue]) -> Queue:
     """Open a worker's queue with `opener(create)`, and log where it is and whether it is new."""
     if is_postgres_url(address):
-        try:
-            queue, is_new = opener(False), False
-        except InvalidPath:
-            if not create:
-                raise
-            queue, is_new = opener(True), True
+        from telha_queue.engines.optional import has_database
+
+        queue = opener(create)
+        is_new = has_database(queue._engine) and queue._engine.database.is_new
         address = redact(address)
     else:
         is_new = is_directory and _is_missing_or_empty(address)

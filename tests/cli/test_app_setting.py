@@ -8,7 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from telha_queue import Queue
+from telha_queue import Queue, connect
+from telha_queue.cli.connection import open_and_log
 from telha_queue.server import Server, ServerSettings
 from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
@@ -77,3 +78,22 @@ def test_worker_names_its_queue(run, telha_process, engine: str, request) -> Non
     for message in "created a new queue at", "using the queue at":
         assert message in telha_process("worker", "--batch").communicate(timeout=TIMEOUT_SECS)[1]
     assert run("stats").exit_code == 0
+
+
+def test_worker_that_loses_the_race_does_not_claim_the_new_queue(postgres_url: str, monkeypatch, caplog) -> None:
+    from telha_queue.engines.postgres import migration
+
+    url, upgrade = postgres_url.replace("schema=", "schema=raced_"), migration.upgrade
+
+    def start_worker() -> None:
+        open_and_log(url, False, True, lambda create: connect(url, create=create)).close()
+
+    def upgrade_after_another_worker(*args):
+        monkeypatch.setattr(migration, "upgrade", upgrade)
+        start_worker()
+        return upgrade(*args)
+
+    monkeypatch.setattr(migration, "upgrade", upgrade_after_another_worker)
+    with caplog.at_level("INFO", "telha_queue.cli"):
+        start_worker()
+    assert [caplog.text.count(text) for text in ("created a new queue", "using the queue")] == [1, 1]

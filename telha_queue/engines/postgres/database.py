@@ -107,6 +107,8 @@ class Database:
         """The monotonic time at which a statement last failed on a full disk. Reads and small writes still succeed."""
         self._is_closed = False
         self._closes_by = math.inf
+        self.is_new = False
+        """Whether this object created the queue's schema."""
         self._has_logged_outage = False
         self._fork_callbacks: list[Callable[[], object]] = []
         self._start()
@@ -120,7 +122,7 @@ class Database:
             if not is_copy_target:
                 self.run(lambda session: migration.reject_unfinished_copy(session, self.address))
             if checks_schema:
-                self.run(lambda session: migration.require_current(session, self.address, create))
+                self.is_new = self.run(lambda session: migration.require_current(session, self.address, create))
         except BaseException:
             self.close()
             raise

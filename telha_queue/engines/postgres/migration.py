@@ -81,8 +81,12 @@ def existing_version(session: Session, address: Address) -> int:
     raise InvalidPath(f"{address.name} has no queue in schema {address.schema}; create it with telha migrate")
 
 
-def require_current(session: Session, address: Address, create: bool) -> None:
-    """Prepare the schema for use: upgrade it if this role can, or create it if it is missing and `create` is true."""
+def require_current(session: Session, address: Address, create: bool) -> bool:
+    """Prepare the schema for use: upgrade it if this role can, or create it if it is missing and `create` is true.
+
+    Returns whether this call created it.
+    """
+    applied = []
     version = stored_version(session, address) if create else existing_version(session, address)
     try:
         if version < latest_version():
@@ -99,10 +103,11 @@ def require_current(session: Session, address: Address, create: bool) -> None:
         if version < OLDEST_USABLE_VERSION:
             raise ConfigError(problem) from None
         log.warning("%s", problem)
-        return
+        return False
     repair(session)
     if version <= latest_version() and migration_steps.pending(session):
         migration_steps.finish_in_background(address)
+    return version == 0 and bool(applied)
 
 
 def reject_unfinished_copy(session: Session, address: Address) -> None:
