@@ -6,6 +6,7 @@ TELHA_ROCKSDB=none                omit RocksDB, and with it queue directories. T
 TELHA_ROCKSDB_PREFIX=DIR          use the system RocksDB in DIR/include and DIR/lib, such as a conda environment;
                                   if DIR has a newer libstdc++ than the system, run with LD_LIBRARY_PATH=DIR/lib
 TELHA_BUNDLED_PREFIX=DIR          take the bundled RocksDB from DIR, as printed by build-rocksdb.sh --profiled
+TELHA_LICENSES=DIR                copy the licenses in DIR into the wheel, for libraries other than RocksDB
 TELHA_PORTABLE=1                  on Linux, compile the code that macOS uses, to test it
 TELHA_CXXFLAGS=-O0                compiler options that follow, and so override, the default ones
 TELHA_SANITIZE=address,undefined  instrument the extensions
@@ -28,6 +29,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from setuptools import Extension, setup
+from setuptools.command.bdist_wheel import bdist_wheel
 from setuptools.command.build_ext import build_ext
 
 TARGET = sysconfig.get_platform()  # a cross-build sets _PYTHON_HOST_PLATFORM
@@ -185,6 +187,10 @@ def rocksdb_options() -> dict[str, list]:
     }
 
 
+def contains_rocksdb(ext: Extension) -> bool:
+    return any(path.endswith("librocksdb.a") for path in ext.extra_objects)
+
+
 def check_rocksdb_symbols(module: str) -> None:
     """Exit if a module uses a part of RocksDB that the bundled library omits.
 
@@ -258,7 +264,7 @@ class BuildExt(build_ext):
         marker.parent.mkdir(parents=True, exist_ok=True)
         marker.touch()
         super().build_extension(ext)
-        if not IS_MACOS and any(path.endswith("librocksdb.a") for path in ext.extra_objects):
+        if not IS_MACOS and contains_rocksdb(ext):
             check_rocksdb_symbols(self.get_ext_fullpath(ext.name))
         marker.unlink(missing_ok=True)
 
@@ -267,6 +273,19 @@ class BuildExt(build_ext):
         if Path(outfile).exists() and Path(outfile).stat().st_size != Path(infile).stat().st_size:
             Path(outfile).unlink()
         return super().copy_file(infile, outfile, *args, **kwargs)
+
+
+class BuildWheel(bdist_wheel):
+    """Adds the licenses of the libraries that the modules contain. A source install also goes through a wheel."""
+
+    def egg2dist(self, egginfo_path: str, distinfo_path: str) -> None:
+        super().egg2dist(egginfo_path, distinfo_path)
+        licenses = Path(distinfo_path, "licenses")
+        if any(map(contains_rocksdb, self.distribution.ext_modules)):
+            source = subprocess.run([ROCKSDB_SCRIPT, "--licenses"], text=True, stdout=subprocess.PIPE, check=True)
+            shutil.copytree(source.stdout.strip(), licenses / "rocksdb")
+        if others := os.environ.get("TELHA_LICENSES"):
+            shutil.copytree(others, licenses, dirs_exist_ok=True)
 
 
 def direct_dependencies(path: Path) -> set[Path]:
@@ -309,6 +328,6 @@ if __name__ == "__main__":
     compiler = {"compiler": "mingw32"} if os.name == "nt" else {}
     setup(
         ext_modules=[extension(name) for name in names],
-        cmdclass={"build_ext": BuildExt},
+        cmdclass={"build_ext": BuildExt, "bdist_wheel": BuildWheel},
         options={"build": {"build_base": BUILD}, "build_ext": {"parallel": os.cpu_count(), **compiler}},
     )

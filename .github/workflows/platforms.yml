@@ -1,4 +1,4 @@
-# Builds wheels and runs tests on real machines. This workflow passes actionlint, but has never run.
+# Builds the distributions and runs tests on real machines. This workflow passes actionlint, but has never run.
 name: Platforms
 
 on:
@@ -14,6 +14,25 @@ defaults:
     shell: bash
 
 jobs:
+  sdist:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.13"
+      - run: pipx run build --sdist
+      - name: Install it, to show that no build input is missing
+        run: |
+          scripts/system-packages.sh bundled
+          pip install dist/*.tar.gz
+          python tests/platforms/smoke.py
+      - uses: actions/upload-artifact@v6
+        with:
+          name: sdist
+          path: dist/*.tar.gz
+
   wheels: # cibuildwheel runs the smoke test on each wheel; its settings are in pyproject.toml
     strategy:
       fail-fast: false
@@ -27,10 +46,24 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - name: Fetch the licenses that Alpine and Homebrew do not install in full
+        if: runner.os != 'Windows'
         run: >
           curl --fail --fail-early --create-dirs
           -o build/licenses/lz4/LICENSE https://raw.githubusercontent.com/lz4/lz4/v1.10.0/lib/LICENSE
           -o build/licenses/zstd/LICENSE https://raw.githubusercontent.com/facebook/zstd/v1.5.7/LICENSE
+      - name: Fetch the license of GCC's runtime libraries
+        if: runner.os != 'macOS'
+        run: >
+          curl --fail --fail-early --create-dirs --output-dir build/licenses/gcc --remote-name-all
+          https://raw.githubusercontent.com/gcc-mirror/gcc/releases/gcc-14/COPYING{3,.RUNTIME}
+      - name: Fetch the licenses of the MinGW-w64 runtime
+        if: runner.os == 'Windows'
+        env:
+          SOURCE: https://raw.githubusercontent.com/mingw-w64/mingw-w64/v12.0.0
+        run: >
+          curl --fail --fail-early --create-dirs
+          -o build/licenses/mingw-w64/LICENSE "$SOURCE/COPYING.MinGW-w64-runtime/COPYING.MinGW-w64-runtime.txt"
+          -o build/licenses/winpthreads/LICENSE "$SOURCE/mingw-w64-libraries/winpthreads/COPYING"
       - uses: pypa/cibuildwheel@v4.4.0
       - uses: actions/upload-artifact@v6
         with:

@@ -26,8 +26,7 @@ copy_system_license() {
     fail "the license of $1 is not in /usr/share; set TELHA_LICENSES to a directory with the licenses of lz4 and zstd"
 }
 
-rocksdb_licenses=$("$(dirname "$0")/../build-rocksdb.sh" --licenses)
-cp -R "$rocksdb_licenses" "$info/licenses/rocksdb"
+[ -d "$info/licenses/rocksdb" ] || fail "$1 lacks RocksDB's licenses; build it with TELHA_ROCKSDB=bundled"
 if [ -n "${TELHA_LICENSES:-}" ]; then
     cp -R "$TELHA_LICENSES/." "$info/licenses"
 else

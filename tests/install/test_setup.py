@@ -71,6 +71,19 @@ def test_system_mode_never_falls_back(build) -> None:
         build.rocksdb_options()
 
 
+@pytest.mark.parametrize(("library", "expected"), [("librocksdb.a", ["lz4", "rocksdb"]), ("librocksdb.so", ["lz4"])])
+def test_wheel_has_the_licenses_of_the_libraries_that_it_contains(build, monkeypatch, library, expected) -> None:
+    for path in map(Path, ["prefix/LICENSE", "others/lz4/LICENSE"]):
+        path.parent.mkdir(parents=True)
+        path.touch()
+    monkeypatch.setenv("TELHA_LICENSES", "others")
+    modules = [Extension("_rocks", [], extra_objects=[library])]
+    distribution = Distribution({"name": "sample", "script_name": "script", "packages": [], "ext_modules": modules})
+    distribution.run_command("egg_info")
+    build.BuildWheel(distribution).egg2dist("sample.egg-info", "sample.dist-info")
+    assert sorted(path.parent.name for path in Path("sample.dist-info").glob("licenses/*/LICENSE")) == expected
+
+
 def test_other_platforms_are_rejected(monkeypatch) -> None:
     monkeypatch.setenv("_PYTHON_HOST_PLATFORM", "freebsd-14-amd64")
     result = subprocess.run([sys.executable, SETUP], capture_output=True, text=True, check=False)
