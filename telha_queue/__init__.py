@@ -42,6 +42,7 @@ except ModuleNotFoundError as error:  # usually a clone that shadows the install
 from telha_queue._internal import platform as _platform
 from telha_queue._internal.clock import Clock, GuardedClock
 from telha_queue._internal.process import reserve_standard_descriptors as _reserve_standard_descriptors
+from telha_queue._internal.version import __version__
 from telha_queue.config import QueueConfig
 from telha_queue.facade.connecting import connect, connect_async
 from telha_queue.job import Exact, Failure, JobEvent, JobRecord, JobSpec, JobState, Lease, Outcomes, ReapReport, Unique
@@ -95,7 +96,6 @@ __all__ = [
     "current_jobs",
     "restore",
 ]
-__version__ = "0.3.0"
 
 
 def build_info() -> dict[str, str | bool]:

@@ -21,12 +21,12 @@ from functools import partial
 from queue import SimpleQueue
 from typing import Any, cast
 
-from telha_queue import __version__
 from telha_queue._internal._loop import Connection, Loop, Route
 from telha_queue._internal.directory import DirectoryHandle
 from telha_queue._internal.platform import MSG_NOSIGNAL, peer_of
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue._internal.unix_socket import SocketFile
+from telha_queue._internal.version import __version__
 from telha_queue.config import MAX_BATCH_BYTES
 from telha_queue.engines.interface import Kinds, kind_patterns
 from telha_queue.engines.optional import owns_directory

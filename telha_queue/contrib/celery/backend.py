@@ -27,6 +27,7 @@ from kombu.utils.encoding import ensure_bytes
 from kombu.utils.functional import fxrange
 from vine import barrier  # type: ignore[import-untyped]
 
+import telha_queue.contrib.celery.transport  # noqa: F401  # so that each forked publisher does not import it
 from telha_queue.contrib.celery.chords import KEEP_SECS, Chord, Contents
 from telha_queue.contrib.celery.leases import log
 from telha_queue.contrib.celery.location import DEFAULT_PATIENCE_SECS, Location

@@ -72,7 +72,6 @@ class Location:
         module = "postgres.queue" if self.is_postgres else "shared.engine" if self.is_directory else "client.connecting"
         with suppress(ImportError, ConfigError):
             import_module(f"telha_queue.{module}")
-        import_module("telha_queue.contrib.celery.transport")
 
     @property
     def is_directory(self) -> bool:

@@ -11,8 +11,8 @@ from uuid import uuid4
 
 from google.protobuf.message import DecodeError
 
-from telha_queue import __version__
 from telha_queue._internal.skip_locked import skipping_locked
+from telha_queue._internal.version import __version__
 from telha_queue.errors import InvalidArgument, JobError, StorageError
 from telha_queue.server.access import OWNER
 from telha_queue.server.address import Exposure

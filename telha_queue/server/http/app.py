@@ -14,7 +14,7 @@ from starlette.requests import Request
 from starlette.responses import JSONResponse
 from starlette.routing import Route
 
-from telha_queue import __version__
+from telha_queue._internal.version import __version__
 from telha_queue.errors import JobError
 from telha_queue.server.address import Exposure
 from telha_queue.server.http import (

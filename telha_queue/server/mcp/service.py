@@ -17,7 +17,7 @@ from pydantic import ValidationError
 from starlette.requests import Request
 from starlette.types import Receive, Scope, Send
 
-from telha_queue import __version__
+from telha_queue._internal.version import __version__
 from telha_queue.errors import InvalidArgument, JobError, PermissionDenied, Unauthenticated
 from telha_queue.server.access import Permission
 from telha_queue.server.http import json_body

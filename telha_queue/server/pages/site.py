@@ -17,8 +17,8 @@ from starlette.routing import BaseRoute, Match, Mount, Route
 from starlette.staticfiles import StaticFiles
 from starlette.types import Scope
 
-from telha_queue import __version__
 from telha_queue._internal.platform import IS_WINDOWS
+from telha_queue._internal.version import __version__
 from telha_queue.errors import JobError, Unauthenticated
 from telha_queue.job import JobState
 from telha_queue.search import MAX_SCANNED_JOBS
