@@ -26,6 +26,7 @@ from pypdf import PdfReader
 from pypdf.errors import PyPdfError
 
 from telha_queue import App, Flow, JobState, QueueConfig, current_job, errors
+from telha_queue.causes import cause_of
 from telha_queue.worker import ErrorRules
 
 DATA = Path(os.environ.get("PDF_DATA", "pdf-data")).resolve()
@@ -187,7 +188,8 @@ def status(tenant: str, job_id: UUID) -> dict[str, Any]:
     run = ingest.options(scope=tenant).handle(job_id)
     record = run.record()
     chunks = run.result(0) if record.state is JobState.COMPLETED else None
-    return {"state": str(record.state), "progress": record.progress, "chunks": chunks, "error": record.dead_reason}
+    error = cause_of(record) if record.state is JobState.DEAD else None  # without paths or a traceback
+    return {"state": str(record.state), "progress": record.progress, "chunks": chunks, "error": error}
 
 
 @app.get("/{tenant}/search")

@@ -74,4 +74,5 @@ def test_broken_and_blank_files(client, queue):
     broken, blank = upload(client, "acme", b"not a PDF"), upload(client, "acme", make_pdf([""]))
     queue.run_due()
     assert client.get(broken).json()["state"] == "dead"
+    assert "PdfStreamError" in client.get(broken).json()["error"]
     assert client.get(blank).json()["chunks"] == 0
