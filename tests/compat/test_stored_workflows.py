@@ -8,7 +8,7 @@ import pytest
 
 from telha_queue import App, Item, JobState, Reset
 from telha_queue.testing import run_due
-from tests.compat import stored_output
+from tests.compat import stored_checkpoints, stored_output
 from tests.compat.stored_postgres import load
 from tests.compat.stored_queue import ACME, CONFIG, STORED
 from tests.compat.stored_workflows import declare, declare_interrupted
@@ -64,3 +64,15 @@ def test_stored_output_and_later_steps_continue(app):
     assert (chat.result(0), effects) == (["attempts", 2, 3], ["3", "0"])
     assert [*chat.output()] == [Item(1, "turn 0"), Item(2, "turn 1"), Item(5, "end")]
     assert next(chat.output(after=3)) == Reset(4, 2)
+
+
+@pytest.mark.parametrize(
+    ("app", "fields_set"),
+    [("format_1_checkpoint", ["id", "rows"]), ("format_1_checkpoint_owner", ["rows"])],
+    indirect=["app"],
+)
+def test_step_continues_from_its_stored_checkpoint(app, fields_set, caplog):
+    loading = stored_checkpoints.declare(app, effects := []).handle(app.queue.list(ACME, kinds="loading")[0].job_id)
+    run_due(app.queue, app.tasks)
+    assert (loading.result(0), effects) == (fields_set, [2, 3, "close"])
+    assert not caplog.records  # a digest that no longer matched would be logged
