@@ -278,9 +278,10 @@ class BuildExt(build_ext):
 class BuildWheel(bdist_wheel):
     """Adds the licenses of the libraries that the modules contain. A source install also goes through a wheel."""
 
-    def egg2dist(self, egginfo_path: str, distinfo_path: str) -> None:
-        super().egg2dist(egginfo_path, distinfo_path)
-        licenses = Path(distinfo_path, "licenses")
+    def write_wheelfile(self, wheelfile_base: str, *args, **kwargs) -> None:
+        """Runs after compilation. `egg2dist` may not: pip prepares the metadata before a RocksDB has been chosen."""
+        super().write_wheelfile(wheelfile_base, *args, **kwargs)
+        licenses = Path(wheelfile_base, "licenses")
         if any(map(contains_rocksdb, self.distribution.ext_modules)):
             source = subprocess.run([ROCKSDB_SCRIPT, "--licenses"], text=True, stdout=subprocess.PIPE, check=True)
             shutil.copytree(source.stdout.strip(), licenses / "rocksdb")

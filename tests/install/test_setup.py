@@ -5,8 +5,10 @@ from __future__ import annotations
 import os
 import subprocess
 import sys
+import warnings
 from importlib.util import module_from_spec, spec_from_file_location
 from pathlib import Path
+from zipfile import ZipFile
 
 import pytest
 from setuptools import Distribution, Extension
@@ -72,16 +74,21 @@ def test_system_mode_never_falls_back(build) -> None:
 
 
 @pytest.mark.parametrize(("library", "expected"), [("librocksdb.a", ["lz4", "rocksdb"]), ("librocksdb.so", ["lz4"])])
-def test_wheel_has_the_licenses_of_the_libraries_that_it_contains(build, monkeypatch, library, expected) -> None:
-    for path in map(Path, ["prefix/LICENSE", "others/lz4/LICENSE"]):
+@pytest.mark.parametrize("reuses_metadata", [False, True], ids=["build", "pip"])
+def test_wheel_has_the_licenses_of_its_libraries(build, monkeypatch, library, expected, reuses_metadata) -> None:
+    for path in map(Path, ["prefix/LICENSE", "others/lz4/LICENSE", "sample.dist-info/METADATA"]):
         path.parent.mkdir(parents=True)
         path.touch()
     monkeypatch.setenv("TELHA_LICENSES", "others")
     modules = [Extension("_rocks", [], extra_objects=[library])]
     distribution = Distribution({"name": "sample", "script_name": "script", "packages": [], "ext_modules": modules})
-    distribution.run_command("egg_info")
-    build.BuildWheel(distribution).egg2dist("sample.egg-info", "sample.dist-info")
-    assert sorted(path.parent.name for path in Path("sample.dist-info").glob("licenses/*/LICENSE")) == expected
+    command = build.BuildWheel(distribution, skip_build=True)
+    command.dist_info_dir = "sample.dist-info" if reuses_metadata else None
+    command.ensure_finalized()
+    with warnings.catch_warnings(action="ignore"):  # setuptools deprecates the `install` command that it runs
+        command.run()
+    with ZipFile(next(Path("dist").iterdir())) as wheel:
+        assert sorted(Path(name).parent.name for name in wheel.namelist() if name.endswith("LICENSE")) == expected
 
 
 def test_other_platforms_are_rejected(monkeypatch) -> None:
