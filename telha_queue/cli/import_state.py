@@ -31,6 +31,7 @@ CREATE INDEX IF NOT EXISTS copy_by_source ON copy (source_id);
 CREATE INDEX IF NOT EXISTS copy_by_job ON copy (job_id) WHERE is_new;
 CREATE TABLE IF NOT EXISTS left_to_workflow (source_id BLOB PRIMARY KEY);
 CREATE TABLE IF NOT EXISTS kept_progress (source_id BLOB PRIMARY KEY);
+CREATE TABLE IF NOT EXISTS nested_copy (source_id BLOB PRIMARY KEY, job_id BLOB);
 CREATE TEMP TABLE postponed (line INTEGER PRIMARY KEY, scope BLOB, source_id BLOB, position BLOB, text TEXT);
 CREATE INDEX postponed_by_source ON postponed (source_id);
 CREATE INDEX postponed_in_order ON postponed (position);
@@ -118,7 +119,13 @@ class ImportState:
     def new_id_of(self, source_id: UUID) -> UUID | None:
         """Return the id of an exported job's first copy in any scope."""
         row = self._first("SELECT job_id FROM copy WHERE source_id = ? ORDER BY line", source_id.bytes)
+        row = row or self._first("SELECT job_id FROM nested_copy WHERE source_id = ?", source_id.bytes)
         return UUID(bytes=row[0]) if row and row[0] else None
+
+    def add_nested_copy(self, source_id: UUID, job_id: UUID) -> None:
+        """Record a workflow that was restored from its parent's line. Its own line may be skipped or missing."""
+        self._first("INSERT OR IGNORE INTO nested_copy VALUES (?, ?)", source_id.bytes, job_id.bytes)
+        self.keep_progress(source_id)
 
     def leave_to_workflow(self, source_id: UUID) -> None:
         """Record that an exported job was skipped, because its workflow will enqueue it again."""

@@ -346,6 +346,8 @@ class _Importer:
                 is_own = copy.headers.get(IMPORTED_HEADER) == str(source.job_id)
                 if is_own:
                     workflow_progress.restore(queue, copy, original)
+                    for old_id, new_id in workflow_progress.nested_copies(queue, copy, original):
+                        self._state.add_nested_copy(old_id, new_id)
         except (
             BacklogFull,
             IdempotencyConflict,

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import json
 from base64 import b64decode, b64encode
+from collections.abc import Iterator
 from contextlib import suppress
 from math import inf
 from typing import Any, NamedTuple
@@ -180,6 +181,15 @@ def restore(queue: Queue, copy: JobRecord, original: Carried) -> None:
         queue.reschedule(copy.scope, copy.job_id, not_before=original.spec.not_before or queue.now_us())
     else:
         queue.cancel(copy.scope, copy.job_id, reason=original.error)
+
+
+def nested_copies(queue: Queue, copy: JobRecord, original: Carried) -> Iterator[tuple[UUID, UUID]]:
+    """Yield the old and new id of each workflow within a line that this or an earlier import has restored."""
+    for job in original.jobs:
+        key = moved_to(job.spec, copy.job_id).idempotency_key
+        if job.rows and key and (nested := queue.get_by_idempotency_key(copy.scope, key)) is not None:
+            yield job.job_id, nested.job_id
+            yield from nested_copies(queue, nested, job)
 
 
 def _with_ids(suffix: bytes, row: bytes, new_ids: dict[UUID, UUID]) -> bytes:

@@ -123,6 +123,23 @@ def test_import_runs_no_loser_or_cancelled_child(telha, open_queue, load, target
         assert {job.kind: str(job.state) for job in queue.list(ACME)} == {"flow": "completed", "pay": "dead"}
 
 
+@pytest.mark.parametrize("filters", [[], ["--state", "pending"]], ids=["all", "pending"])
+def test_deferred_job_of_a_dead_child_is_imported_once(telha, open_queue, load, target, filters):
+    def book(flow):
+        flow.defer("refund", JobSpec("refund"))
+        flow.wait("confirmed")
+
+    booking = workflow_task(book, "booking")
+    with open_queue() as queue:
+        Run(queue, lambda flow: flow.gather("all", [child(booking)], partial=True)).run(tasks=[booking])
+        queue.cancel(ACME, queue.list(ACME, kinds="booking")[0].job_id)
+    lines = telha("jobs", "export", *filters).stdout
+    for _ in range(2):
+        load(lines, *target[0])
+        with target[1]() as queue:
+            assert len(queue.list(ACME, kinds="refund")) == 1
+
+
 def test_workflow_starts_again_without_the_right_to_restore_it(telha, open_queue, tmp_path, monkeypatch):
     payroll = Payroll()
     with open_queue() as queue:
