@@ -153,74 +153,74 @@ bench-peers: export TELHA_ROCKSDB = bundled
 bench-peers: rocksdb build .venv/.peers ## Compare with other queues, then run bench-tasks (17 minutes): make bench-peers [ARGS=--smoke]
 	@$(SYSTEM) bundled postgresql || true
 	@bench/peers/servers.sh
-	@$(PY) -m bench.peers $(ARGS)
-	@$(if $(filter-out --smoke,$(ARGS)),,$(PY) -m bench.tasks $(ARGS))
+	@$(PY) -m bench peers $(ARGS)
+	@$(if $(filter-out --smoke,$(ARGS)),,$(PY) -m bench tasks $(ARGS))
 
 .PHONY: bench-tasks
 bench-tasks: export TELHA_ROCKSDB = bundled
 bench-tasks: rocksdb build .venv/.peers ## Benchmark tasks and compare with other task queues (9 minutes): make bench-tasks [ARGS=--smoke]
 	@bench/peers/servers.sh
-	@$(PY) -m bench.tasks $(ARGS)
+	@$(PY) -m bench tasks $(ARGS)
 
 .PHONY: bench-batching
 bench-batching: export TELHA_ROCKSDB = bundled
 bench-batching: rocksdb build .venv/.peers ## Compare with queues that batch their calls (5 minutes): make bench-batching [ARGS=--quick]
 	@$(SYSTEM) bundled postgresql
 	@bench/peers/servers.sh
-	@$(PY) -m bench.batching $(ARGS)
+	@$(PY) -m bench batching $(ARGS)
 
 .PHONY: bench-workflows
 bench-workflows: export TELHA_ROCKSDB = bundled
 bench-workflows: rocksdb build .venv/.peers ## Benchmark workflows and compare with DBOS (5 minutes): make bench-workflows [ARGS=--quick]
 	@$(SYSTEM) bundled postgresql
-	@$(PY) -m bench.workflows $(ARGS)
+	@$(PY) -m bench workflows $(ARGS)
 
 .PHONY: bench-output
 bench-output: export TELHA_ROCKSDB = bundled
 bench-output: rocksdb build ## Benchmark live output on both engines (1 minute): make bench-output [ARGS=--quick]
 	@$(SYSTEM) bundled postgresql
-	@$(PY) -m bench.output $(ARGS)
+	@$(PY) -m bench output $(ARGS)
 
 .PHONY: bench-reaction
 bench-reaction: export TELHA_ROCKSDB = bundled
 bench-reaction: rocksdb build ## Time crash recovery and cancellation (90 seconds): make bench-reaction [ARGS=--quick]
 	@$(SYSTEM) bundled postgresql
-	@$(PY) -m bench.reaction $(ARGS)
+	@$(PY) -m bench reaction $(ARGS)
 
 .PHONY: bench-postgres
 bench-postgres: build .venv/.peers ## Benchmark the PostgreSQL engine (3 minutes): make bench-postgres [ARGS=--quick]
 	@$(SYSTEM) $(TELHA_ROCKSDB) postgresql
-	@$(PY) -m bench.postgres $(ARGS)
+	@$(PY) -m bench postgres $(ARGS)
 
 .PHONY: bench-fleet
 bench-fleet: build ## Measure what 2, 8 and 24 workers cost PostgreSQL (1 minute): make bench-fleet [ARGS=--quick]
 	@$(SYSTEM) $(TELHA_ROCKSDB) postgresql
-	@$(PY) -m bench.fleet $(ARGS)
+	@$(PY) -m bench fleet $(ARGS)
 
 .PHONY: bench-web
 bench-web: export TELHA_ROCKSDB = bundled
 bench-web: rocksdb build .venv/.peers ## Compare a web server's calls with taskiq and pgqueuer (3 minutes): make bench-web [ARGS=--quick]
 	@$(SYSTEM) bundled postgresql
 	@bench/peers/servers.sh
-	@$(PY) -m bench.web $(ARGS)
+	@$(PY) -m bench web $(ARGS)
 
 .PHONY: bench-celery
 bench-celery: export TELHA_ROCKSDB = bundled
 bench-celery: rocksdb build .venv/.peers ## Compare with Celery on Redis (3 minutes): make bench-celery [ARGS=--quick]
 	@bench/peers/servers.sh
-	@$(PY) -m bench.celery $(ARGS)
+	@$(PY) -m bench celery $(ARGS)
 
 .PHONY: bench-limits
 bench-limits: export TELHA_ROCKSDB = bundled
 bench-limits: rocksdb build ## Benchmark leases under limits on both engines (6 minutes): make bench-limits [ARGS=--quick]
 	@$(SYSTEM) bundled postgresql
-	@$(PY) -m bench.limits $(ARGS)
+	@$(PY) -m bench limits $(ARGS)
 
 .PHONY: bench-dashboard
 bench-dashboard: export TELHA_ROCKSDB = bundled
 bench-dashboard: rocksdb build ## Benchmark the dashboard with a million jobs (6 minutes): make bench-dashboard [ARGS=--quick]
 	@$(SYSTEM) bundled postgresql
-	@$(PY) -m bench.dashboard $(ARGS)
+	@$(PY) -m bench dashboard $(ARGS)
 
 .venv/.bench: .venv/.installed
 	@$(INSTALL) ".[bench]"
@@ -241,10 +241,10 @@ bench: rocksdb build .venv/.bench ## Run benchmarks and publish the results: mak
 
 bench-check: rocksdb build ## Compare instruction counts with bench/counts.json: make bench-check [ARGS=--update]
 	@$(SYSTEM) bundled valgrind
-	@$(PY) -m bench.counts $(ARGS)
+	@$(PY) -m bench counts $(ARGS)
 
-bench-options: rocksdb build ## Compare RocksDB options (5 minutes) and write bench/results/rocksdb-options.md
-	@$(PY) -m bench.options $(ARGS)
+bench-options: rocksdb build ## Compare RocksDB options (5 minutes)
+	@$(PY) -m bench options $(ARGS)
 
 bench-pytest: rocksdb build .venv/.bench ## Run `pytest bench`: make bench-pytest [ARGS=--benchmark-compare]
 	@$(PY) -m pytest bench $(ARGS)

@@ -20,7 +20,7 @@ PAYLOAD = b"x" * 150
 
 
 def run(options: Options) -> list[Measurement]:
-    """Measure startup time and memory. These targets are absolute values, not ratios."""
+    """Measure startup time and memory. These bounds are absolute values, not ratios."""
     n = options.size(10_000_000, 1_000_000)
     with tempfile.TemporaryDirectory(dir=options.folder) as folder:
         full, small = Path(folder) / "full", Path(folder) / "fresh"

@@ -3,15 +3,16 @@
 from __future__ import annotations
 
 import argparse
-import sys
 import tempfile
 import time
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import ExitStack
+from functools import partial
 from pathlib import Path
 from random import Random
 
 from bench import report
+from bench.conditions import record_run
 from bench.load import Measurement, Options, parse_with_folder
 from bench.peers.server import stop_on_sigterm
 from bench.postgres.databases import database
@@ -20,7 +21,7 @@ from telha_queue import Queue, QueueConfig, build_info, connect
 from telha_queue._internal.postgres_url import is_postgres_url
 from tests.postgres.servers import Server
 
-ENGINES = ("rocks", "postgres")
+ENGINES = {"rocks": "RocksDB", "postgres": "PostgreSQL"}
 
 Benchmark = Callable[[str, Callable[[], str], Options], Iterator[Measurement]]
 """Takes the engine's name, a function that returns the location for a new queue, and the options."""
@@ -28,38 +29,28 @@ Benchmark = Callable[[str, Callable[[], str], Options], Iterator[Measurement]]
 
 def parse_arguments(parser: argparse.ArgumentParser) -> argparse.Namespace:
     """Add the common options and parse the command line."""
+    parser.set_defaults(only=None)
     parser.add_argument("--engine", choices=ENGINES, help="measure one engine; do not update the docs")
     parser.add_argument("--quick", action="store_true", help="use a twentieth of the sizes; do not update the docs")
     return parse_with_folder(parser, "directory for the queues")
 
 
-def run(
-    benchmark: Benchmark, arguments: argparse.Namespace, page: Path | None, settings: Mapping[str, str] = SETTINGS
-) -> int:
-    """Print the results and, after a full run, write them to `page`. Returns 1 if a target is missed, otherwise 0.
+def run(benchmark: Benchmark, arguments: argparse.Namespace, name: str, settings: Mapping[str, str] = SETTINGS) -> int:
+    """Print the results and publish those of a full run. Returns the exit code.
 
     `settings` are PostgreSQL's.
     """
     stop_on_sigterm()
     options = Options(arguments.quick, arguments.folder.resolve())
-    lines, versions, all_results = [], [], []
+    results, versions = {}, []
     for engine in [arguments.engine] if arguments.engine else ENGINES:
-        started, results = time.perf_counter(), []
         with ExitStack() as stack:
             version, new_location = _start(engine, options.folder, settings, stack)
             print(version, flush=True)
-            for result in benchmark(engine, new_location, options):
-                results.append(result)
-                print(report.format_line(result), flush=True)
-        print(f"    {engine}: {time.perf_counter() - started:.0f} s", file=sys.stderr, flush=True)
+            results[ENGINES[engine]] = report.collect(engine, partial(benchmark, engine, new_location, options))
         versions.append(version)
-        lines += [f"### {version.split()[0]}", "", *report.table(results), ""]
-        all_results += results
-    summary, exit_code = report.conclude(all_results, ", ".join(versions))
-    print(summary)
-    if page is not None and not (arguments.quick or arguments.engine):
-        report.replace_section(page, "\n".join([*lines, summary, ""]))
-    return exit_code
+    publishes = not (arguments.quick or arguments.engine or arguments.only)
+    return report.conclude(name, results, record_run(", ".join(versions)), publishes=publishes, quick=options.quick)
 
 
 def open_queue(location: str, config: QueueConfig) -> Queue:

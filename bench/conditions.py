@@ -1,4 +1,4 @@
-"""The conditions of a run, in the one line that every results file records."""
+"""The conditions of a run, which every results file records."""
 
 from __future__ import annotations
 
@@ -8,28 +8,35 @@ import subprocess
 from pathlib import Path
 from statistics import median
 
-from bench.headlines import BUSY, PAGE, README, RESULTS, ROOT
 from bench.load import pause
+from bench.published import PAGE, README, RESULTS, ROOT, Data
+from bench.render import text
 
-BUSY_CORES = 0.25
 SAMPLES, SAMPLE_SECS = 9, 0.25
 OUTPUTS = (RESULTS, PAGE, README, ROOT / "bench" / "counts.json")
 
 
 def describe_run(versions: str) -> str:
-    """Describe the commit, the measured software and the machine. Call it once the benchmark's processes have ended."""
-    return f"commit {commit(ROOT)}, {versions}, {describe_machine()}"
+    """Return the conditions as one line."""
+    return text.conditions(record_run(versions))
 
 
-def describe_machine() -> str:
-    """Describe the hardware, the system and its other load. Blocks for about two seconds."""
+def record_run(versions: str) -> Data:
+    """Return the commit, the software and the machine. Call it once the benchmark's processes have ended.
+
+    Blocks for about two seconds.
+    """
     cpuinfo = Path("/proc/cpuinfo").read_text()
     model = next((line.split(":")[1].strip() for line in cpuinfo.splitlines() if line.startswith("model name")), "?")
-    cores = other_load()
-    return (
-        f"{os.cpu_count()} x {model}, Linux {platform.release()}, Python {platform.python_version()}, "
-        f"other load {cores:.2f} cores{f' ({BUSY})' if cores > BUSY_CORES else ''}"
-    )
+    return {
+        "commit": commit(ROOT),
+        "software": versions,
+        "cores": os.cpu_count(),
+        "cpu": model,
+        "linux": platform.release(),
+        "python": platform.python_version(),
+        "other_load": round(other_load(), 2),
+    }
 
 
 def other_load() -> float:

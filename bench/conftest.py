@@ -1,4 +1,4 @@
-"""Options, fixtures and the summary of `pytest bench`. A missed target is reported but does not fail the run."""
+"""Options, fixtures and the summary of `pytest bench`."""
 
 from __future__ import annotations
 

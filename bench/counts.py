@@ -33,7 +33,7 @@ TOLERANCE = 0.03
 
 def main() -> int:
     """Return 1 if any count exceeds its recorded value by more than TOLERANCE, otherwise 0."""
-    parser = argparse.ArgumentParser(prog="python -m bench.counts", description=__doc__.partition("\n")[0])
+    parser = argparse.ArgumentParser(prog="python -m bench counts", description=__doc__.partition("\n")[0])
     parser.add_argument("--update", action="store_true", help="write bench/counts.json instead of comparing with it")
     update = parser.parse_args().update
     info = build_info()

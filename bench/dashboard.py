@@ -1,4 +1,4 @@
-"""Time pages and lists in a large and a small queue. A full run writes bench/results/dashboard.md."""
+"""Time pages and lists in a large and a small queue. A full run writes bench/results/dashboard.json."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from urllib.request import ProxyHandler, build_opener
 
 import psycopg
 
-from bench import both_engines, report
+from bench import both_engines
 from bench.both_engines import alternate, open_queue
 from bench.load import Measurement, Options, format_secs, random_bytes, time_call, wait_until_idle
 from telha_queue import JobSpec, JobState, Queue, QueueConfig, Scope
@@ -22,7 +22,6 @@ from telha_queue.search import JobFilter
 from telha_queue.server.serve import Server
 from telha_queue.server.settings import ServerSettings
 
-PAGE = report.PAGE.with_name("dashboard.md")
 SMALL_JOBS, LARGE_JOBS = 10_000, 1_000_000
 MAX_RATIO = 2
 CONFIG = QueueConfig(durability="os")
@@ -46,9 +45,8 @@ CALLS: dict[str, Callable[[Queue], object]] = {
 
 
 def main() -> int:
-    """Return 0 if every target is met, otherwise 1."""
-    parser = argparse.ArgumentParser(prog="python -m bench.dashboard", description=__doc__)
-    return both_engines.run(_run, both_engines.parse_arguments(parser), PAGE)
+    parser = argparse.ArgumentParser(prog="python -m bench dashboard", description=__doc__)
+    return both_engines.run(_run, both_engines.parse_arguments(parser), "dashboard")
 
 
 def fill(queue: Queue, jobs: int) -> None:

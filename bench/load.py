@@ -10,7 +10,7 @@ import threading
 import time
 from bisect import bisect_left
 from collections import Counter
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from itertools import accumulate
 from pathlib import Path
 from statistics import median
@@ -28,21 +28,27 @@ RECORD_BYTES = 300
 
 
 class Measurement(NamedTuple):
-    """A measured value and its target, if any, which is an upper bound unless `at_least` is set."""
+    """A measured value. Only one that guards a claim, such as flat cost or bounded memory, has a bound."""
 
     label: str
     value: float
-    target: float | None
+    bound: float | None = None
     at_least: bool = False
+    """Whether the bound is a lower one."""
     unit: str = "x"
     detail: str = ""
+    peer: str = ""
+    """The other queue, if the value is a ratio to one."""
+    rates: Sequence[int] = ()
+    """Jobs per second of the queue and of its reference. A comparison of delays has `delays_ms` instead."""
+    delays_ms: Sequence[float] = ()
 
     @property
     def passes(self) -> bool:
-        """False if there is a target and it is missed."""
-        if self.target is None:
+        """False if the value is outside its bound."""
+        if self.bound is None:
             return True
-        return self.value >= self.target if self.at_least else self.value <= self.target
+        return self.value >= self.bound if self.at_least else self.value <= self.bound
 
 
 class Options(NamedTuple):
@@ -158,7 +164,7 @@ def latency(label: str, histogram: Counter[float]) -> Measurement:
     ranks = list(accumulate(histogram[secs] for secs in durations))
     p50, p99, p999 = (durations[bisect_left(ranks, ranks[-1] * per_mille / 1000)] for per_mille in (500, 990, 999))
     detail = f"p99 {format_secs(p99)}, p99.9 {format_secs(p999)}, max {format_secs(durations[-1])}"
-    return Measurement(label, p50 * 1e6, None, unit="us (p50)", detail=f"{detail}; {ranks[-1]:,} samples")
+    return Measurement(label, p50 * 1e6, unit="us (p50)", detail=f"{detail}; {ranks[-1]:,} samples")
 
 
 def memory_bytes(field: str) -> int:
@@ -199,11 +205,21 @@ class PairedTimings(NamedTuple):
         """The ratio of total times, which includes rare slow calls."""
         return sum(self.subject) / sum(self.base)
 
-    def throughput(self, label: str, jobs: int, target: float | None, unit: str) -> Measurement:
+    def throughput(self, label: str, jobs: int, unit: str) -> Measurement:
         """Return the subject's rate relative to the reference's, as the median over rounds of `jobs` jobs."""
         ratio = median(base / subject for subject, base in zip(self.subject, self.base, strict=True))
-        detail = f"{jobs / median(self.subject):,.0f} vs {jobs / median(self.base):,.0f} jobs/s"
-        return Measurement(label, ratio, target, True, unit, detail)
+        rates = [round(jobs / median(secs)) for secs in (self.subject, self.base)]
+        return Measurement(label, ratio, unit=unit, rates=rates)
+
+
+def advantage(label: str, peer: str, ours: list[float], theirs: list[float], *, is_delay: bool = False) -> Measurement:
+    """Return the median ratio of the rounds' rates, or delays in seconds. A ratio above 1 favors telha-queue."""
+    ratios = [their / our if is_delay else our / their for our, their in zip(ours, theirs, strict=True)]
+    detail = f"rounds {min(ratios):.2f} to {max(ratios):.2f}" if len(ratios) > 1 else ""
+    result = Measurement(label, median(ratios), detail=detail, peer=peer)
+    if is_delay:
+        return result._replace(delays_ms=[round(1000 * median(secs), 2) for secs in (ours, theirs)])
+    return result._replace(rates=[round(median(rates)) for rates in (ours, theirs)])
 
 
 def format_secs(secs: float) -> str:

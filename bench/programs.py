@@ -12,9 +12,9 @@ from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from typing import Any
 
-from bench.headlines import ROOT
 from bench.peers.protocol import expect
 from bench.peers.server import running
+from bench.published import ROOT
 
 CALL_SECS = 120
 

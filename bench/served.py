@@ -68,7 +68,7 @@ def _summarize(n: int, mode: str, embedded: Sequence[Timing], served: Sequence[T
         f"{format_secs(remote.owner / n)} server, {format_secs(remote.clients / n)} clients"
     )
     label = f"{CLIENTS} server clients, in batches of {BATCH}, leased by {mode}"
-    return Measurement(label, ratio, 0.25, True, "of embedded", detail)
+    return Measurement(label, ratio, unit="of embedded", detail=detail)
 
 
 def _time_embedded(options: Options, n: int, payload: bytes) -> Timing:

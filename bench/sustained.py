@@ -65,11 +65,11 @@ def summarize(secs: int, periods: list[Period], timings: Timings, peak_rss_bytes
     last, second = periods[-1].jobs_per_sec, periods[1].jobs_per_sec
     rates = f"{last:,.0f} vs {second:,.0f} jobs/s"
     return [
-        Measurement(f"{label}: longest call", max(timings.calls), 0.1, unit="s"),
-        Measurement(f"{label}: longest cycle of three calls", timings.longest_cycle_secs, 0.1, unit="s"),
+        Measurement(f"{label}: longest call", max(timings.calls), unit="s"),
+        Measurement(f"{label}: longest cycle of three calls", timings.longest_cycle_secs, unit="s"),
         latency(f"{label}: call latency", timings.calls),
         *_while_purging(label, [timings.jobs_by_second[second] for second in range(secs)]),
-        Measurement(f"{label}: throughput, last vs second tenth", last / second, 0.9, True, detail=rates),
+        Measurement(f"{label}: throughput, last vs second tenth", last / second, detail=rates),
         growth("stored jobs", [period.stored_jobs for period in periods], "jobs"),
         growth("disk", [period.disk_bytes / 1e6 for period in periods], "MB"),
         Measurement(f"{label}: peak memory", peak_rss_bytes / 1e6, 400, unit="MB"),
@@ -84,7 +84,7 @@ def _while_purging(label: str, rates: list[int]) -> list[Measurement]:
     before = fmean(rates[:PURGE_AFTER_SECS])
     slowest = min(fmean(rates[start : start + PURGE_WINDOW_SECS]) for start in starts)
     name = f"{label}: throughput, slowest {PURGE_WINDOW_SECS} s of purging vs before"
-    return [Measurement(name, slowest / before, 0.8, True, detail=f"{slowest:,.0f} vs {before:,.0f} jobs/s")]
+    return [Measurement(name, slowest / before, detail=f"{slowest:,.0f} vs {before:,.0f} jobs/s")]
 
 
 def _measure(path: Path, secs: int) -> list[Measurement]:

@@ -17,8 +17,8 @@ THREADS = 8
 
 
 @pytest.mark.timeout(1800)
-@pytest.mark.parametrize(("durability", "jobs", "target"), [("sync", 4000, 3), ("os", 40_000, 1)], ids=["sync", "os"])
-def test_threads(benchmark, alternate, record, options, records, durability, jobs, target):
+@pytest.mark.parametrize(("durability", "jobs"), [("sync", 4000), ("os", 40_000)], ids=["sync", "os"])
+def test_threads(benchmark, alternate, record, options, records, durability, jobs):
     payload, sizes = records
     n = options.size(jobs, jobs // 20)
     benchmark.group = f"{THREADS} threads, {n:,} jobs"
@@ -28,5 +28,5 @@ def test_threads(benchmark, alternate, record, options, records, durability, job
     )
     baseline_secs = partial(baseline.wall_secs, options.folder, n, sizes, durability=durability, order="cycle")
     speedup = median(baseline_secs(threads=1) / baseline_secs(threads=THREADS) for _ in timings.subject)
-    result = timings.throughput(f"{THREADS} threads vs 1, one at a time, {durability}", n, target, "x")
-    record(result._replace(detail=f"{result.detail}; baseline speedup {speedup:.2f} x"))
+    result = timings.throughput(f"{THREADS} threads vs 1, one at a time, {durability}", n, "x")
+    record(result._replace(detail=f"baseline speedup {speedup:.2f} x"))

@@ -52,7 +52,7 @@ def run(options: Options) -> list[Measurement]:
         f"{format_secs(median(queue_secs))} vs {format_secs(median(handoff_secs))} "
         f"(threading.Condition), medians of {len(queue_secs)}"
     )
-    return [Measurement("wake-up: enqueue to lease returned in another thread", ratio, 10, detail=detail)]
+    return [Measurement("wake-up: enqueue to lease returned in another thread", ratio, detail=detail)]
 
 
 def _latencies(put: Callable[[], object], take: Callable[[], object], n: int = 50) -> list[float]:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import argparse
-import json
 import math
 import os
 import shutil
@@ -14,15 +13,16 @@ from pathlib import Path
 from typing import Any, NoReturn
 
 import telha_queue
-from bench import headlines, report
+from bench import report
 from bench.batching import comparison, memory
-from bench.conditions import describe_run
+from bench.conditions import record_run
 from bench.load import Options, parse_with_folder
 from bench.peers.__main__ import log, require_disk
 from bench.peers.adapters.postgresql import PostgreSQL
 from bench.peers.protocol import PeerFailed
 from bench.peers.server import find_program, read_version, stop_on_sigterm
 from bench.programs import link_benchmarks
+from bench.render import batching, text
 
 
 def main() -> None:
@@ -37,8 +37,8 @@ def main() -> None:
     except (PeerFailed, subprocess.TimeoutExpired) as error:
         sys.exit(f"bench: {error}")
     if not options.quick:
-        headlines.save(headlines.RESULTS / "batching.json", json.dumps(results, indent=1) + "\n")
-    print(*headlines.summarize_batching(results), sep="\n\n")
+        report.publish("batching", results)
+    print(text.paragraphs(batching.summary(results)))
 
 
 def _measure(options: Options, peers_python: str, deadline: float) -> dict[str, Any]:
@@ -57,7 +57,7 @@ def _measure(options: Options, peers_python: str, deadline: float) -> dict[str, 
         "interpreters": interpreters,
         "memory_bytes": memory.run(options),
         "rates": comparison.run(options, peers_python, deadline),
-        "run": describe_run(", ".join(versions)),
+        "run": record_run(", ".join(versions)),
     }
 
 
@@ -81,7 +81,7 @@ def _interpreter(name: str) -> str:
 
 
 def _parse_arguments() -> argparse.Namespace:
-    parser = argparse.ArgumentParser(prog="python -m bench.batching", description=__doc__)
+    parser = argparse.ArgumentParser(prog="python -m bench batching", description=__doc__)
     parser.add_argument("--python", type=_interpreter, help="measure the telha-queue installed for this interpreter")
     parser.add_argument(
         "--peers-python", type=_interpreter, default=sys.executable, help="3.12 or newer, with the peers"

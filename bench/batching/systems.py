@@ -12,7 +12,6 @@ from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
 from bench.batching import LIMIT_SECS
-from bench.headlines import ROOT, SUBJECT
 from bench.ledger import Ledger
 from bench.load import Options, open_shared
 from bench.peers.adapters.redis_streams import redis_server
@@ -20,6 +19,8 @@ from bench.peers.protocol import Durability, expect
 from bench.peers.rounds import scratch_directory
 from bench.postgres.databases import database
 from bench.programs import Programs
+from bench.published import ROOT
+from bench.render.text import SUBJECT
 from bench.tasks import DOCUMENT
 
 if TYPE_CHECKING:

@@ -1,10 +1,9 @@
-"""Measure what fleets of workers cost a PostgreSQL server. A full run writes bench/results/fleet.json and .md."""
+"""Measure what fleets of workers cost a PostgreSQL server. A full run writes bench/results/fleet.json."""
 
 from __future__ import annotations
 
 import argparse
 import asyncio
-import json
 import random
 import time
 from collections.abc import Callable, Iterator
@@ -13,12 +12,14 @@ from statistics import median
 from typing import Any
 
 from bench import report
-from bench.conditions import describe_run
+from bench.conditions import record_run
 from bench.fleet.application import Application
 from bench.load import Options, parse_with_folder, pause, time_call
 from bench.peers.adapters.postgresql import PostgreSQL
 from bench.peers.server import accepts, stop_on_sigterm
 from bench.programs import Programs
+from bench.render.text import paragraphs
+from bench.render.workers import fleet
 from bench.usage import cpu_secs, total
 from telha_queue import JobState, __version__
 from tests.polling import wait_until
@@ -26,15 +27,7 @@ from tests.postgres.proxy import SOCKET_NAME
 from tests.postgres.servers import Server, url_of
 from tests.processes import children_of
 
-PAGE = report.PAGE.with_name("fleet.md")
-RESULTS = PAGE.with_suffix(".json")
 FLEETS = (2, 8, 24)
-COLUMNS = {
-    "rate": "jobs/s",
-    "cpu_us": "server CPU µs per job",
-    "wal_bytes": "WAL bytes per job",
-    "connections": "connections",
-}
 QUIET_RATE, BATCH, ARGUMENT = 40, 500, "reports/q3.pdf"
 LIMIT_SECS, POLL_SECS = 60, 0.05
 USAGE = """
@@ -43,16 +36,15 @@ SELECT (pg_current_wal_insert_lsn() - '0/0')::bigint, count(*) FROM pg_stat_acti
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(prog="python -m bench.fleet", description=__doc__)
+    parser = argparse.ArgumentParser(prog="python -m bench fleet", description=__doc__)
     parser.add_argument("--quick", action="store_true", help="run few jobs; do not update the docs")
     arguments = parse_with_folder(parser, "directory for the servers")
     stop_on_sigterm()
     fleets = [measure(workers, Options(arguments.quick, arguments.folder.resolve())) for workers in FLEETS]
-    results = {"run": describe_run(f"telha-queue {__version__}, PostgreSQL {PostgreSQL().version()}"), "fleets": fleets}
-    print(render(results))
+    results = {"run": record_run(f"telha-queue {__version__}, PostgreSQL {PostgreSQL().version()}"), "fleets": fleets}
+    print(paragraphs(fleet(results)))
     if not arguments.quick:
-        RESULTS.write_text(json.dumps(results, indent=1) + "\n")
-        report.replace_section(PAGE, render(results))
+        report.publish("fleet", results)
 
 
 def measure(workers: int, options: Options) -> dict[str, Any]:
@@ -70,17 +62,6 @@ def measure(workers: int, options: Options) -> dict[str, Any]:
             "quiet": _cost(server, producer, _trickle, options.size(160, 10)),
             "backlog": _cost(server, producer, _backlog, options.size(20_000, BATCH)),
         }
-
-
-def render(results: dict[str, Any]) -> str:
-    """Return the generated section of the page."""
-    lines = [f"| load | workers | {' | '.join(COLUMNS.values())} |", "|---" * (len(COLUMNS) + 2) + "|"]
-    for load in ("quiet", "backlog"):
-        for fleet in results["fleets"]:
-            cells = (f"{fleet[load][key]:,.0f}" for key in COLUMNS)
-            lines.append(f"| {load} | {fleet['workers']} | {' | '.join(cells)} |")
-    round_trip_ms = median(fleet["round_trip_ms"] for fleet in results["fleets"])
-    return "\n".join([*lines, "", f"A round trip took {round_trip_ms:.1f} ms; {results['run']}.", ""])
 
 
 @contextmanager

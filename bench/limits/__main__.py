@@ -1,4 +1,4 @@
-"""Benchmark leases under limits on RocksDB and PostgreSQL. A full run writes bench/results/limits.md."""
+"""Benchmark leases under limits on RocksDB and PostgreSQL. A full run writes bench/results/limits.json."""
 
 from __future__ import annotations
 
@@ -11,22 +11,20 @@ from functools import partial
 
 import psycopg
 
-from bench import both_engines, report
+from bench import both_engines
 from bench.limits import budgets, measure
 from bench.limits.scenarios import SCENARIOS, Scenario
 from bench.load import Measurement, Options
 
-PAGE = report.PAGE.with_name("limits.md")
 NAMES = (*SCENARIOS, "budgets")
 
 
 def main() -> int:
-    """Return 0 if every selected benchmark meets its targets, otherwise 1."""
-    parser = argparse.ArgumentParser(prog="python -m bench.limits", description=__doc__)
+    parser = argparse.ArgumentParser(prog="python -m bench limits", description=__doc__)
     parser.add_argument("--only", nargs="+", choices=NAMES, help="run these scenarios; do not update the docs")
     arguments = both_engines.parse_arguments(parser)
     names = list(dict.fromkeys(arguments.only or NAMES))
-    return both_engines.run(partial(_run, names), arguments, None if arguments.only else PAGE)
+    return both_engines.run(partial(_run, names), arguments, "limits")
 
 
 def _run(names: list[str], engine: str, new_location: Callable[[], str], options: Options) -> Iterator[Measurement]:
@@ -60,7 +58,7 @@ def _run_scenarios(
             leases = measure.compare_leases(scenario, large, empty, new_location(), secs)
             for result in (*leases, *measure.compare_footprints(*footprints)):
                 label = f"{scenario.label.format(size)}: {result.label}"
-                yield result._replace(label=label, target=result.target if engine == "rocks" else None)
+                yield result._replace(label=label, bound=result.bound if engine == "rocks" else None)
 
 
 if __name__ == "__main__":

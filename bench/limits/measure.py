@@ -45,8 +45,8 @@ def footprint(location: str, scenario: Scenario, is_filled: bool) -> Footprint:
 def compare_footprints(large: Footprint, empty: Footprint) -> Iterator[Measurement]:
     detail = f"peak {large.peak_mb:.0f} vs {empty.peak_mb:.0f} MB"
     yield Measurement("extra memory", large.peak_mb - empty.peak_mb, MAX_EXTRA_MB, unit="MB", detail=detail)
-    yield Measurement("open to first lease", large.first_lease_secs * 1000, None, unit="ms")
-    yield Measurement("ready count", large.ready_count_secs * 1000, None, unit="ms")
+    yield Measurement("open to first lease", large.first_lease_secs * 1000, unit="ms")
+    yield Measurement("ready count", large.ready_count_secs * 1000, unit="ms")
 
 
 def compare_leases(scenario: Scenario, large: str, empty: str, unlimited: str, secs: float) -> Iterator[Measurement]:

@@ -20,7 +20,7 @@ class Scenario(NamedTuple):
     label: str
     size: int
     max_ratio: float
-    """The target for RocksDB."""
+    """The bound for RocksDB."""
     fill: Callable[[Queue, int], None]
     is_saturated: bool
     """Whether the limit blocks the whole backlog."""

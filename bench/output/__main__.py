@@ -1,4 +1,4 @@
-"""Measure the cost of an emit and the lag of its readers. A full run writes bench/results/output.md."""
+"""Measure the cost of an emit and the lag of its readers. A full run writes bench/results/output.json."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 from statistics import median
 
-from bench import both_engines, report
+from bench import both_engines
 from bench.load import Measurement, Options, format_secs, latency
 from bench.output.application import Emitters
 from bench.peers.adapters.postgresql import SERVER_SETTINGS
@@ -21,16 +21,13 @@ from bench.peers.rounds import scratch_directory
 from bench.workflows.application import running_worker
 from telha_queue.app import Handle
 
-PAGE = report.PAGE.with_name("output.md")
-MAX_EMIT_US, MAX_LAG_MS = 10, 75
 READERS, MAX_ADDED = 100, 4
 LIMIT_SECS = 60
 
 
 def main() -> int:
-    """Return 0 if every target is met, otherwise 1."""
-    parser = argparse.ArgumentParser(prog="python -m bench.output", description=__doc__)
-    return both_engines.run(run, both_engines.parse_arguments(parser), PAGE, SERVER_SETTINGS)
+    parser = argparse.ArgumentParser(prog="python -m bench output", description=__doc__)
+    return both_engines.run(run, both_engines.parse_arguments(parser), "output", SERVER_SETTINGS)
 
 
 def run(engine: str, new_location: Callable[[], str], options: Options) -> Iterator[Measurement]:
@@ -48,14 +45,14 @@ def _emit_costs(emitters: Emitters, items: int, rounds: int) -> Iterator[Measure
         samples = [(handle := task.enqueue(items)).result(LIMIT_SECS) for _ in range(rounds)]
         expect(sum(1 for _ in handle.output()) == items, "some items were not stored")
         detail = f"{format_secs(min(samples))} to {format_secs(max(samples))}"
-        yield Measurement(f"emit in a {kind}", median(samples) * 1e6, MAX_EMIT_US, unit="us", detail=detail)
+        yield Measurement(f"emit in a {kind}", median(samples) * 1e6, unit="us", detail=detail)
 
 
 def _one_reader(emitters: Emitters, per_sec: int, secs: int) -> Iterator[Measurement]:
     handle = emitters.paced.enqueue(per_sec, secs)
     lags = [time.monotonic() - item.value for item in handle.output(timeout_secs=LIMIT_SECS)]
-    yield Measurement(f"emit in a coroutine, {per_sec} items/s", handle.result(0) * 1e6, None, unit="us")
-    yield _lag(f"one reader, lag at {per_sec} items/s", lags, per_sec * secs, MAX_LAG_MS)
+    yield Measurement(f"emit in a coroutine, {per_sec} items/s", handle.result(0) * 1e6, unit="us")
+    yield _lag(f"one reader, lag at {per_sec} items/s", lags, per_sec * secs)
 
 
 async def _many_readers(emitters: Emitters, per_sec: int, secs: int) -> list[Measurement]:
@@ -74,7 +71,7 @@ async def _many_readers(emitters: Emitters, per_sec: int, secs: int) -> list[Mea
             Measurement(f"{label}, added {name}", most - before[name], MAX_ADDED, unit=name, detail=f"{most} in all")
             for name, most in peak.items()
         ),
-        _lag(f"{label}, lag at {per_sec} items/s each", lags, READERS * per_sec * secs, None),
+        _lag(f"{label}, lag at {per_sec} items/s each", lags, READERS * per_sec * secs),
     ]
 
 
@@ -84,10 +81,10 @@ def _resources() -> Counter[str]:
     return Counter(threads=len(os.listdir("/proc/self/task")), sockets=sockets)
 
 
-def _lag(label: str, lags: list[float], items: int, target_ms: float | None) -> Measurement:
+def _lag(label: str, lags: list[float], items: int) -> Measurement:
     expect(len(lags) == items, f"{len(lags)} of {items} items were read")
     result = latency(label, Counter(lags))
-    return result._replace(value=result.value / 1000, target=target_ms, unit="ms (p50)")
+    return result._replace(value=result.value / 1000, unit="ms (p50)")
 
 
 if __name__ == "__main__":

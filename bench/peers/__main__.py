@@ -9,15 +9,18 @@ import tempfile
 from collections.abc import Sequence
 from pathlib import Path
 
+from bench import published, report
+from bench.conditions import record_run
 from bench.peers.adapters import PEERS, SUBJECT
-from bench.peers.measure import WARM_UP_CALLS
 from bench.peers.processes import section
 from bench.peers.protocol import Durability, Peer
-from bench.peers.report import PAGE, Run, conditions, replace_part, wrap, write
+from bench.peers.report import summarize
 from bench.peers.rounds import Failures, run_rounds, scratch_directory
 from bench.peers.server import stop_on_sigterm
 from bench.peers.smoke import smoke
-from bench.report import FOLDER
+from bench.render import peers as tables
+from bench.render.text import paragraphs
+from telha_queue import build_info
 
 IN_MEMORY = ("tmpfs", "ramfs")
 EMBEDDED_SECS, PROCESSES_SECS = 0.8, 1.5
@@ -44,19 +47,19 @@ def select(peers: Sequence[Peer], words: Sequence[str]) -> list[Peer]:
 
 
 def compare_processes(selection: Sequence[Peer], options: argparse.Namespace, file_system: str) -> int:
-    """Measure queues with several client processes. The page is rewritten only if all queues were selected."""
+    """Measure queues with several client processes."""
     missing, failures, versions = Failures(), Failures(), {}
     queues = [queue for queue in selection if is_available(queue, missing, versions)]
     repeats, secs = (1, 0) if options.smoke else (options.repeats, options.seconds or PROCESSES_SECS)
     rates = section.measure_rates(queues, repeats, secs, options.directory, failures, log) if queues else {}
     if not options.smoke:
         is_complete = not options.peers and all(subject.name in rates for subject in section.SUBJECTS)
-        extras = [section.measure_owner(options.directory)] if is_complete else []
-        extras += [wrap(f"{name} was not measured: {reason}", "") for name, reason in (missing | failures).items()]
-        text = section.format_section(rates, versions, repeats, secs, [*extras, conditions(file_system)])
-        print(text)
-        if is_complete:
-            replace_part(options.output, processes=text)
+        owner = section.measure_owner(options.directory) if is_complete else []
+        results = section.summarize(rates) | published.pack(owner, conditions(file_system))
+        results |= {"versions": versions, "omissions": missing | failures, "repeats": repeats, "secs": secs}
+        show(tables.process_rates(results) + tables.process_details(results), options.output)
+        if is_complete and not options.output:
+            report.publish("peers", {"processes": results})
     return report_failures(missing, failures)
 
 
@@ -72,9 +75,23 @@ def compare_embedded(selection: Sequence[Peer], options: argparse.Namespace, fil
     timings = run_rounds(SUBJECT, peers, options.repeats, secs, options.directory, failures, log)
     omissions = {name: f"skipped: {reason}" for name, reason in missing.items()}
     omissions |= {name: f"failed: {reason}" for name, reason in failures.items()}
-    run = Run(SUBJECT, peers, versions, omissions, timings, options.repeats, secs, WARM_UP_CALLS, file_system)
-    print(write(run, options.output))
+    results = summarize(SUBJECT, peers, timings, versions)
+    results |= {"omissions": omissions, "repeats": options.repeats, "secs": secs, "run": conditions(file_system)}
+    show(tables.embedded_totals(results) + tables.embedded_details(results), options.output)
+    if not (options.peers or options.output):  # a run of some peers must not replace the published results
+        report.publish("peers", {"embedded": results})
     return report_failures(missing, failures)
+
+
+def conditions(file_system: str) -> published.Data:
+    return record_run("RocksDB {rocksdb} {rocksdb_mode}, ".format_map(build_info()) + file_system)
+
+
+def show(blocks: list[str], output: Path | None) -> None:
+    print(paragraphs(blocks))
+    if output:
+        with output.open("a") as page:
+            print(paragraphs(blocks), end="\n\n", file=page)
 
 
 def check_adapters(peers: Sequence[Peer], parent: Path) -> Failures:
@@ -130,7 +147,7 @@ def log(line: str) -> None:
 
 
 def parse_arguments() -> argparse.Namespace:
-    parser = argparse.ArgumentParser(prog="python -m bench.peers", description=__doc__)
+    parser = argparse.ArgumentParser(prog="python -m bench peers", description=__doc__)
     parser.add_argument("peers", nargs="*", type=str.lower, help="substrings of the peer names to run; default all")
     parser.add_argument("--only", choices=("embedded", "processes"), help="run one of the two comparisons")
     parser.add_argument("--smoke", action="store_true", help="check the adapters without measuring")
@@ -143,17 +160,12 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument(
         "--directory", type=Path, default=Path(tempfile.gettempdir()), help="data directory; must be on a disk"
     )
-    parser.add_argument(
-        "--output", type=Path, help="the page to write; default peers.md in bench/results/, or build/bench/ with names"
-    )
+    parser.add_argument("--output", type=Path, help="append the tables to this file; publish nothing")
     options = parser.parse_args()
     known = {"embedded": PEERS, "processes": section.QUEUES, None: (*PEERS, *section.QUEUES)}[options.only]
     unknown = [word for word in options.peers if not select(known, [word])]
     if unknown:
         parser.error(f"no peer matches {unknown[0]!r}; choose from {'; '.join(sorted({peer.name for peer in known}))}")
-    if options.output is None:  # a run of some peers must not replace the published results
-        options.output = FOLDER / PAGE.name if options.peers else PAGE
-        options.output.parent.mkdir(parents=True, exist_ok=True)
     return options
 
 

@@ -67,7 +67,7 @@ class Peer(ABC):
     """A queue implementation to measure; one row of the results table."""
 
     name: ClassVar[str]
-    acknowledges: ClassVar[bool] = True  # has leases and acknowledgements, so the speedup target applies
+    acknowledges: ClassVar[bool] = True  # has leases and acknowledgements
     batches: ClassVar[bool] = False
     is_server: ClassVar[bool] = False  # runs behind a Unix socket; also measured with concurrent clients
     settings: ClassVar[Settings]

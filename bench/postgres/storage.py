@@ -31,4 +31,4 @@ def run(options: Options) -> Iterator[Measurement]:
         ("disk per completed job, before vacuum", completed - empty),
         ("WAL per completed job", wal_end - wal_start),
     ):
-        yield Measurement(label, size / n, None, unit="bytes", detail=f"{n:,} jobs, {PAYLOAD_BYTES}-byte payloads")
+        yield Measurement(label, size / n, unit="bytes", detail=f"{n:,} jobs, {PAYLOAD_BYTES}-byte payloads")

@@ -6,10 +6,9 @@ import random
 from collections.abc import Callable, Iterator
 from functools import partial
 from itertools import product
-from statistics import median
 
 import telha_queue
-from bench.load import BATCH, Measurement, Options
+from bench.load import BATCH, Measurement, Options, advantage
 from bench.peers.adapters.postgresql import SERVER_SETTINGS, PostgresClient, PostgreSQL
 from bench.peers.adapters.telha import TelhaClient
 from bench.peers.measure import Workload
@@ -19,7 +18,6 @@ from bench.postgres.databases import database
 from tests.postgres.servers import Server
 
 SUBJECT, BARE, PGQUEUER = "telha-queue", "bare SKIP LOCKED", "pgqueuer"
-TARGETS = {1: {BARE: 0.6, PGQUEUER: 2}, BATCH: {BARE: 0.4, PGQUEUER: 1.5}}
 PROCESSES = (1, 4)
 ROUND_SECS = 0.8
 
@@ -40,7 +38,7 @@ def run(options: Options) -> Iterator[Measurement]:
     clients: dict[str, Callable[[str], Client]] = {SUBJECT: QueueClient, BARE: PostgresClient, PGQUEUER: PgqueuerClient}
     order = random.Random(0)
     with Server(SERVER_SETTINGS, parent=options.folder) as server:
-        for batch, processes in product(TARGETS, PROCESSES):
+        for batch, processes in product((1, BATCH), PROCESSES):
             workload = Workload(Durability.SYNC, batch, processes)
             rates: dict[str, list[float]] = {name: [] for name in clients}
             for _ in range(options.size(5, 1)):
@@ -55,10 +53,5 @@ def summarize(workload: Workload, rates: dict[str, list[float]]) -> Iterator[Mea
     """Compare the subject with each other queue, as the median ratio of rates from the same round."""
     calls = "single jobs" if workload.batch == 1 else f"batches of {workload.batch}"
     processes = "1 process" if workload.clients == 1 else f"{workload.clients} processes"
-    for name, target in TARGETS[workload.batch].items():
-        ratios = [ours / theirs for ours, theirs in zip(rates[SUBJECT], rates[name], strict=True)]
-        detail = (
-            f"{median(rates[SUBJECT]):,.0f} vs {median(rates[name]):,.0f} jobs/s; "
-            f"rounds {min(ratios):.2f} to {max(ratios):.2f}"
-        )
-        yield Measurement(f"{calls}, {processes}, vs {name}", median(ratios), target, at_least=True, detail=detail)
+    for name in (BARE, PGQUEUER):
+        yield advantage(f"{calls}, {processes}", name, rates[SUBJECT], rates[name])

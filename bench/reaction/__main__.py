@@ -1,4 +1,4 @@
-"""Time the reactions to a killed worker and a cancellation. A full run writes bench/results/reaction.json and .md."""
+"""Time the reactions to a killed worker and a cancellation. A full run writes bench/results/reaction.json."""
 
 from __future__ import annotations
 
@@ -12,30 +12,27 @@ import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing, contextmanager
-from statistics import median
-from typing import Any
 
 from bench import report
-from bench.conditions import describe_run
+from bench.conditions import record_run
 from bench.load import Options, parse_with_folder, pause
 from bench.peers.protocol import expect
 from bench.peers.server import stop_on_sigterm
 from bench.programs import Programs
 from bench.reaction.application import Waiter
+from bench.render.text import paragraphs
+from bench.render.workers import reaction
 from bench.workflows.stores import DIRECTORY, POSTGRES, empty_store
 from telha_queue import Queue, __version__
 from telha_queue.server import Server, ServerSettings
 
-PAGE = report.PAGE.with_name("reaction.md")
-RESULTS = PAGE.with_suffix(".json")
 SERVER = "server"
 ENGINES = (DIRECTORY, SERVER, POSTGRES)
-LABELS = {"rerun_secs": "a killed worker's job runs again", "cancel_secs": "a cancellation reaches the handler"}
 LIMIT_SECS = 60
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(prog="python -m bench.reaction", description=__doc__)
+    parser = argparse.ArgumentParser(prog="python -m bench reaction", description=__doc__)
     parser.add_argument("--quick", action="store_true", help="run one round; do not update the docs")
     arguments = parse_with_folder(parser, "directory for the queues")
     options = Options(arguments.quick, arguments.folder.resolve())
@@ -44,11 +41,10 @@ def main() -> None:
         waiters = {engine: stack.enter_context(deployed(engine, options)) for engine in ENGINES}
         runs = {engine: pool.submit(measure, waiter, options.size(5, 1)) for engine, waiter in waiters.items()}
         rounds = {engine: run.result() for engine, run in runs.items()}
-    results = {"run": describe_run(f"telha-queue {__version__}"), "rounds": rounds}
-    print(render(results))
+    results = {"run": record_run(f"telha-queue {__version__}"), "rounds": rounds}
+    print(paragraphs(reaction(results)))
     if not arguments.quick:
-        RESULTS.write_text(json.dumps(results, indent=1) + "\n")
-        report.replace_section(PAGE, render(results))
+        report.publish("reaction", results)
 
 
 @contextmanager
@@ -82,16 +78,6 @@ def measure(waiter: Waiter, rounds: int) -> list[dict[str, float]]:
             _, notified_at = _receive(reports, "cancelled")
             results.append({"rerun_secs": rerun_at - killed_at, "cancel_secs": notified_at - cancelled_at})
     return results
-
-
-def render(results: dict[str, Any]) -> str:
-    """Return the generated section of the page."""
-    lines = [f"| seconds until | {' | '.join(ENGINES)} |", "|---" * (len(ENGINES) + 1) + "|"]
-    for key, label in LABELS.items():
-        samples = ([each[key] for each in results["rounds"][engine]] for engine in ENGINES)
-        cells = (f"{median(secs):.2f} ({min(secs):.2f} to {max(secs):.2f})" for secs in samples)
-        lines.append(f"| {label} | {' | '.join(cells)} |")
-    return "\n".join([*lines, "", f"Median and range; {results['run']}.", ""])
 
 
 def _receive(reports: socket.socket, expected: str) -> tuple[int, float]:

@@ -18,9 +18,7 @@ from telha_queue import App, QueueConfig
 from telha_queue.shared.launch import idle_owner_stopped
 from telha_queue.worker import Worker
 
-TARGET = 1 / 1.05
-"""An App may add 5% to a task's cost."""
-EXPLICIT = CASES["TYPED with results"][0]
+EXPLICIT = CASES["TYPED with results"]
 
 Phases = tuple[Callable[[], None], Callable[[], None]]
 """Enqueues jobs, and runs a worker until they are completed."""
@@ -42,7 +40,7 @@ def run(options: Options) -> Iterator[Measurement]:
                     getattr(pair, side).append(time_call(phase))
         check_counts(app.queue, completed=2 * rounds * jobs)
     for phase, pair in zip(("enqueue", "worker"), timings, strict=True):
-        yield pair.throughput(f"App, {phase}", jobs, round(TARGET, 3), "of @task")
+        yield pair.throughput(f"App, {phase}", jobs, "of @task")
 
 
 @contextmanager

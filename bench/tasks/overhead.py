@@ -27,17 +27,16 @@ async def async_echo(job: Job, number: int, document: str) -> int:
     return number
 
 
-# The task, and the targets for enqueueing and working.
 CASES = {
-    "JSON": (task("plain", codec=JSON)(echo), 0.9, 0.6),
-    "JSON async": (task("async", codec=JSON)(async_echo), None, 0.45),
-    "TYPED with results": (task("typed", codec=TYPED, keeps_result=True)(echo), 0.6, 0.3),
+    "JSON": task("plain", codec=JSON)(echo),
+    "JSON async": task("async", codec=JSON)(async_echo),
+    "TYPED with results": task("typed", codec=TYPED, keeps_result=True)(echo),
 }
 
 
 def run(options: Options) -> Iterator[Measurement]:
     jobs = options.size(10_000, 200)
-    for name, (subject, *targets) in CASES.items():
+    for name, subject in CASES.items():
         timings = PairedTimings([], []), PairedTimings([], [])
         for _ in range(options.size(5, 1)):
             with temporary_queue(options) as base, temporary_queue(options) as queue:
@@ -48,8 +47,8 @@ def run(options: Options) -> Iterator[Measurement]:
                     pair.subject.append(time_call(full_phase))
                 check_counts(base, completed=jobs)
                 check_counts(queue, completed=jobs)
-        for phase, pair, target in zip(("task.enqueue", "Worker"), timings, targets, strict=True):
-            yield pair.throughput(f"{phase}, {name}", jobs, target, "of minimal loop")
+        for phase, pair in zip(("task.enqueue", "Worker"), timings, strict=True):
+            yield pair.throughput(f"{phase}, {name}", jobs, "of minimal loop")
 
 
 def _enqueue_loop(queue: Queue, kind: str, jobs: int) -> None:

@@ -39,7 +39,6 @@ class System(NamedTuple):
     """The flag that sets the concurrency. Empty if the app sets it, and None if `async` handlers are unsupported."""
     commands: int = 1
     """How often the command must run to give two processes."""
-    acknowledges: bool = True
 
 
 SUBJECT = System("telha-queue", 40_000, "telha_queue.cli worker --path queue --processes 2 {app}", "--concurrency")
@@ -49,7 +48,7 @@ PEERS = (
     System("Celery", 700, "celery --app {app} worker --concurrency 2 --without-mingle --without-gossip", None),
     System("SAQ", 1200, "saq {app}.settings --quiet", commands=2),
     System("BullMQ", 1500, "{app}", commands=2),
-    System("Huey", 3000, "huey.bin.huey_consumer {app}.huey -w 2 -k process --quiet", None, acknowledges=False),
+    System("Huey", 3000, "huey.bin.huey_consumer {app}.huey -w 2 -k process --quiet", None),
 )
 
 

@@ -8,17 +8,15 @@ import subprocess
 import sys
 from collections.abc import Iterator
 from functools import partial
-from statistics import median
 
-from bench.load import Measurement, Options, format_secs
+from bench.load import Measurement, Options, advantage
 from bench.peers.protocol import expect
 from bench.report import ROOT
 from bench.workflows import LIMIT_SECS, STEPS, time_workflows
 from bench.workflows.application import serving
-from bench.workflows.stores import DIRECTORY, POSTGRES, Store, empty_store
+from bench.workflows.stores import Store, empty_store
 
 SUBJECT = "telha-queue"
-TARGETS = {DIRECTORY: 6, POSTGRES: 2}
 
 Round = dict[str, dict[str, float]]
 """Seconds per workflow, by system and load. DBOS counts as two systems, "queued" and "direct"."""
@@ -57,13 +55,13 @@ def _sizes(options: Options) -> tuple[int, int]:
 
 
 def summarize(engine: str, rounds: list[Round]) -> Iterator[Measurement]:
-    """Yield the advantage over each way to use DBOS. The target applies to its queue, which does the same work."""
+    """Yield the advantage over each way to use DBOS."""
     for load in rounds[0][SUBJECT]:
-        show = format_secs if load == "one at a time" else lambda secs: f"{1 / secs:,.0f}/s"
-        ours = [each[SUBJECT][load] for each in rounds]
-        for system, target in (("queued", TARGETS[engine]), ("direct", None)):
-            theirs = [each[system][load] for each in rounds]
-            ratios = [their / our for our, their in zip(ours, theirs, strict=True)]
-            detail = f"{show(median(ours))} vs {show(median(theirs))}; rounds {min(ratios):.2f} to {max(ratios):.2f}"
-            label = f"{engine}, ten steps, {load}, vs DBOS {system}"
-            yield Measurement(label, median(ratios), target, True, detail=detail)
+        is_delay = load == "one at a time"
+        figures = {
+            system: [each[system][load] if is_delay else 1 / each[system][load] for each in rounds]
+            for system in rounds[0]
+        }
+        for system in ("queued", "direct"):
+            label = f"{engine}, ten steps, {load}"
+            yield advantage(label, f"DBOS {system}", figures[SUBJECT], figures[system], is_delay=is_delay)

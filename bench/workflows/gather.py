@@ -16,4 +16,4 @@ def run(options: Options, engine: str) -> Iterator[Measurement]:
     with empty_store(engine, options) as store, serving(store.location, store.directory) as (workflows, _):
         secs = time_call(lambda: expect(workflows.parent.enqueue(children).result(LIMIT_SECS), "wrong results"))
     label = f"{engine}, gather of {children:,} children"
-    yield Measurement(label, secs, None, unit="s", detail=f"{children / secs:,.0f} children/s")
+    yield Measurement(label, secs, unit="s", detail=f"{children / secs:,.0f} children/s")

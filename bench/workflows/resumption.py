@@ -16,7 +16,6 @@ from telha_queue import App, AsyncFlow, Flow
 from telha_queue.testing import run_due
 from telha_queue.workflows import history
 
-TARGET_US = 5
 _SLEEP_SECS = 86_400
 
 
@@ -41,7 +40,7 @@ def run(options: Options, engine: str) -> Iterator[Measurement]:
             for is_cached in True, False:
                 secs = _resumption_secs(app, long, is_cached) - _resumption_secs(app, empty, is_cached)
                 label = f"{engine}, replayed {style} step, {'same' if is_cached else 'other'} worker"
-                yield Measurement(label, secs / steps * 1e6, TARGET_US if is_cached else None, unit="µs")
+                yield Measurement(label, secs / steps * 1e6, unit="µs")
 
 
 def _resumption_secs(app: App, handle: Any, is_cached: bool) -> float:

@@ -17,7 +17,7 @@ from telha_queue import JobState, QueueConfig
 
 CPU, MEMORY, RESTARTED = "idle CPU", "memory", "memory after a restart"
 UNITS = {CPU: "% of a core", MEMORY: "MB", RESTARTED: "MB"}
-TARGETS = {CPU: 0.1, MEMORY: 5, RESTARTED: 5}
+BOUNDS = {CPU: 0.1, MEMORY: 5, RESTARTED: 5}
 """The growth that counts as none. On 99,000 workflows, 5 MB is 50 bytes each."""
 SETTLE_SECS = 2
 
@@ -36,7 +36,9 @@ def summarize(engine: str, counts: tuple[int, int], few: Sample, many: Sample) -
         base = few[process, figure]
         label = f"{engine}, {counts[1]:,} vs {counts[0]:,} sleeping, growth of the {process}'s {figure}"
         detail = f"{value:,.2f} vs {base:,.2f} {UNITS[figure]}"
-        yield Measurement(label, value - base, TARGETS[figure], unit=UNITS[figure], detail=detail)
+        # Any jobs fill the owner's write buffers and cache, which have their own limits.
+        bound = None if process == "owner" and figure != CPU else BOUNDS[figure]
+        yield Measurement(label, value - base, bound, unit=UNITS[figure], detail=detail)
 
 
 def _measure(options: Options, engine: str, count: int) -> Sample:

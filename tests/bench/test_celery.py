@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-import shutil
 from pathlib import Path
 
 import pytest
 
-from bench.celery.__main__ import PAGE, REDIS, SYSTEMS, TRANSPORT, publish, summarize
+from bench.celery.__main__ import REDIS, SYSTEMS, TRANSPORT, summarize
 from bench.celery.systems import Rates, Workload
 from bench.ledger import Ledger
 from bench.peers.protocol import Durability, PeerFailed
 from bench.peers.rounds import scratch_directory
+from bench.report import format_line
 
 
 @pytest.mark.matrix
@@ -33,13 +33,10 @@ def test_lost_or_repeated_task_is_an_error(tmp_path, runs, message):
         ledger.rate()
 
 
-def test_page_reports_median_of_paired_ratios(tmp_path):
-    page = Path(shutil.copy(PAGE, tmp_path))
+def test_result_is_median_of_paired_ratios():
     rounds = {
         REDIS: [Rates(100, 200), Rates(100, 800), Rates(100, 300)],
         TRANSPORT: [Rates(150, 100), Rates(150, 200), Rates(150, 600)],
     }
-    publish(page, list(summarize(Workload(Durability.OS, True), rounds)), "summary")
-    assert [line.split("with results | ")[1] for line in page.read_text().splitlines() if ", consuming, " in line] == [
-        "0.50 x | at least 1 | **missed** | 200 vs 300 tasks/s; rounds 0.25 to 2.00 |",
-    ]
+    _, row = summarize(Workload(Durability.OS, True), rounds)
+    assert format_line(row) == "consuming, os, with results, vs Redis: 0.50 x  [200/s vs 300/s; rounds 0.25 to 2.00]"

@@ -8,7 +8,7 @@ from itertools import accumulate
 import pytest
 
 from bench import conditions
-from bench.headlines import BUSY
+from bench.render.text import BUSY
 
 
 @pytest.mark.parametrize(
@@ -21,7 +21,7 @@ def test_machine_is_busy_only_under_lasting_load(cores, is_busy, monkeypatch):
     monkeypatch.setattr(conditions, "_cpu_secs", readings.__next__)
     monkeypatch.setattr(conditions, "pause", lambda _: None)
     monkeypatch.setattr("os.getloadavg", lambda: (9, 9, 9))  # left by the previous benchmark
-    assert (BUSY in conditions.describe_machine()) == is_busy
+    assert (BUSY in conditions.describe_run("RocksDB")) == is_busy
 
 
 def test_published_results_do_not_mark_the_commit_as_changed(tmp_path):

@@ -1,6 +1,5 @@
 """Tests for the benchmark of fleets on PostgreSQL."""
 
-import json
 import tempfile
 from pathlib import Path
 
@@ -10,11 +9,7 @@ from bench.load import Options
 
 pytest.importorskip("psycopg")
 
-from bench.fleet.__main__ import PAGE, RESULTS, measure, render
-
-
-def test_page_matches_the_results():
-    assert render(json.loads(RESULTS.read_text())) in PAGE.read_text()
+from bench.fleet.__main__ import measure
 
 
 @pytest.mark.matrix

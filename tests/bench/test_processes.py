@@ -1,4 +1,4 @@
-"""Tests for the multi-process benchmark: job accounting, ratios and its part of the page."""
+"""Tests for the multi-process benchmark: job accounting and ratios."""
 
 import subprocess
 import sys
@@ -10,8 +10,7 @@ import pytest
 from bench.peers.adapters.redis_streams import RedisStreamsDirect
 from bench.peers.adapters.telha import TelhaClient
 from bench.peers.adapters.telha_processes import CombiningClient
-from bench.peers.processes.section import SUBJECTS, TARGETS, ratios_table
-from bench.peers.report import PROCESSES_HEADING, replace_part
+from bench.peers.processes.section import SUBJECTS, WORKLOADS, summarize
 from telha_queue.testing import memory_queue
 
 LOSES_JOBS = """
@@ -36,10 +35,9 @@ def test_ratio_is_to_the_fastest_peer_in_the_same_round():
     shared, *others = (subject.name for subject in SUBJECTS)
     rates = {shared: [13, 24, 42], "slow": [1, 1, 99], "fast": [10, 20, 30]}
     rates |= {name: [90, 90, 90] for name in (*others, RedisStreamsDirect.name)}
-    lines = ratios_table({name: dict.fromkeys(TARGETS, rounds) for name, rounds in rates.items()}).splitlines()
-    assert lines[2] == "| Fastest peer | fast | fast | fast | fast |"
-    assert lines[3] == "| Target | 1.25 | 2.2 | 1.8 | 1.8 |"
-    assert lines[4].split(" | ")[1:3] == ["**1.30** (1.20 to 1.40): met", "**1.30** (1.20 to 1.40): not met"]
+    results = summarize({name: dict.fromkeys(WORKLOADS, rounds) for name, rounds in rates.items()})
+    ratios = results["ratios"]["`os`, one at a time"]
+    assert (ratios["peer"], ratios["subjects"][shared]) == ("fast", [1.3, 1.2, 1.4])
 
 
 @pytest.mark.parametrize("batch", [1, 5])
@@ -53,12 +51,3 @@ def test_combining_client_makes_one_call_per_turn_and_counts_only_completed_jobs
             assert client.work(batch) == completed * batch
             assert TelhaClient(queue, "observer").remaining() == left * batch
         assert len(spy.method_calls) == 4
-
-
-def test_each_part_of_the_page_is_replaced_alone(tmp_path):
-    page = tmp_path / "page.md"
-    replace_part(page, processes=f"{PROCESSES_HEADING}\nold\n")
-    replace_part(page, embedded="first\n")
-    assert page.read_text() == f"first\n\n{PROCESSES_HEADING}\nold\n"
-    replace_part(page, processes=f"{PROCESSES_HEADING}\nnew\n")
-    assert page.read_text() == f"first\n\n{PROCESSES_HEADING}\nnew\n"

@@ -1,15 +1,9 @@
 """Tests for the benchmark of crashes and cancellations."""
 
-import json
-
 import pytest
 
 from bench.load import Options
-from bench.reaction.__main__ import DIRECTORY, PAGE, RESULTS, deployed, measure, render
-
-
-def test_page_matches_the_samples():
-    assert render(json.loads(RESULTS.read_text())) in PAGE.read_text()
+from bench.reaction.__main__ import DIRECTORY, deployed, measure
 
 
 @pytest.mark.matrix

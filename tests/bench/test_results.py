@@ -1,44 +1,11 @@
-"""Tests for how benchmark results are computed and published."""
+"""Tests for how benchmark results are computed."""
 
 from __future__ import annotations
 
-import shutil
 from collections import Counter
-from pathlib import Path
 
-import pytest
-
-from bench import report, sustained
-from bench.load import Measurement, PairedTimings, latency
-
-
-@pytest.fixture
-def page(tmp_path, monkeypatch):
-    for name in ("PAGE", "PLOT", "RESULTS"):
-        monkeypatch.setattr(report, name, Path(shutil.copy(getattr(report, name), tmp_path)))
-    monkeypatch.setattr(report, "describe_run", lambda _: "commit abc1234")
-    return report.PAGE
-
-
-def table_rows(page):
-    return [line for line in page.read_text().splitlines() if line.startswith("|")]
-
-
-def test_partial_run_keeps_other_rows(page):
-    expected = ["| new | 2.00 x | none |  |  |" if row.startswith("| wake-up") else row for row in table_rows(page)]
-    before = report.read()
-    report.write({"wakeup": [Measurement("new", 2, None)]}, list(before), "9")
-    assert table_rows(page) == expected
-    assert before["flat"]["run"] in page.read_text()
-    assert "- wakeup: commit abc1234" in page.read_text()
-
-
-def test_missing_results_leave_page_unchanged(page):
-    before = page.read_text()
-    report.RESULTS.unlink()
-    with pytest.raises(SystemExit, match="git restore"):
-        report.write({"wakeup": [Measurement("new", 2, 1)]}, ["flat", "wakeup"], "9")
-    assert page.read_text() == before
+from bench import sustained
+from bench.load import PairedTimings, latency
 
 
 def test_latency_percentiles():
@@ -47,8 +14,8 @@ def test_latency_percentiles():
 
 
 def test_throughput_is_median_of_paired_ratios():
-    result = PairedTimings(subject=[2, 4, 10], base=[1, 3, 2]).throughput("jobs", 100, 0.6, "x")
-    assert (result.value, result.passes, result.detail) == (0.5, False, "25 vs 50 jobs/s")
+    result = PairedTimings(subject=[2, 4, 10], base=[1, 3, 2]).throughput("jobs", 100, "x")
+    assert (result.value, result.rates) == (0.5, [25, 50])
 
 
 def test_sustained_summary_separates_growth_from_bursts():
@@ -56,11 +23,11 @@ def test_sustained_summary_separates_growth_from_bursts():
     jobs_by_second = Counter({second: 70 if 25 <= second < 40 else 100 for second in range(600)})
     timings = sustained.Timings(Counter({0.001: 99, 0.09: 1}), 0.11, jobs_by_second)
     results = sustained.summarize(600, periods, timings, 350 * 10**6)
-    assert [(result.value, result.passes) for result in results if result.target is not None] == [
+    assert [(result.value, result.passes) for result in results if "latency" not in result.label] == [
         (0.09, True),
-        (0.11, False),
-        (0.7, False),
-        (0.2, False),
+        (0.11, True),
+        (0.7, True),
+        (0.2, True),
         (2.5, False),
         (1, True),
         (350, True),

@@ -44,18 +44,16 @@ def test_backlog_may_exceed_the_timed_calls(monkeypatch):
 
 
 @pytest.mark.matrix
-@pytest.mark.parametrize(("benchmark_module", "targets"), [(overhead, 5), (app_overhead, 2), (memory, 1)])
-def test_benchmark_reports_its_targets(benchmark_module, targets, tmp_path):
-    assert sum(row.target is not None for row in benchmark_module.run(Options(True, tmp_path))) == targets
+@pytest.mark.parametrize(("benchmark_module", "rows"), [(overhead, 6), (app_overhead, 2), (memory, 1)])
+def test_benchmark_reports_its_rows(benchmark_module, rows, tmp_path):
+    assert sum(row.value > 0 for row in benchmark_module.run(Options(True, tmp_path))) == rows
 
 
-def test_target_applies_to_the_best_peer_that_acknowledges():
+def test_every_peer_is_compared_round_by_round():
     rates = {SUBJECT: [900, 400, 600], TASKIQ: [100, 100, 300], DRAMATIQ: [50, 50, 50], HUEY: [900, 900, 900]}
     rounds = {system: [{"enqueueing": 1, "working": rate} for rate in each] for system, each in rates.items()}
-    rows = {row.label: row for row in comparison.summarize("no-op, sync", rounds)}
-    best = rows["no-op, sync, working, vs the best peer"]
-    assert (best.value, best.passes, best.detail) == (4, False, "600/s vs 100/s for taskiq; rounds 2.00 to 9.00")
-    assert rows["no-op, sync, working, vs Huey"].value == 600 / 900
+    rows = [row for row in comparison.summarize("no-op, sync", rounds) if row.label.endswith("working")]
+    assert {row.peer: row.value for row in rows} == {"taskiq": 4, "Dramatiq": 12, "Huey": 600 / 900}
 
 
 @pytest.mark.parametrize(

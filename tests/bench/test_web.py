@@ -18,10 +18,10 @@ from tests.postgres.programs import bin_directory
 def test_ratios_favor_high_rates_and_low_latencies():
     values = {DIRECTORY: 12, POSTGRES: 4, TASKIQ: 2, PGQUEUER: 1}
     rounds = {system: [dict.fromkeys(comparison.COMPARISONS, value)] for system, value in values.items()}
-    rows = {row.label: (row.value, row.passes) for row in comparison.summarize(rounds)}
-    assert rows["enqueue, 32 coroutines, directory, vs taskiq"] == (6, True)
-    assert rows["enqueue and result, 32 coroutines, PostgreSQL, vs taskiq"] == (2, False)
-    assert rows["FastAPI at 500 requests/s, p99, PostgreSQL, vs pgqueuer"] == (0.25, True)
+    rows = {row.label: (row.value, row.peer) for row in comparison.summarize(rounds)}
+    assert rows["enqueue, 32 coroutines, directory"] == (6, "taskiq")
+    assert rows["enqueue and result, 32 coroutines, PostgreSQL"] == (2, "taskiq")
+    assert rows["FastAPI at 500 requests/s, p99, PostgreSQL"] == (0.25, "pgqueuer")
 
 
 @pytest.mark.parametrize(("workload", "message"), [("coroutines", "32 calls stored 0"), ("results", "wrong result")])

@@ -5,6 +5,7 @@ from __future__ import annotations
 import fcntl
 import hashlib
 import json
+from collections import Counter
 from collections.abc import Iterable
 from datetime import UTC, datetime
 from pathlib import Path
@@ -109,6 +110,9 @@ def _summary(harnesses: list[Harness], rows: dict[str, Row]) -> Iterable[str]:
         for label, names in (("**failed**", failed), ("skipped", skipped), ("not run", missing))
         if names
     )
+    reasons = Counter(_why_shortened(harness, rows[harness.name]) for harness in harnesses if harness.name in rows)
+    if shortened := [f"{count} ({why})" for why, count in reasons.items() if why]:
+        yield f"- Harnesses shortened: {'; '.join(shortened)}"
     for name, label in TOTALS.items():
         yield f"- {label}: **{sum(row[name] for row in rows.values()):,}**"
 
@@ -117,11 +121,17 @@ def _cells(harness: Harness, row: Row | None) -> list[str]:
     if row is None:
         return ["", "", "", "not run"]
     run = f"{row['cycles']:,} {harness.unit}"
-    target = harness.planned or harness.nightly
-    if row["cycles"] < target and not row["skipped"]:
-        why = row["why"] or (harness.shortfall_reason if row["scale"] == "nightly" else f"scale {row['scale']}")
-        run += f" of {target:,}: {why or 'stopped early'}"
+    if _why_shortened(harness, row):
+        run += f" of {harness.planned or harness.nightly:,}"
     return [run, f"{row['acknowledged']:,}", f"{row['seconds']:,.0f}", _verdict(row)]
+
+
+def _why_shortened(harness: Harness, row: Row) -> str:
+    """Return the reason why a harness ran below its full size, or "" if it did not."""
+    if row["skipped"] or row["cycles"] >= (harness.planned or harness.nightly):
+        return ""
+    why = row["why"] or (harness.shortfall_reason if row["scale"] == "nightly" else f"scale {row['scale']}")
+    return why or "stopped early"
 
 
 def _verdict(row: Row) -> str:

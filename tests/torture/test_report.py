@@ -92,8 +92,9 @@ def test_report_shows_only_published_metrics():
 
 def test_report_shows_shortfall_reason():
     harness = backoff.HARNESS._replace(planned=10**6, shortfall_reason="there are no more")
-    assert " of 1,000,000: there are no more |" in table_row(render(harness), "backoff")
-    assert "no more" not in table_row(render(backoff.HARNESS), "backoff")
+    assert " of 1,000,000 |" in table_row(render(harness), "backoff")
+    assert "shortened: 1 (there are no more)" in render(harness)
+    assert "shortened" not in render(backoff.HARNESS)
 
 
 def test_every_harness_is_registered():
@@ -121,4 +122,6 @@ def test_report_groups_harnesses_by_source_hash():
 def test_report_shows_reason_for_reduced_count():
     harness = HARNESSES[0]
     report.save(harness, Result(cycles=harness.nightly // 2), "nightly", 7, "short of time")
-    assert "short of time" in table_row(report.render(HARNESSES, report.read()), harness.name)
+    text = report.render(HARNESSES, report.read())
+    assert "- Harnesses shortened: 1 (short of time)\n" in text
+    assert text.count("short of time") == 1

@@ -18,7 +18,7 @@ class HueySqlite(Peer):
         os="`SqliteHuey(fsync=False)`: WAL, `synchronous=OFF`",
     )
     caveats = (
-        "no leases or acknowledgements, so the target does not apply. `dequeue` deletes the job: it takes two writes "
+        "no leases or acknowledgements. `dequeue` deletes the job: it takes two writes "
         "instead of three, and is lost if its worker crashes"
     )
 

@@ -1,0 +1,1 @@
+"""Renders the pages and the chart from the JSON files in bench/results/."""

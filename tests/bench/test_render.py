@@ -1,0 +1,170 @@
+"""The performance page and the README follow the published benchmark results."""
+
+from __future__ import annotations
+
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+from xml.etree import ElementTree
+
+import pytest
+
+from bench import published, report
+from bench.load import Measurement, advantage
+from bench.peers import adapters, rounds
+from bench.peers import report as peers_report
+from bench.peers.measure import Timing
+from bench.peers.processes import section
+from bench.render import pages
+from bench.workflows import comparison as dbos
+
+RUN = {
+    "commit": "abc1234",
+    "software": "RocksDB 9",
+    "cores": 4,
+    "cpu": "Some CPU",
+    "linux": "6",
+    "python": "3.12.1",
+    "other_load": 0,
+}
+PEERS_RUN = {"run": RUN, "repeats": 1, "secs": 1, "omissions": {}}
+
+
+@pytest.fixture
+def results(tmp_path, monkeypatch):
+    """Redirect publishing to copies of the results and the pages."""
+    for name in ("README", "PAGE"):
+        monkeypatch.setattr(published, name, Path(shutil.copy(getattr(published, name), tmp_path)))
+    monkeypatch.setattr(published, "RESULTS", shutil.copytree(published.RESULTS, tmp_path.resolve() / "results"))
+    return published.RESULTS
+
+
+def words(page):
+    return " ".join(page.read_text().split())
+
+
+def publish(name, rows, part="all", run=RUN):
+    return report.conclude(name, {part: rows}, run, publishes=True, quick=False)
+
+
+def test_pages_are_up_to_date():
+    for page, text in pages.render().items():
+        assert page.read_text() == text, "run python -m bench render"
+
+
+def test_each_comparison_is_on_one_page_and_every_loss_on_the_performance_page(results):
+    rates = {"a": 50, "b": 400, "c": 300, "d": 200}
+    publish("tasks", [advantage("work", peer, [100], [rate]) for peer, rate in rates.items()])
+    page, rest = words(published.PAGE), words(results / "tasks.md")
+    assert "| work | 100/s, **slower** | 200/s (d) | 0.50 |" in page
+    assert [peer for peer in rates if f"/s ({peer})" in page] == ["b", "c", "d"]
+    assert [peer for peer in rates if f"/s ({peer})" in rest] == ["a"]
+
+
+def test_batching_results_are_rendered_against_the_fastest_peer(results):
+    rounds = {
+        "telha-queue, `def`": [9000, 4000, 6000],
+        "telha-queue, `async def`": [500, 500, 500],
+        "erratic": [100, 100, 99_000],
+        "steady": [1000, 1000, 3000],
+    }
+    stores = ("`os`", "`sync`", "PostgreSQL")
+    data = {
+        "rates": {f"{workload}, {store}: drain": rounds for workload in ("small", "document") for store in stores},
+        "memory_bytes": {"small": {"off": 2**20, "on": 5 * 2**19}},
+        "interpreters": {"ours": {"secs": 10}, "peers": {"secs": 11, "version": "3.13.1"}},
+        "run": RUN,
+    }
+    report.publish("batching", data)
+    page = words(published.PAGE)
+    assert "| small, `os`: drain | 6,000 (4.00x) | 500 (0.50x), **slower** | 1,000 (steady) |" in page
+    assert "| small payloads | 1.0 MiB | 2.5 MiB |" in page
+    assert "1.10 times as fast as the other queues' Python 3.13.1" in page
+    assert "| erratic | 100 / 100 / 99,000 |" in words(results / "batching.md")
+    assert "| 20 kB documents, PostgreSQL | 6,000 (4.00x) | 500 (0.50x), **slower** |" in words(published.README)
+    _, *bars = ElementTree.fromstring((results / "batching.svg").read_text()).findall("{*}rect")
+    widths = [float(bar.get("width")) for bar in bars]
+    assert [6000 * width / widths[0] for width in widths] == pytest.approx(4 * [6000, 1000, 500, 100], abs=1)
+
+
+def test_shared_mode_marks_losses(results):
+    rates = {queue.name: {workload: [100] for workload in section.WORKLOADS} for queue in section.QUEUES}
+    rates["beanstalkd"][next(iter(section.WORKLOADS))] = [2000]
+    data = section.summarize(rates) | PEERS_RUN | {"versions": {}, "measurements": []}
+    report.publish("peers", {"processes": data})
+    assert "| telha-queue, `shared=True` | 100, **slower** | 100 | 100 | 100 |" in words(published.PAGE)
+
+
+def test_embedded_comparison_names_any_faster_peer(results):
+    queues = (adapters.SUBJECT, *adapters.PEERS)
+    timings = {
+        (workload, queue.name): [Timing(1, 1 if queue is adapters.SUBJECT else 5)]
+        for workload in rounds.WORKLOADS.values()
+        for queue in queues
+        if workload.applies_to(queue, is_subject=queue is adapters.SUBJECT)
+    }
+    timings[rounds.WORKLOADS["os", rounds.SINGLE], "litequeue"] = [Timing(0.5, 0.5)]
+    versions = {queue.name: "1" for queue in queues}
+    data = peers_report.summarize(adapters.SUBJECT, adapters.PEERS, timings, versions)
+    report.publish("peers", {"embedded": data | PEERS_RUN})
+    assert "| 0.50 (0.50 to 0.50), **slower** | 3.0 (3.0 to 3.0) |" in words(published.PAGE)
+    assert "| beanstalkd | 1.0 / 5.0 |" in words(results / "peers.md")
+
+
+def test_longer_delay_and_lower_rate_are_slower(results):
+    secs = {dbos.SUBJECT: 0.002, "queued": 1.25, "direct": 0.0005}
+    timings = [{system: dict.fromkeys(("one at a time", "many at once"), each) for system, each in secs.items()}]
+    publish("workflows", list(dbos.summarize("directory", timings)))
+    page = words(published.PAGE)
+    assert "| 2 ms, **slower** | 0.5 ms (DBOS direct) | 0.25 |" in page
+    assert "| 2 ms | 1,250 ms (DBOS queued) | 625 |" in page
+    assert "| 500/s, **slower** | 2,000/s (DBOS direct) | 0.25 |" in page
+
+
+def test_partial_run_keeps_other_rows_and_records_its_own_conditions(results):
+    before = published.read("embedded")
+    assert publish("embedded", [Measurement("new", 2)], "wakeup", RUN | {"other_load": 1}) == 0
+    assert published.read("embedded") | {"wakeup": before["wakeup"]} == before
+    assert "Measured wakeup at commit abc1234" in words(results / "embedded.md")
+    assert "The runs differ" in words(published.PAGE)
+    assert "`bench/results/embedded.json`" in words(published.PAGE).partition("was busy")[2]
+
+
+def test_result_outside_its_bound_is_published_and_fails_the_run(results):
+    assert publish("embedded", [Measurement("new", 2, 1.5)], "wakeup") == 1
+    assert "| new | 2.00 x | at most 1.5 (outside) |" in words(results / "embedded.md")
+
+
+def test_unpublished_run_changes_no_results(results):
+    before = published.read("celery")
+    report.conclude("celery", {"all": [Measurement("new", 2)]}, RUN, publishes=False, quick=True)
+    assert published.read("celery") == before
+
+
+def test_missing_row_is_an_error_that_keeps_the_results(results):
+    before = published.PAGE.read_text()
+    with pytest.raises(SystemExit, match=r"celery\.json has no row"):
+        publish("celery", [])
+    assert published.read("celery")["all"]["run"] == RUN
+    assert published.PAGE.read_text() == before
+
+
+def test_missing_results_are_an_error(results):
+    (results / "embedded.json").unlink()
+    with pytest.raises(SystemExit, match="git restore"):
+        publish("embedded", [Measurement("new", 2)], "wakeup")
+
+
+def test_missing_marker_is_an_error(results):
+    published.PAGE.write_text(published.PAGE.read_text().replace("celery: end", ""))
+    with pytest.raises(SystemExit, match="celery: end"):
+        pages.update()
+
+
+@pytest.mark.parametrize(("arguments", "name"), [(["render"], "render"), (["--only", "flat"], "embedded")])
+def test_command_selects_the_benchmark(arguments, name):
+    usage = subprocess.check_output(
+        [sys.executable, "-m", "bench", *arguments, "--help"], cwd=published.ROOT, text=True
+    )
+    assert f"python -m bench {name}" in usage
