@@ -129,7 +129,8 @@ def test_factory_workers_are_named_monitored_restarted_and_hurried(queue, start)
     group.expect("is stopping", 2)
     group.process.terminate()
     assert group.process.wait(60) == 6
-    assert [job.attempts for job in queue.list(kinds="hold", state=JobState.PENDING)] == [0, 0]
+    pending = queue.list(kinds="hold", state=JobState.PENDING)
+    assert [job.attempts for job in pending if not job.crashes] == [0, 0]  # the third is the killed process's
     assert not Path("health.sock").exists()
 
 
