@@ -231,7 +231,7 @@ class _Exporter:
             problem = "they are too large for a line"
         except (CorruptRecord, InvalidArgument, JobNotFound, PermissionDenied, UnsupportedByEngine) as error:
             problem = str(error)
-        bar.print_errors([f"warning: job {job.job_id} is exported without steps, so a copy starts again: {problem}"])
+        bar.print_errors([f"warning: if job {job.job_id} has workflow steps, its copy will repeat them: {problem}"])
         return job_lines.format_line(job, self._now_us, waits_for, keeps_delay)
 
     def _loses_order(self, job: JobRecord) -> bool:

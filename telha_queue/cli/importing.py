@@ -331,13 +331,10 @@ class _Importer:
         self._send()
         queue = None if self._prediction else self._queue
         try:
-            if queue is not None:
-                workflow_progress.check_rights(queue, job.scope)
-        except PermissionDenied as error:
-            self._notices.append(f"line {job.number}: warning: the workflow will repeat its finished steps: {error}")
-            return False
-        try:
             original = workflow_progress.parse(source.job_id, job.spec, source.progress)
+            if why := workflow_progress.obstacle(queue, job.scope, original):
+                self._notices.append(f"line {job.number}: warning: the workflow will repeat its finished steps: {why}")
+                return False
             (copy,) = self._enqueue(job.scope, [job._replace(spec=original.first_spec(self._now_us()))])
             if isinstance(copy, JobError):
                 raise copy

@@ -17,7 +17,8 @@ from uuid import UUID
 from telha_queue.cli.job_lines import format_line, import_key
 from telha_queue.config import WAKE_KIND
 from telha_queue.data import STEPS_FAMILY
-from telha_queue.errors import CorruptRecord, InvalidArgument, JobNotFound
+from telha_queue.errors import CorruptRecord, InvalidArgument, JobNotFound, PermissionDenied
+from telha_queue.facade import arguments as check
 from telha_queue.facade.batching import batches
 from telha_queue.job import FINISHED_STATES, MAX_DEPENDENCIES, JobRecord, JobSpec, JobState, shown_error
 from telha_queue.membership import DEADLINE_PASSED, IMPORTED_HEADER, RACE_LOST, moved_to
@@ -149,7 +150,27 @@ def _check_rows(rows: dict[bytes, bytes]) -> None:
             decode_step(row)
 
 
-def check_rights(queue: Queue, scope: Scope) -> None:
+def obstacle(queue: Queue | None, scope: Scope, original: Carried) -> str | None:
+    """Return why a workflow cannot be imported with its progress, or None. A dry run has no queue."""
+    try:
+        _check_headers(original)
+    except InvalidArgument as error:
+        return f"with the header {IMPORTED_HEADER}, {error}"
+    try:
+        if queue is not None:
+            _check_rights(queue, scope)
+    except PermissionDenied as error:
+        return str(error)
+    return None
+
+
+def _check_headers(original: Carried) -> None:
+    check._headers(original.first_spec(0).headers or {})
+    for job in original.jobs:
+        _check_headers(job)
+
+
+def _check_rights(queue: Queue, scope: Scope) -> None:
     """Raise PermissionDenied if `restore` would leave a copy parked. No job has the nil id, so nothing changes."""
     with suppress(JobNotFound):
         queue.reschedule(scope, UUID(int=0), delay_secs=0)

@@ -30,8 +30,8 @@ class Payroll:
         flow.gather("teams", [child(self.team)])
         return flow.wait("approved")
 
-    def begin(self, queue):
-        run = Run(queue, self)
+    def begin(self, queue, **options):
+        run = Run(queue, self, **options)
         run.run(tasks=[self.team])
         run.signal("approved", True, idempotency_key="once")
         return run
@@ -149,6 +149,17 @@ def test_workflow_starts_again_without_the_right_to_restore_it(telha, open_queue
         patch.setattr(Queue, "reschedule", Mock(side_effect=PermissionDenied("no right")))
         result = telha("jobs", "enqueue", "--jsonl", "-", "--path", tmp_path / "new", "--create", stdin=lines)
     assert "will repeat its finished steps" in result.stderr
+    with Queue.open(tmp_path / "new") as queue:
+        assert payroll.finish(queue) == ["ada", "deposit", "tax"]
+
+
+def test_workflow_starts_again_without_room_for_the_import_header(telha, open_queue, tmp_path):
+    payroll = Payroll()
+    with open_queue() as queue:
+        payroll.begin(queue, headers={f"name-{number}": "value" for number in range(16)})
+    lines = telha("jobs", "export").stdout.encode()
+    result = telha("jobs", "enqueue", "--jsonl", "-", "--path", tmp_path / "new", "--create", stdin=lines)
+    assert "will repeat its finished steps: with the header telha-imported" in result.stderr
     with Queue.open(tmp_path / "new") as queue:
         assert payroll.finish(queue) == ["ada", "deposit", "tax"]
 
