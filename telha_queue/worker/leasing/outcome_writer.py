@@ -23,6 +23,7 @@ from typing import Any
 from telha_queue._internal._worker import set_write_results, split_completions, split_stored
 from telha_queue._internal.skip_locked import LOCKED_RETRY_SECS, skipping_locked
 from telha_queue.config import MAX_BATCH_JOBS
+from telha_queue.engines.optional import has_database
 from telha_queue.errors import (
     CorruptionError,
     InvalidArgument,
@@ -49,6 +50,8 @@ _MIN_RETRY_SECS = 0.05
 _MAX_RETRY_SECS = 1.0
 _MAX_PAUSE_SECS = 2.0
 _OVERDUE_SECS = 0.25
+_DATABASE_OVERDUE_SECS = 5.0
+"""On PostgreSQL, leasing beside a slow write takes a new connection and several more calls, which would be as slow."""
 _POLL_SECS = 0.005
 _LINGER_SECS = 0.002
 """With prefetch, how long to wait for more outcomes before writing a batch."""
@@ -112,7 +115,8 @@ class OutcomeWriter:
     @property
     def is_overdue(self) -> bool:
         """True while a batch is taking far longer than a write should."""
-        return time.monotonic() - self._busy_since > _OVERDUE_SECS
+        limit_secs = _DATABASE_OVERDUE_SECS if has_database(self._queue._engine) else _OVERDUE_SECS
+        return time.monotonic() - self._busy_since > limit_secs
 
     def put(self, job: RunningJob, outcome: Outcome) -> None:
         """Submit an outcome without blocking. The caller must have claimed it."""
