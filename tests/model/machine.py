@@ -9,6 +9,7 @@ from unittest.mock import patch
 from uuid import UUID
 
 from telha_queue import JobRecord, JobState, Lease, Queue, QueueConfig, Scope
+from telha_queue.bulk import BulkReport
 from telha_queue.engines.memory import MemoryEngine
 from telha_queue.engines.rules.limits import Backlog
 from telha_queue.errors import BacklogFull, IdempotencyConflict, JobError, JobNotFound, LeaseConflict, UniqueConflict
@@ -247,6 +248,9 @@ def _comparable(result: Any) -> Any:
         return result.key, result.value, result.is_archived, result.payload, result.result, result.is_new
     if isinstance(result, JobError):
         return type(result), str(result), vars(result)
+    if isinstance(result, BulkReport) and result.after:
+        # A cursor begins with an upper bound of the creation times, which a rejected enqueue may or may not raise.
+        return result._replace(after=result.after.partition(".")[2])
     if isinstance(result, ReapReport):
         return result._replace(dead_jobs=tuple(sorted(result.dead_jobs, key=lambda job: job.job_id)))
     return result
