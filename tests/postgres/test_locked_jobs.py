@@ -222,10 +222,20 @@ def test_lease_stream_releases_other_jobs(direct, locking):
     direct.enqueue(ACME, "a"), direct.enqueue(ACME, "a")
     locked, other = leases = direct.lease_many(ACME, 2, worker_id="w")
     supplier = object.__new__(LeaseSupplier)
-    supplier._caller = SimpleNamespace(session=direct)
+    supplier._caller = SimpleNamespace(session=direct, is_stopping=lambda: False)
     releasing = threading.Thread(target=supplier._release, args=[leases])
     with locking(locked):
         releasing.start()
         wait_until(lambda: state(direct, other) is JobState.PENDING)
     releasing.join()
     assert state(direct, locked) is JobState.PENDING
+
+
+def test_lease_stream_leaves_a_locked_job_when_the_server_stops(direct, locking):
+    direct.enqueue(ACME, "a")
+    locked = direct.lease_next(ACME, worker_id="w")
+    supplier = object.__new__(LeaseSupplier)
+    supplier._caller = SimpleNamespace(session=direct, is_stopping=lambda: True)
+    with locking(locked):
+        supplier._release([locked])
+    assert state(direct, locked) is JobState.LEASED

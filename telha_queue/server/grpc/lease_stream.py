@@ -142,7 +142,7 @@ class LeaseSupplier:
             self._unacked.popleft()
 
     def _release(self, leases: Sequence[JobRecord | LeaseToken]) -> None:
-        while leases := skipping_locked(self._release_unlocked, leases):
+        while (leases := skipping_locked(self._release_unlocked, leases)) and not self._caller.is_stopping():
             time.sleep(LOCKED_RETRY_SECS)
 
     def _release_unlocked(self, leases: Sequence[JobRecord | LeaseToken]) -> list[JobRecord | LeaseToken]:
