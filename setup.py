@@ -279,7 +279,7 @@ class BuildWheel(bdist_wheel):
     """Adds the licenses of the libraries that the modules contain. A source install also goes through a wheel."""
 
     def write_wheelfile(self, wheelfile_base: str, *args, **kwargs) -> None:
-        """Runs after compilation. `egg2dist` may not: pip prepares the metadata before a RocksDB has been chosen."""
+        """Unlike `egg2dist`, this always runs after compilation, when a RocksDB has been chosen."""
         super().write_wheelfile(wheelfile_base, *args, **kwargs)
         licenses = Path(wheelfile_base, "licenses")
         if any(map(contains_rocksdb, self.distribution.ext_modules)):

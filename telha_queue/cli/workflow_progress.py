@@ -152,10 +152,8 @@ def _check_rows(rows: dict[bytes, bytes]) -> None:
 
 def obstacle(queue: Queue | None, scope: Scope, original: Carried) -> str | None:
     """Return why a workflow cannot be imported with its progress, or None. A dry run has no queue."""
-    try:
-        _check_headers(original)
-    except InvalidArgument as error:
-        return f"with the header {IMPORTED_HEADER}, {error}"
+    if job_id := next(_with_full_headers(original), None):
+        return f"job {job_id} has no room for the header {IMPORTED_HEADER}"
     try:
         if queue is not None:
             _check_rights(queue, scope)
@@ -164,10 +162,14 @@ def obstacle(queue: Queue | None, scope: Scope, original: Carried) -> str | None
     return None
 
 
-def _check_headers(original: Carried) -> None:
-    check._headers(original.first_spec(0).headers or {})
+def _with_full_headers(original: Carried) -> Iterator[UUID]:
+    check._headers(original.spec.headers or {})  # headers that are invalid in themselves reject the line
+    try:
+        check._headers(original.first_spec(0).headers or {})
+    except InvalidArgument:
+        yield original.job_id
     for job in original.jobs:
-        _check_headers(job)
+        yield from _with_full_headers(job)
 
 
 def _check_rights(queue: Queue, scope: Scope) -> None:

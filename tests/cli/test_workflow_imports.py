@@ -159,7 +159,7 @@ def test_workflow_starts_again_without_room_for_the_import_header(telha, open_qu
         payroll.begin(queue, headers={f"name-{number}": "value" for number in range(16)})
     lines = telha("jobs", "export").stdout.encode()
     result = telha("jobs", "enqueue", "--jsonl", "-", "--path", tmp_path / "new", "--create", stdin=lines)
-    assert "will repeat its finished steps: with the header telha-imported" in result.stderr
+    assert "has no room for the header telha-imported" in result.stderr
     with Queue.open(tmp_path / "new") as queue:
         assert payroll.finish(queue) == ["ada", "deposit", "tax"]
 

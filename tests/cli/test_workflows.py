@@ -178,4 +178,4 @@ def test_export_lets_a_waiting_workflow_run_at_once(telha, queue, clock):
     result = telha("jobs", "export")
     delays = {line["kind"]: "not_before" in line for line in map(json.loads, result.stdout.splitlines())}
     assert delays == {"plain": True, "ingest": False, "embed": False}
-    assert "starts again" not in result.stderr
+    assert "will repeat" not in result.stderr
