@@ -22,7 +22,7 @@ def headline(results: Data) -> list[str]:
     run = results["run"]
     return [
         "![Bar chart of the rates in the table below](bench/results/batching.svg)",
-        _against_fastest({name: results["rates"][label] for name, label in HEADLINE.items()}),
+        _against_fastest({name: results["rates"][label] for name, label in HEADLINE.items()}, has_ratios=False),
         f"Measured on {run['cores']} cores of {run['cpu']}{f' ({text.BUSY})' if text.is_busy(run) else ''}.",
     ]
 
@@ -60,7 +60,7 @@ def rounds(results: Data) -> list[str]:
     return [text.table(["workload", "system", "tasks per second in each round"], *rows)]
 
 
-def _against_fastest(workloads: Mapping[str, Mapping[str, list[int]]]) -> str:
+def _against_fastest(workloads: Mapping[str, Mapping[str, list[int]]], *, has_ratios: bool = True) -> str:
     """Tabulate the rate of each of telha-queue's variants, with its median per-round ratio to the fastest peer."""
     rows = []
     for label, systems in workloads.items():
@@ -68,7 +68,8 @@ def _against_fastest(workloads: Mapping[str, Mapping[str, list[int]]]) -> str:
         ours = [name for name in systems if name.startswith(SUBJECT)]
         peer = max((name for name in systems if name not in ours), key=rates.__getitem__)
         cells = [
-            f"{rates[name]:,} ({median(map(truediv, systems[name], systems[peer])):.2f}x)"
+            f"{rates[name]:,}"
+            + (f" ({median(map(truediv, systems[name], systems[peer])):.2f}x)" if has_ratios else "")
             + (text.SLOWER if rates[name] < rates[peer] else "")
             for name in ours
         ]

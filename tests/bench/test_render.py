@@ -82,7 +82,7 @@ def test_batching_results_are_rendered_against_the_fastest_peer(results):
     assert "| small payloads | 1.0 MiB | 2.5 MiB |" in page
     assert "1.10 times as fast as the other queues' Python 3.13.1" in page
     assert "| erratic | 100 / 100 / 99,000 |" in words(results / "batching.md")
-    assert "| 20 kB documents, PostgreSQL | 6,000 (4.00x) | 500 (0.50x), **slower** |" in words(published.README)
+    assert "| 20 kB documents, PostgreSQL | 6,000 | 500, **slower** |" in words(published.README)
     _, *bars = ElementTree.fromstring((results / "batching.svg").read_text()).findall("{*}rect")
     widths = [float(bar.get("width")) for bar in bars]
     assert [6000 * width / widths[0] for width in widths] == pytest.approx(4 * [6000, 1000, 500, 100], abs=1)
