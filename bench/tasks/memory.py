@@ -39,7 +39,7 @@ def summarize(jobs: int, samples_bytes: list[int]) -> Measurement:
 
 def _sample(path: Path, jobs: int) -> list[int]:
     """Return the resident memory after each step. The queue is shared, so RocksDB's caches are in another process."""
-    tasks = {CASES[name][0]: share for name, share in SHARES.items()}
+    tasks = {CASES[name]: share for name, share in SHARES.items()}
     mix = [each.spec(0, DOCUMENT) for each, share in tasks.items() for _ in range(share)]
     step = mix * (jobs // STEPS // len(mix))
     samples = []
