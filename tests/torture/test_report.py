@@ -45,7 +45,7 @@ def test_run_saves_results_and_rewrites_only_marked_section(monkeypatch, tmp_pat
     assert text.endswith("after\n")
     assert "old results" not in text
     assert "| 5 settings of " in table_row(text, "backoff")
-    assert "scale ci" in table_row(text, "backoff")
+    assert "- Harnesses shortened: 2 (scale ci)\n" in text
     assert table_row(text, "clock").endswith("| passed |")
     assert table_row(text, "kill").endswith("| not run |")
 
