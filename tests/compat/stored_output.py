@@ -1,6 +1,6 @@
 """Record a workflow with live output and the steps that followed 0.2.0: `python -m tests.compat.stored_output`.
 
-Never regenerate `stored/format_1_output`, or change these steps.
+Never regenerate `stored/format_1_output`, or change these steps. Release 0.3.0 writes the same rows.
 """
 
 from contextlib import suppress

@@ -5,13 +5,18 @@ from collections import Counter
 from contextlib import closing
 
 import pytest
+from click.testing import CliRunner
 
-from telha_queue import App, Item, JobState, Reset
-from telha_queue.testing import run_due
-from tests.compat import stored_checkpoints, stored_output
+from telha_queue import App, Item, JobState, Queue, Reset
+from telha_queue.cli.app import telha
+from telha_queue.testing import START_US, ManualClock, run_due
+from telha_queue.worker.leasing.stop_reports import report_stop
+from telha_queue.workflows import send_signal
+from tests.compat import stored_checkpoints, stored_clean_up, stored_export, stored_output
 from tests.compat.stored_postgres import load
 from tests.compat.stored_queue import ACME, CONFIG, STORED
 from tests.compat.stored_workflows import declare, declare_interrupted
+from tests.owners import end_owners
 
 
 @pytest.fixture
@@ -76,3 +81,32 @@ def test_step_continues_from_its_stored_checkpoint(app, fields_set, caplog):
     run_due(app.queue, app.tasks)
     assert (loading.result(0), effects) == (fields_set, [2, 3, "close"])
     assert not caplog.records  # a digest that no longer matched would be logged
+
+
+def test_clean_up_waits_only_for_the_stored_handler_that_has_not_stopped(tmp_path):
+    stored_clean_up.declare(app := App("unused"), effects := [])
+    directory = shutil.copytree(stored_clean_up.RECORDING / "queue", tmp_path / "queue")
+    with Queue.open(directory, CONFIG, ManualClock(START_US), create=False) as queue:  # within the handlers' TTL
+        [race] = queue.list(ACME, kinds="race")
+        send_signal(queue, ACME, race.job_id, "end", "done")
+        run_due(queue, app.tasks)
+        assert (queue.get(ACME, race.job_id).state, effects) == (JobState.COMPLETED, [])
+        _, running = queue.list(ACME, kinds="slow")
+        report_stop(queue, running, running.lease_generation, is_workflow=False)
+        run_due(queue, app.tasks)
+        assert effects == ["close"]
+        assert not queue.fsck().findings
+
+
+def test_stored_export_resumes(tmp_path, request, caplog):
+    request.addfinalizer(lambda: end_owners(tmp_path))
+    with closing(App(tmp_path / "queue", scope=ACME, config=CONFIG)) as app:
+        options = "--jsonl", str(stored_export.RECORDING), "--path", str(tmp_path / "queue"), "--create"
+        result = CliRunner().invoke(telha, ["jobs", "enqueue", *options], catch_exceptions=False)
+        assert result.exit_code == 0, result.output
+        outer = stored_export.declare(app, effects := []).handle(app.queue.list(ACME, kinds="outer")[0].job_id)
+        outer.signal("note", "new")
+        run_due(app.queue, app.tasks)
+        assert (outer.result(0), effects) == (["A", "B", "CD", "stored", "new"], ["d", "close"])
+        assert not app.queue.fsck().findings
+    assert not caplog.records
