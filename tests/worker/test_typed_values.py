@@ -5,6 +5,7 @@ from collections.abc import Generator, Iterable, Sequence
 from dataclasses import dataclass, make_dataclass
 from datetime import date, datetime
 from decimal import Decimal
+from http import HTTPStatus
 from itertools import islice
 from operator import attrgetter, itemgetter
 from typing import Annotated, Any, Literal, NamedTuple
@@ -106,6 +107,14 @@ def test_block_of_a_response_is_accepted_in_the_next_request():
     assert deliver(User, {"role": "user", "content": [TextBlock(**PARTS[0])]})["content"] == PARTS[:1]
 
 
+def test_model_among_dicts_keeps_its_defaults():
+    photo = create_model("Photo", url=(str, ...), detail=(str, "low"))
+    assert deliver(Iterable[Image | photo], [photo(url="a")]) == [photo(url="a")]
+    assert dict(*deliver(Iterable[dict | photo], [photo(url="a")])) == {"url": "a", "detail": "low"}
+    options = create_model("Options", limit=(int | None, None))
+    assert deliver(Iterable[options | dict], [options()]) == [options()]
+
+
 def test_next_makes_an_iterable_a_single_use_iterator():
     numbers = deliver(Iterable[int], [1, 2, 3])
     assert [(each, next(numbers, None)) for each in numbers] == [(1, 2), (3, None)]
@@ -133,6 +142,9 @@ def test_receiver_may_use_an_iterator():
         (list[int], range(2), [0, 1]),
         (Sequence[int], deque([1]), [1]),
         (Iterable[int] | int, b"a", [97]),
+        (Iterable[HTTPStatus] | HTTPStatus, HTTPStatus.OK, HTTPStatus.OK),
+        (Iterable[int] | int, np.int64(1), 1),
+        (Iterable[int] | int, np.array(1), 1),
         (int, 3.0, 3),
         (set[float], {2**53 + 1}, {2**53 + 1}),
         (float, 2**53, 2.0**53),
@@ -159,6 +171,7 @@ def test_lossless_conversion_is_accepted(annotation, value, expected):
         (Iterable[Any], [date(2026, 1, 2)]),
         (Iterable[Any], [TextBlock(**PARTS[0])]),
         (Iterable[int], iter([1, "a", 2])),
+        (Iterable[int], HTTPStatus.OK),
         (Iterable[int] | Iterable[str], failing()),
         (Annotated[Iterable[int], Field(max_length=1)], [1, 2]),
         (User, {"role": "user", "content": [{"url": "a.png", "unknown": 1}]}),

@@ -105,16 +105,22 @@ def _in_iterable(sent: list[Any], received: Any) -> Difference | None:
 
 
 def _as_dicts(sent: Any, received: Any) -> Any:
-    """Replace each model that has arrived as a dict with the fields that the dict must have."""
+    """Replace each model that has arrived as a dict with the fields that the dict must have.
+
+    The dict may lack an unset field that is None or excluded. It may not be empty, or nothing of the model is left.
+    """
     if isinstance(sent, list) and isinstance(received, list) and len(sent) == len(received):
         return [*map(_as_dicts, sent, received)]
-    if not (isinstance(sent, BaseModel) and type(received) is dict):
+    if not (isinstance(sent, BaseModel) and type(received) is dict and received):
         return sent
-    keys = {name: field.alias or name for name, field in type(sent).model_fields.items()}
+    fields = type(sent).model_fields
+    keys = {name: field.alias or name for name, field in fields.items()}
+    with_values = {name for name, field in fields.items() if not field.exclude and vars(sent).get(name) is not None}
+    required = sent.model_fields_set | with_values
     return {
         key: _as_dicts(member, received.get(key))
         for name, member in sent
-        if (key := keys.get(name, name)) in received or name in sent.model_fields_set
+        if (key := keys.get(name, name)) in received or name in required
     }
 
 

@@ -11,6 +11,8 @@ from typing import Any
 
 from pydantic_core import SchemaValidator, core_schema
 
+from telha_queue.worker.codecs.numpy_values import from_numpy
+
 ValidatorIterator: type[Iterator[Any]] = type(SchemaValidator(core_schema.generator_schema()).validate_python(()))
 """The single-use iterator that pydantic makes of an iterable."""
 
@@ -68,6 +70,17 @@ def reading_once() -> Iterator[None]:
         yield
     finally:
         _read.reset(token)
+
+
+def is_iterable(value: Any) -> bool:
+    """Whether a value has items. Does not call its `__iter__`, which may work only once."""
+    if isinstance(value, Iterable):
+        return from_numpy(value, arrays=False) is value  # an array without dimensions is a scalar
+    try:
+        iter(value)  # succeeds for a sequence that has only `__getitem__`
+    except TypeError:
+        return False
+    return True
 
 
 def items_of(iterable: Iterable[Any]) -> list[Any]:

@@ -7,7 +7,7 @@ items, and the serializer of one member consumes them before the next is tried. 
 from __future__ import annotations
 
 from abc import ABCMeta
-from collections.abc import Callable, Generator, Iterable, Iterator, Mapping
+from collections.abc import Callable, Generator, Iterator, Mapping
 from contextlib import suppress
 from typing import Any, Literal, get_args, get_origin, get_type_hints
 
@@ -15,7 +15,7 @@ from pydantic import BaseModel
 from pydantic_core import CoreConfig, SchemaValidator, core_schema
 
 from telha_queue.worker.codecs.signatures import resolve_alias
-from telha_queue.worker.codecs.typed_items import Items, UnionItems, items_of
+from telha_queue.worker.codecs.typed_items import Items, UnionItems, is_iterable, items_of
 
 UNIONS = ("union", "tagged-union")
 _STRINGS = {"str", "bytes", "literal"}
@@ -176,8 +176,7 @@ class EagerSchema:
         items = core_schema.list_schema(item, min_length=node.get("min_length"), max_length=node.get("max_length"))
 
         def read(value: Any) -> Any:
-            is_iterable = isinstance(value, Iterable) or hasattr(type(value), "__getitem__")
-            return items_of(value) if is_iterable and not isinstance(value, kept) else value
+            return items_of(value) if not isinstance(value, kept) and is_iterable(value) else value
 
         if self._purpose == "serializer":
             as_list = core_schema.plain_serializer_function_ser_schema(read, return_schema=items)
