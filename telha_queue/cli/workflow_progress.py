@@ -103,10 +103,15 @@ class Carried(NamedTuple):
     error: str | None = None
     """If set, the copy is cancelled with this text."""
 
+    @property
+    def starts_parked(self) -> bool:
+        """Whether the copy must not run until it has been restored or cancelled."""
+        return bool(self.rows) or self.error is not None
+
     def first_spec(self, now_us: int) -> JobSpec:
         """Return the job to enqueue. Its key lets a repeated import find it."""
         spec = self.spec
-        if not self.rows and self.error is None:
+        if not self.starts_parked:
             return spec
         return spec._replace(
             headers={**(spec.headers or {}), IMPORTED_HEADER: str(self.job_id)},
@@ -163,10 +168,9 @@ def obstacle(queue: Queue | None, scope: Scope, original: Carried) -> str | None
 
 
 def _with_full_headers(original: Carried) -> Iterator[UUID]:
-    check._headers(original.spec.headers or {})  # headers that are invalid in themselves reject the line
-    try:
-        check._headers(original.first_spec(0).headers or {})
-    except InvalidArgument:
+    """Yield the jobs that need the import header and have no room. Raises InvalidArgument for invalid headers."""
+    has_room = check.has_room_for_header(original.spec.headers or {}, IMPORTED_HEADER, str(original.job_id))
+    if original.starts_parked and not has_room:
         yield original.job_id
     for job in original.jobs:
         yield from _with_full_headers(job)

@@ -630,6 +630,16 @@ def _dependency_ids(
     return pack_ids(ids)
 
 
+def has_room_for_header(headers: Mapping[str, str], key: str, value: str) -> bool:
+    """Whether a job's headers are valid with this one added. Raises InvalidArgument if they are at fault themselves."""
+    try:
+        _headers({**headers, key: value})
+    except (InvalidArgument, TypeError):
+        _headers(headers)
+        return False
+    return True
+
+
 def _headers(headers: Mapping[str, str]) -> tuple[str, ...] | None:
     """Flatten headers to alternating names and values. Returns None if there are none."""
     items = _header_items(headers)

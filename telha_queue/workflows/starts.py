@@ -12,7 +12,7 @@ from contextlib import suppress
 from uuid import UUID
 
 from telha_queue.data import STEPS_FAMILY
-from telha_queue.errors import BacklogFull, IdempotencyConflict, InvalidArgument, JobNotFound, UniqueConflict
+from telha_queue.errors import BacklogFull, IdempotencyConflict, JobNotFound, UniqueConflict
 from telha_queue.facade import arguments as check
 from telha_queue.job import MAX_DEPENDENCIES, JobRecord, JobSpec, JobState, Unique
 from telha_queue.scope import Scope
@@ -78,10 +78,9 @@ def _enqueue(replay: Replay, step: Step, scope: Scope, spec: JobSpec) -> JobReco
                 f"to enqueue another, retry from step {step.number}"
             )
         spec = spec._replace(unique=Unique(spec.unique.key, spec.unique.until))  # do not change the holder again
-    if spec.idempotency_key is not None:
-        with suppress(InvalidArgument, TypeError):  # the job's own headers leave no room, or the enqueue rejects them
-            check._headers(headers := {**(spec.headers or {}), _STARTED_HEADER: "1"})
-            spec = spec._replace(headers=headers)
+    headers = spec.headers or {}
+    if spec.idempotency_key is not None and check.has_room_for_header(headers, _STARTED_HEADER, "1"):
+        spec = spec._replace(headers={**headers, _STARTED_HEADER: "1"})
     row = None
     if step.type == "defer":
         identity = step.name, step.input, spec.group, replay.defer_counts[step.name, step.input]

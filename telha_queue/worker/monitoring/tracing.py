@@ -90,9 +90,9 @@ def with_context(options: dict[str, Any]) -> dict[str, Any]:
     headers.own = own
     for name in sorted(context, key=lambda name: name == "baggage"):  # it must not displace a trace id
         if name in TRACE_HEADERS or name not in own:
-            with suppress(InvalidArgument):
-                check._headers({**headers, name: context[name]})
-                headers[name] = context[name]
+            with suppress(InvalidArgument):  # the enqueue reports it
+                if check.has_room_for_header(headers, name, context[name]):
+                    headers[name] = context[name]
     return {**options, "headers": headers}
 
 
