@@ -57,3 +57,33 @@ def test_exits_after_the_atexit_functions(telha_process, path, tmp_path, kind, c
     output, errors = process.communicate(timeout=60)
     assert process.returncode == code, errors
     assert output == ("sent\n" if kind in ("finished", "stopped") else "") + "atexit in MainThread\n"
+
+
+OPEN_FILES = """
+import gc
+
+closed = open(os.devnull, "w")
+closed.close()
+reader, writer = os.pipe()
+pipe = open(writer, "wb")
+threading.Thread(target=pipe.write, args=[bytes(1 << 22)], daemon=True).start()
+text, binary, updated = open("text", "a"), open("binary", "wb"), open("updated", "w+b")
+gc.freeze()
+
+@task("write")
+def write(job):
+    text.write("done")
+    binary.write(b"done")
+    atexit.register(updated.write, b"done")
+"""
+
+
+def test_forced_exit_flushes_open_files_but_no_blocked_pipe(telha_process, path, tmp_path):
+    (tmp_path / "tasks.py").write_text(MODULE + OPEN_FILES)
+    with Queue.open(path) as queue:
+        for kind in "write", "hung":
+            queue.enqueue(Scope.SYSTEM, kind)
+    process = telha_process("worker", "tasks", "--concurrency", 1, "--grace-secs", 0, cwd=tmp_path)
+    _, errors = process.communicate(timeout=60)
+    assert "exiting without waiting" in errors
+    assert [(tmp_path / name).read_text() for name in ("text", "binary", "updated")] == ["done"] * 3

@@ -3,14 +3,17 @@
 from __future__ import annotations
 
 import atexit
+import gc
+import io
 import logging
 import multiprocessing
 import os
 import signal
+import stat
 import threading
 import time
 from collections.abc import Callable, Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, contextmanager, suppress
 from multiprocessing.util import Finalize
 from typing import NamedTuple
 
@@ -21,6 +24,7 @@ log = logging.getLogger("telha_queue.worker")
 
 _MIN_WAIT_SECS = 1.0
 _MAX_WAIT_SECS = min(1e8, threading.TIMEOUT_MAX)  # macOS rejects a longer timer
+_BUFFERED_TYPES = (io.TextIOWrapper, io.BufferedWriter, io.BufferedRandom)
 
 
 class ExitPlan(NamedTuple):
@@ -52,6 +56,7 @@ class ExitPlan(NamedTuple):
             _kill_children_at_exit()
             atexit._run_exitfuncs()
             flush_output()
+            _flush_files()
         finally:
             os._exit(self.code)
 
@@ -72,6 +77,19 @@ def _alarm(secs: float, action: Callable[[], None]) -> Iterator[None]:
             stack.callback(timer.join)
             stack.callback(timer.cancel)
         yield
+
+
+def _flush_files() -> None:
+    """Flush the open regular files, whose buffers may hold the output of completed jobs. A pipe or socket could block.
+
+    They are not closed, because the remaining threads may still use them.
+    """
+    gc.unfreeze()  # `get_objects` omits frozen objects
+    for each in gc.get_objects():
+        if issubclass(type(each), _BUFFERED_TYPES):  # `isinstance` would evaluate lazy proxies
+            with suppress(Exception):  # it may be closed, or wrap any object
+                if stat.S_ISREG(os.fstat(each.fileno()).st_mode):
+                    each.flush()
 
 
 def _kill_children_at_exit() -> None:
