@@ -819,7 +819,8 @@ def _report_rejection(job: RunningJob, error: Exception) -> None:
     if isinstance(error, LeaseConflict) and job.lost.reason != "lost":
         report_stop(job.queue, job.record, job.record.lease_generation, is_workflow=job.task.limits.is_workflow)
     if job.lost.reason == "cancelled":
-        log.warning("job %s (%s) was cancelled while it ran", job.record.job_id, job.task.kind)
+        when = "while it ran" if job.started_ns else "before it started"
+        log.warning("job %s (%s) was cancelled %s", job.record.job_id, job.task.kind, when)
     else:
         reason = str(error).removeprefix(f"job {job.record.job_id}").lstrip(": ")
         log.warning("job %s: outcome rejected: %s", job.record.job_id, reason)

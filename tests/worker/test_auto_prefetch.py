@@ -69,13 +69,14 @@ def test_overdue_jobs_go_to_other_workers_in_one_call(queue, blocked, wait_until
     assert [(job.job_id, job.attempts) for job in others] == [(each, 0) for each in blocked.ids[3:]]
 
 
-def test_cancelled_job_does_not_start_after_the_deadline(queue, blocked):
+def test_cancelled_job_does_not_start_after_the_deadline(queue, blocked, caplog):
     queue.cancel(ACME, cancelled := blocked.ids.pop(5))
     expire(blocked.worker)
     blocked.proceed.set()
     assert blocked.worker.wait_idle()
     assert sorted(blocked.started) == blocked.ids
     assert queue.get(ACME, cancelled).dead_reason == "cancelled"
+    assert f"job {cancelled} (x) was cancelled before it started" in caplog.messages
 
 
 def test_jobs_of_a_slow_lease_are_not_held(queue, start_worker, monkeypatch):
