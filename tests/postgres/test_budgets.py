@@ -5,7 +5,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from telha_queue import Exact, JobSpec, JobState, Scope, Unique, connect, connect_async
+from telha_queue import Exact, JobSpec, JobState, QueueConfig, Scope, Unique, connect, connect_async
 from telha_queue.engines.postgres import migration
 from telha_queue.errors import StorageError, TooBusy
 from telha_queue.testing import ManualClock
@@ -325,3 +325,11 @@ def test_schema_2_keeps_its_features_and_refuses_the_new_ones(postgres, postgres
         queue.reopen()
         queue.pause(ACME, duration_secs=60)
         assert queue.paused()[0].until is not None
+
+
+def test_fair_lease_takes_no_later_job_of_a_refused_group(postgres_url, clock):
+    with connect(postgres_url, config=QueueConfig(fairness="fair"), clock=clock) as queue:
+        queue.set_limit("tokens", by="group", cost_rate=(10, 60))
+        for group, cost in ("a", 5), ("a", 8), ("b", 1), ("a", 2):
+            add(queue, cost, group=group)
+        assert [costs_of(lease(queue, 1, None)) for _ in range(3)] == [[5], [1], []]

@@ -1,12 +1,14 @@
 """A limit costs only the jobs that it covers, and stays cheap and exact while an old snapshot keeps dead rows."""
 
+import random
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from telha_queue import Exact, JobSpec, Scope
+from telha_queue import Exact, JobSpec, JobState, QueueConfig, Scope, connect
 from telha_queue.engines.postgres import migration, migration_script, scan_bounds
 from telha_queue.errors import TooBusy
+from telha_queue.testing import ManualClock
 from tests.postgres.activity import wait_until_blocked
 from tests.postgres.engines import ids_of
 from tests.postgres.schemas import create_schema
@@ -16,10 +18,8 @@ from tests.postgres.test_plans import rows_read
 ENTRIES = """
 SELECT sum(pg_stat_get_xact_tuples_returned(oid))::bigint FROM pg_class WHERE relnamespace = $1::text::regnamespace
 """
-UPDATE_ENTRIES = ENTRIES + "AND relname ~ '^(lane_update|freed_)'"
-LANE_WRITES = """
-SELECT sum(n_tup_upd)::bigint FROM pg_stat_xact_user_tables WHERE schemaname = $1 AND relname IN ('lane', 'scope_head')
-"""
+UPDATE_ENTRIES = ENTRIES + "AND relname ~ '^lane_(update|watermark)'"
+LANE_ENTRIES = ENTRIES + "AND relname ~ '^(lane|scope_head|limit_total|job_in_group|job_ready)'"
 
 
 @pytest.fixture
@@ -35,12 +35,19 @@ def old_snapshot(postgres, queue):
         yield
 
 
-def leave_dead_updates(queue):
-    """Under an old snapshot, make writers switch to `freed_slot`."""
-    database = queue._engine.database
-    database.write("INSERT INTO {schema}.lane_update SELECT '', '', '' FROM generate_series(1, 200)")
-    for _ in range(2):
-        database.write("SELECT {schema}.update_lanes_v1(0)")
+@pytest.fixture
+def schema_3(postgres, postgres_schema, monkeypatch):
+    """Keep the queue at schema 3, and return a function that upgrades it."""
+
+    def refuse(*_):
+        raise TooBusy("locked")
+
+    def upgrade(queue):
+        postgres.execute(queue._engine.database.sql(migration_script.transaction(3, includes_steps=False)))
+
+    create_schema(postgres, postgres_schema, 3)
+    monkeypatch.setattr(migration, "upgrade", refuse)
+    return upgrade
 
 
 def rows_in(queue, table):
@@ -108,32 +115,46 @@ def test_a_lease_does_not_read_what_earlier_ones_left(postgres_url, old_snapshot
         assert len(leased) == 10
 
 
-@pytest.mark.parametrize("by", ["group", "scope"])
-def test_passing_full_keys_rarely_rewrites_their_lanes(queue, old_snapshot, by):
-    queue.set_limit("one", kinds="mail", by=by, running=1, ordered=True)
-    backlogs = [add(queue, key * 30, scope=Scope.named(key) if by == "scope" else ACME) for key in "abcdefghijklmnop"]
-    writes, leased = [], []
-    for firsts in zip(*backlogs, strict=True):
-        uncovered = add(queue, "a", "other")
-        leased.clear()
-        writes.append(rows_read(queue._engine, lambda: leased.extend(lease(queue, 20, None)), LANE_WRITES))
-        assert ids_of(leased) == ids_of([*firsts, *uncovered])
-        queue.complete_many(leased)
-    assert sum(writes[-8:]) <= 16
-
-
-def test_fair_leases_stop_rewriting_the_heads_of_full_scopes(postgres_url, old_snapshot):
-    with open_queue(postgres_url, fairness="fair") as queue:
-        queue.set_limit("one", by="scope", running=1)
-        scopes = sorted(map(Scope.named, "abc"), key=lambda scope: scope.key)
-        backlogs = [add(queue, "a" * 30, scope=scope) for scope in scopes]
-        writes, leased = [], []
-        for firsts in zip(*backlogs, strict=True):
+@pytest.mark.parametrize(
+    ("config", "rule"),
+    [
+        ({"fairness": "fair"}, {"running": 100}),
+        ({"fairness": "fair"}, {"cost_rate": (1000, 1)}),
+        ({}, {"running": 1, "by": "group", "ordered": True}),
+        ({}, {"rate": (1, 1.5), "by": "scope"}),
+    ],
+    ids=str,
+)
+@pytest.mark.matrix
+def test_continuous_enqueues_do_not_raise_the_cost_of_a_lease(postgres_url, old_snapshot, monkeypatch, config, rule):
+    monkeypatch.setattr(scan_bounds, "MIN_BUFFERS", 0)
+    clock, choose = ManualClock(), random.Random(1).choice
+    with connect(postgres_url, config=QueueConfig(**config), clock=clock) as queue:
+        queue.set_limit("most", **rule)
+        reads, leased = [], []
+        for _ in range(450):
+            clock.advance(1)
+            scope = Scope.named(choose("ab"))
+            queue.enqueue(scope, choose(["mail", "crm"]), group=choose("xy"), priority=choose([1, 5]))
+            reads.append(rows_read(queue._engine, lambda: leased.extend(lease(queue, 2, None)), LANE_ENTRIES))
+            queue.complete_many(leased + lease(queue, 1, None))  # a bound advances only outside a transaction
             leased.clear()
-            writes.append(rows_read(queue._engine, lambda: leased.extend(lease(queue, 10, None)), LANE_WRITES))
-            assert ids_of(leased) == ids_of(firsts)
-            queue.complete_many(leased)
-        assert sum(writes[-8:]) <= 8
+        assert queue.counts()[JobState.COMPLETED] > 400
+        assert sum(reads[300:]) < 1.5 * sum(reads[50:200])
+        assert not queue.fsck().found
+
+
+def test_a_new_epoch_keeps_open_and_closed_lanes(queue):
+    queue.set_limit("one", by="group", running=1, ordered=True)
+    queue.set_limit("two", by="scope", running=2)
+    _, closed, _, waiting = add(queue, "aabc")
+    running = lease(queue)
+    database = queue._engine.database
+    database.write("SELECT true FROM {schema}.count_dead_reads_v1(10000)")
+    assert database.read("SELECT {schema}.lane_epoch_v1()") == [(1,)]
+    assert not queue.fsck().found
+    queue.complete_many(running)
+    assert ids_of(lease(queue)) == ids_of([closed, waiting])
 
 
 @pytest.mark.parametrize("rule", [{"running": 1, "ordered": True}, {"cost_rate": (1000, 60)}], ids=str)
@@ -143,21 +164,13 @@ def test_a_lease_does_not_reread_freed_slots(postgres, queue, rule):
     reads = []
     with postgres.connect(autocommit=False) as writer:
         writer.execute("SELECT pg_current_xact_id()")
-        leave_dead_updates(queue)
         for _ in range(30):
             reads.append(rows_read(queue._engine, lambda: queue.complete(*lease(queue, 1)), UPDATE_ENTRIES))
     assert min(reads[-5:]) <= max(reads[:5])
-    assert rows_in(queue, "freed_slot") == 1
-
-    queue._engine.database.write("TRUNCATE {schema}.lane_update")  # a vacuum would depend on other tests' snapshots
-    add(queue, "a")
-    queue.complete(*lease(queue))
-    assert rows_in(queue, "freed_slot") == 0
 
 
 @pytest.mark.parametrize("leases_first", [False, True])
 def test_a_slot_that_an_older_transaction_frees_is_used(queue, old_snapshot, leases_first):
-    leave_dead_updates(queue)
     queue.set_limit("one", by="group", running=1, ordered=True)
     *_, waiting = add(queue, "aba")
     slow, quick = lease(queue)
@@ -175,13 +188,12 @@ def test_a_slot_that_an_older_transaction_frees_is_used(queue, old_snapshot, lea
 
 
 def test_the_watermark_of_another_cluster_is_ignored(queue, old_snapshot):
-    leave_dead_updates(queue)
     queue.set_limit("one", by="group", running=1, ordered=True)
     _, second = add(queue, "aa")
     queue.complete_many(lease(queue))
-    queue._engine.database.write("UPDATE {schema}.freed_watermark SET server_start = 'epoch', next_xid = 1e15")
+    queue._engine.database.write("UPDATE {schema}.lane_watermark SET server_start = 'epoch', next_xid = 1e15")
     assert ids_of(lease(queue)) == ids_of([second])
-    assert rows_in(queue, "freed_slot") == 0
+    assert rows_in(queue, "lane_update") == 0
 
 
 def test_a_fair_lease_does_not_read_earlier_turns(postgres_url, old_snapshot):
@@ -192,10 +204,7 @@ def test_a_fair_lease_does_not_read_earlier_turns(postgres_url, old_snapshot):
         assert rows_read(queue._engine, lambda: lease(queue, 1, None), ENTRIES + "AND relname = 'turn_pkey'") == 1
 
 
-@pytest.mark.parametrize("table", ["lane_update", "freed_slot"])
-def test_an_ordered_key_that_is_freed_during_a_lease_keeps_its_order(postgres, queue, old_snapshot, table):
-    if table == "freed_slot":
-        leave_dead_updates(queue)
+def test_an_ordered_key_that_is_freed_during_a_lease_keeps_its_order(postgres, queue, old_snapshot):
     queue.set_limit("one", by="group", running=1, ordered=True)
     queue.set_limit("rate", kinds="slow", rate=(100, 60))
     _, second = add(queue, "aa")
@@ -207,7 +216,7 @@ def test_an_ordered_key_that_is_freed_during_a_lease_keeps_its_order(postgres, q
         leased = pool.submit(lease, queue)
         wait_until_blocked(postgres)
         queue.complete(running)
-        assert rows_in(queue, table) > 0
+        assert rows_in(queue, "lane_update") > 0
     assert ids_of(leased.result() + lease(queue)) == ids_of([*between, second])
 
 
@@ -249,12 +258,24 @@ def test_a_listed_key_stays_exact(queue, old_snapshot, by):
 
 
 @pytest.mark.matrix
-def test_a_lease_that_spans_the_upgrade_is_counted(postgres, postgres_url, postgres_schema, monkeypatch):
-    def refuse(*_):
-        raise TooBusy("locked")
+def test_the_lanes_of_schema_3_are_adopted_with_every_priority(postgres_url, schema_3):
+    with open_queue(postgres_url, fairness="fair") as queue:
+        queue.set_limit("one", by="group", running=1)
+        closed = queue.enqueue_many(ACME, [JobSpec("mail", group="a", priority=n) for n in (1, 2, 4)], atomic=True)
+        leased = lease(queue, 10, None)
+        pending = queue.enqueue_many(ACME, [JobSpec("mail", group="b", priority=n) for n in (3, 5)], atomic=True)
+        schema_3(queue)
+        assert not queue.fsck().found
+        assert queue.oldest_ready(ACME) is not None
+        for expected in zip(closed[1:], pending, strict=True):
+            queue.complete_many(leased)
+            leased = lease(queue, 10, None)
+            assert ids_of(leased) == ids_of(expected)
+            assert not queue.fsck().found
 
-    create_schema(postgres, postgres_schema, 3)
-    monkeypatch.setattr(migration, "upgrade", refuse)
+
+@pytest.mark.matrix
+def test_a_lease_that_spans_the_upgrade_is_counted(postgres, postgres_url, schema_3):
     with open_queue(postgres_url) as queue, postgres.connect() as reader:
         sql = queue._engine.database.sql
         reader.execute("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1")
@@ -265,5 +286,5 @@ def test_a_lease_that_spans_the_upgrade_is_counted(postgres, postgres_url, postg
             connection.execute(sql("LOCK TABLE {schema}.limit_start IN SHARE MODE"))
             leased = pool.submit(lease, queue)
             wait_until_blocked(postgres)
-            postgres.execute(sql(migration_script.transaction(3, includes_steps=False)))
+            schema_3(queue)
         assert len(leased.result() + lease(queue)) == 3

@@ -146,7 +146,7 @@ def test_a_large_batch_continues_within_its_byte_limit(queue):
 def test_a_lease_continues_through_any_number_of_empty_lanes(queue):
     queue.set_limit("one", by="group", running=1)
     queue._engine.database.write(
-        "INSERT INTO {schema}.lane_update SELECT $1, 'mail', int4send(n), int8send(n) || $2::bytea "
+        "INSERT INTO {schema}.lane_update_v2 SELECT $1, 'mail', int4send(n), int8send(n) || $2::bytea "
         "FROM generate_series(1, 50000) n",
         (ACME.key, bytes(17)),
     )
@@ -158,7 +158,8 @@ def test_a_lease_continues_through_any_number_of_empty_lanes(queue):
 @pytest.mark.matrix
 def test_saturated_keys_are_not_read(queue, statistics):
     database = queue._engine.database
-    tables = ", ".join(f"{{schema}}.{name}" for name in ("job", "lane", "lane_update", "scope_head", "limit_start"))
+    names = "job", "lane_v2", "lane_update_v2", "scope_head_v2", "limit_start"
+    tables = ", ".join(f"{{schema}}.{name}" for name in names)
 
     def run_jobs():
         [(before,)] = database.read(ROWS_READ, [database.schema])
@@ -182,14 +183,23 @@ def test_saturated_keys_are_not_read(queue, statistics):
     assert 0 < database.transaction(run_jobs) < 450
 
 
-@pytest.mark.parametrize("table", ["lane", "scope_head"])
-def test_fsck_restores_a_lost_lane(queue, table):
+@pytest.mark.parametrize(
+    "damage",
+    [
+        "DELETE FROM {schema}.lane_v2",
+        "DELETE FROM {schema}.scope_head_v2",
+        "INSERT INTO {schema}.lane_epoch VALUES (1, 7, 0)",
+        "UPDATE {schema}.lane_v2 SET place = set_byte(place, 0, 0)",
+    ],
+    ids=["lanes", "heads", "epoch", "priority"],
+)
+def test_fsck_restores_a_lost_lane(queue, damage):
     queue.set_limit("one", by="group", running=1)
     add(queue, "ab")
     assert not queue.fsck().found
     lease(queue, 1)
     queue._engine.database.write("SELECT {schema}.update_lanes_v1(0)")
-    queue._engine.database.write(f"DELETE FROM {{schema}}.{table}")
+    queue._engine.database.write(damage)
     assert queue.fsck(repair=True).repaired == {"limit_wrong": 1}
     assert not queue.fsck().found
     assert groups_of(lease(queue)) == ["b"]

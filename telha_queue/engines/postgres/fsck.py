@@ -67,6 +67,23 @@ _LOST_LANES = """
         ) places GROUP BY scope, kind, job_group
         HAVING min(ARRAY[place]) IS DISTINCT FROM min(ARRAY[place]) FILTER (WHERE NOT is_job)
     ) lost HAVING count(*) > 0"""
+"""For the lanes of schemas before 4, which also remain after an upgrade until a lease has adopted them."""
+_HAS_LANE_V2 = "SELECT to_regclass('{schema}.lane_v2') IS NOT NULL"
+_HAS_ADOPTED_LANES = """
+    SELECT NOT EXISTS (SELECT FROM ONLY {schema}.lane)
+        AND NOT EXISTS (SELECT FROM ONLY {schema}.lane_update WHERE place IS NOT NULL)"""
+_LOST_LANES_V2 = """
+    SELECT count(*) FROM (
+        SELECT FROM (
+            SELECT scope, kind, job_group, place, true AS is_job FROM {schema}.job
+            WHERE ready AND width_bucket(kind, (SELECT limited_kinds FROM {schema}.meta)) % 2 = 1
+            UNION ALL SELECT *, false FROM {schema}.pending_updates_v1(NULL) WHERE place IS NOT NULL
+            UNION ALL SELECT scope, kind, job_group, l.place, false
+            FROM {schema}.lane_v2 l LEFT JOIN {schema}.scope_head_v2 h USING (scope, epoch, kind)
+            WHERE epoch = (SELECT {schema}.lane_epoch_v1()) AND (l.closed_until IS NOT NULL OR l.place >= h.place)
+        ) places GROUP BY scope, kind, job_group, {schema}.priority_of_v1(place)
+        HAVING min(ARRAY[place]) IS DISTINCT FROM min(ARRAY[place]) FILTER (WHERE NOT is_job)
+    ) lost HAVING count(*) > 0"""
 _RESTORE_LIMITS = "SELECT true FROM {schema}.restore_limits_v1()"
 _BUDGET_CHECKS = {
     "keys whose total differs from their costs": """
@@ -152,6 +169,7 @@ class _Audit:
             self._check_job(stored, values[len(_DERIVED) :], cost, payload_bytes, result_bytes)
         self._check_orphans()
         self._check_metadata()
+        self._check_lanes()
         if has_budgets:
             self._check_budgets()
         return self
@@ -258,7 +276,10 @@ class _Audit:
             detail = f"the count of kind {kind.decode(errors='replace')!r} in state {state} is off by {-missing:+}"
             finding = Finding(FindingKind.COUNT_WRONG, scope, None, kind, detail)
             self._report(finding, _CORRECT_COUNTS, scope, kind, state)
-        for (lanes,) in self._scan(_LOST_LANES):
+
+    def _check_lanes(self) -> None:
+        is_v2 = self._database.read(_HAS_LANE_V2)[0][0] and self._database.read(_HAS_ADOPTED_LANES)[0][0]
+        for (lanes,) in self._scan(_LOST_LANES_V2 if is_v2 else _LOST_LANES):
             finding = Finding(FindingKind.LIMIT_WRONG, None, None, b"", f"lanes that omit ready jobs: {lanes}")
             self._report(finding, _RESTORE_LIMITS)
 

@@ -68,7 +68,7 @@ _LANE_HEADS = """
         FROM (
             SELECT scope, kind, job_group, place, 0 AS pending FROM {schema}.lane
             UNION ALL SELECT scope, kind, job_group, place, 0 FROM {schema}.lane_update
-            WHERE place IS NOT NULL AND scope >= ''
+            WHERE place IS NOT NULL AND scope >= '' AND job_group >= ''
             UNION ALL SELECT scope, kind, '', NULL, delta FROM {schema}.count_delta WHERE state = 0
         ) known
         WHERE scope = coalesce($1, scope) AND width_bucket(kind, $2::bytea[]) % 2 = 1
@@ -80,7 +80,7 @@ _LANE_HEADS = """
 """Selects at least the jobs of `lane_prefix_v1` for each lane, each as its place and group.
 
 Seeking to a lane costs as much as reading about five jobs, so a kind whose lanes are shorter is read whole. The
-redundant condition on `lane_update` selects its index, which skips the dead rows of a bulk action.
+redundant conditions on `lane_update` select its indexes, which skip the dead rows of a bulk action.
 """
 _OTHER_CANDIDATES = """
     SELECT scope, kind, ARRAY[place || job_group] FROM {schema}.unmarked_jobs_v1($1, $2, $3) WHERE is_limited

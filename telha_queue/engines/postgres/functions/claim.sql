@@ -55,6 +55,7 @@ DECLARE
     v_limited bytea[];  -- those kinds, once they have left p_kinds
     v_limited_from bytea;
     v_has_lanes boolean;
+    v_dead_reads bigint;
     v_prefetches boolean := p_prefetch.jobs IS NOT NULL AND NOT v_is_scheduled;
 BEGIN
     IF p_n = 0 AND NOT v_prefetches THEN
@@ -133,13 +134,16 @@ BEGIN
             ))
             RETURNING scope, kind, job_group, place
         ), noted AS (
-            INSERT INTO {schema}.lane_update SELECT * FROM due WHERE width_bucket(kind, v_limited_kinds) % 2 = 1
+            INSERT INTO {schema}.lane_update_v2 SELECT * FROM due WHERE width_bucket(kind, v_limited_kinds) % 2 = 1
         ), arrived AS (
             INSERT INTO {schema}.arrival (scope, kind, place)
             SELECT scope, kind, (min(ARRAY[place]))[1] || (max(ARRAY[place]))[1] FROM due
             GROUP BY scope, kind, {schema}.arrival_key_v1(place, (SELECT count(*) FROM due))
         )
         SELECT least(v_after, substr((min(ARRAY[place]))[1], 1, 9)), count(*) INTO v_after, v_count FROM due;
+    END IF;
+    IF v_is_scheduled AND v_limited_kinds IS NOT NULL THEN
+        v_dead_reads := {schema}.dead_lane_reads_v1();
     END IF;
     -- The lanes are updated before the kinds are listed, so that the list includes the kinds of all lanes.
     v_has_lanes := v_is_scheduled AND v_limited_kinds IS NOT NULL
@@ -188,6 +192,9 @@ BEGIN
             p_n, p_call, p_version, p_now, p_scope, p_kinds, p_max_bytes, p_worker, p_ttl, p_filter, p_continues,
             v_has_pauses, v_bound, v_has_lanes OR v_limited_kinds IS NULL
         );
+        IF v_dead_reads IS NOT NULL THEN
+            PERFORM {schema}.count_dead_reads_v1({schema}.dead_lane_reads_v1() - v_dead_reads);
+        END IF;
         RETURN;
     END IF;
 

@@ -43,6 +43,14 @@ RETURNS SETOF bigint LANGUAGE sql STABLE AS $$
     SELECT cost FROM {schema}.job_cost WHERE id = substr(p_place, 10) AND cost > p_max_cost OFFSET 0
 $$;
 
+-- A key's row of limit_total. A backward scan usually reaches the live version before the dead ones; with `=`, it would
+-- run forward. The planner inlines this function.
+CREATE OR REPLACE FUNCTION {schema}.key_total_v1(p_name bytea, p_key bytea)
+RETURNS TABLE (location tid, counted_after bigint, total bigint) LANGUAGE sql STABLE AS $$
+    SELECT ctid, counted_after, total FROM {schema}.limit_total
+    WHERE name = p_name AND key BETWEEN p_key AND p_key ORDER BY key DESC LIMIT 1
+$$;
+
 -- Returns the sum of a key's costs after a time. It reads only those between that time and the stored total's.
 CREATE OR REPLACE FUNCTION {schema}.spent_v1(p_name bytea, p_key bytea, p_after bigint) RETURNS bigint
 LANGUAGE plpgsql STABLE AS $$
@@ -55,19 +63,23 @@ BEGIN
                 ORDER BY at, number
             ) difference
         ), 0)
-        FROM {schema}.limit_total t WHERE name = p_name AND key = p_key
+        FROM {schema}.key_total_v1(p_name, p_key) t
     ), 0);
 END $$;
 
 -- Stores the costs of a call's leases, and writes each key's total once. Requires the scheduler lock.
 CREATE OR REPLACE FUNCTION {schema}.record_spends_v1(p_spends {schema}.spend_v1[]) RETURNS void LANGUAGE plpgsql AS $$
+DECLARE
+    v_spend {schema}.spend_v1;
 BEGIN
     IF cardinality(p_spends) > 0 THEN
         INSERT INTO {schema}.limit_spend (name, key, at, cost, id) SELECT name, key, at, cost, id FROM unnest(p_spends);
-        INSERT INTO {schema}.limit_total
-        SELECT DISTINCT ON (name, key) name, key, counted_after, total FROM unnest(p_spends)
-        ORDER BY name, key, total DESC
-        ON CONFLICT (name, key) DO UPDATE SET counted_after = excluded.counted_after, total = excluded.total;
+        FOR v_spend IN SELECT DISTINCT ON (name, key) * FROM unnest(p_spends) ORDER BY name, key, total DESC LOOP
+            UPDATE {schema}.limit_total SET counted_after = v_spend.counted_after, total = v_spend.total
+            WHERE ctid = (SELECT location FROM {schema}.key_total_v1(v_spend.name, v_spend.key));
+            CONTINUE WHEN FOUND;
+            INSERT INTO {schema}.limit_total VALUES (v_spend.name, v_spend.key, v_spend.counted_after, v_spend.total);
+        END LOOP;
     END IF;
 END $$;
 
@@ -89,19 +101,20 @@ END $$;
 CREATE OR REPLACE FUNCTION {schema}.may_keep_v1(p_place bytea, p_oversized bytea[]) RETURNS boolean LANGUAGE sql STABLE
 RETURN CASE WHEN p_oversized IS NULL THEN NOT {schema}.is_oversized_v1(p_place) ELSE p_place <> ALL (p_oversized) END;
 
--- Returns the first place before p_before of a ready job that room may be kept for. A NULL group is any, and a NULL
--- scope is any but p_excluded.
-CREATE OR REPLACE FUNCTION {schema}.first_waiting_v1(
-    p_scope bytea, p_kind bytea, p_group bytea, p_excluded bytea, p_before bytea, p_now bigint, p_oversized bytea[]
+-- Like first_waiting_v1, for the places from p_from on.
+CREATE OR REPLACE FUNCTION {schema}.first_waiting_from_v1(
+    p_scope bytea, p_kind bytea, p_group bytea, p_excluded bytea, p_from bytea, p_before bytea, p_now bigint,
+    p_oversized bytea[]
 ) RETURNS bytea LANGUAGE plpgsql STABLE AS $$
 DECLARE
     v_head_size CONSTANT integer := 256;
+    v_after CONSTANT bytea := substr(p_from, 1, 24);  -- a prefix sorts before the place
     v_head record;
     v_first bytea;
     v_max_cost bigint;
 BEGIN
     IF p_scope IS NULL THEN  -- usually no job precedes, which one probe shows
-        PERFORM FROM {schema}.job WHERE ready AND state = 0 AND kind = p_kind AND place < p_before
+        PERFORM FROM {schema}.job WHERE ready AND state = 0 AND kind = p_kind AND place >= p_from AND place < p_before
         ORDER BY place LIMIT 1;
         IF NOT FOUND THEN
             RETURN NULL;
@@ -114,7 +127,7 @@ BEGIN
     END IF;
     IF p_group IS NOT NULL THEN
         RETURN (
-            SELECT place FROM {schema}.lane_jobs_v1(p_scope, p_kind, p_group, '', p_now)
+            SELECT place FROM {schema}.lane_jobs_v1(p_scope, p_kind, p_group, p_from, p_now)
             WHERE place < p_before AND is_due AND CASE
                 WHEN v_max_cost IS NOT NULL AND EXISTS (SELECT FROM {schema}.cost_above_v1(place, v_max_cost))
                 THEN false ELSE {schema}.may_keep_v1(place, p_oversized)
@@ -124,7 +137,7 @@ BEGIN
         RETURN (
             SELECT (min(ARRAY[place]))[1] FROM (VALUES (false), (true)) g (grouped), LATERAL (
                 SELECT place FROM {schema}.marked_jobs_v1(p_scope, p_kind, grouped, p_now)
-                WHERE place < p_before AND CASE
+                WHERE place >= p_from AND place < p_before AND CASE
                     WHEN v_max_cost IS NOT NULL AND EXISTS (SELECT FROM {schema}.cost_above_v1(place, v_max_cost))
                     THEN false ELSE {schema}.may_keep_v1(place, p_oversized)
                 END LIMIT 1
@@ -136,17 +149,41 @@ BEGIN
             WHEN scope = p_excluded OR NOT {schema}.is_due_v1(not_before, expires_at, moved_at, p_now) THEN false
             ELSE NOT {schema}.is_paused_v1(scope, kind) AND {schema}.may_keep_v1(place, p_oversized)
         END AS is_kept
-        FROM {schema}.job WHERE ready AND state = 0 AND kind = p_kind AND place < p_before
+        FROM {schema}.job WHERE ready AND state = 0 AND kind = p_kind AND place >= p_from AND place < p_before
     ) head WHERE is_kept OR n = v_head_size LIMIT 1;
     IF NOT FOUND OR v_head.is_kept THEN
         RETURN v_head.place;
     END IF;
-    p_scope := {schema}.next_ready_scope_v2('', NULL, ARRAY[p_kind], '');  -- as in unpaused_candidates_v1
+    p_scope := {schema}.next_ready_scope_v2('', NULL, ARRAY[p_kind], v_after);  -- as in unpaused_candidates_v1
     WHILE p_scope IS NOT NULL LOOP
-        v_first := least(v_first, {schema}.first_waiting_v1(
-            p_scope, p_kind, NULL, p_excluded, coalesce(v_first, p_before), p_now, p_oversized
+        v_first := least(v_first, {schema}.first_waiting_from_v1(
+            p_scope, p_kind, NULL, p_excluded, p_from, coalesce(v_first, p_before), p_now, p_oversized
         ));
-        p_scope := {schema}.next_ready_scope_v2(p_scope || decode('00', 'hex'), NULL, ARRAY[p_kind], '');
+        p_scope := {schema}.next_ready_scope_v2(p_scope || decode('00', 'hex'), NULL, ARRAY[p_kind], v_after);
+    END LOOP;
+    RETURN v_first;
+END $$;
+
+-- Returns the first place before p_before of a ready job that room may be kept for. A NULL group is any, and a NULL
+-- scope is any but p_excluded. A lease has updated the lanes, so it skips the dead entries that precede them.
+CREATE OR REPLACE FUNCTION {schema}.first_waiting_v1(
+    p_scope bytea, p_kind bytea, p_group bytea, p_excluded bytea, p_before bytea, p_now bigint, p_oversized bytea[]
+) RETURNS bytea LANGUAGE plpgsql STABLE AS $$
+DECLARE
+    v_from bytea;
+    v_end bytea := '';
+    v_first bytea;
+BEGIN
+    IF p_oversized IS NULL THEN
+        RETURN {schema}.first_waiting_from_v1(p_scope, p_kind, p_group, p_excluded, '', p_before, p_now, NULL);
+    END IF;
+    WHILE v_first IS NULL AND v_end < p_before LOOP  -- one priority at a time
+        v_from := {schema}.next_lane_place_v1(p_scope, p_kind, p_group, v_end);
+        EXIT WHEN v_from IS NULL OR v_from >= p_before;
+        v_end := greatest({schema}.priority_end_v1(v_from), v_from);  -- advances even past a corrupt place
+        v_first := {schema}.first_waiting_from_v1(
+            p_scope, p_kind, p_group, p_excluded, v_from, least(v_end, p_before), p_now, p_oversized
+        );
     END LOOP;
     RETURN v_first;
 END $$;
@@ -159,6 +196,8 @@ CREATE OR REPLACE FUNCTION {schema}.kept_places_v1(
 ) RETURNS bytea[] LANGUAGE plpgsql STABLE AS $$
 DECLARE
     v_kind bytea := b.kind_bounds[cardinality(b.kind_bounds)];
+    v_scope CONSTANT bytea := CASE WHEN b.level > 0 THEN x.scope END;
+    v_group CONSTANT bytea := CASE WHEN b.level = 2 THEN x.job_group END;
     v_kinds bytea[] := '{}';
     v_places bytea[] := '{}';
 BEGIN
@@ -167,7 +206,9 @@ BEGIN
         v_places := ARRAY[{schema}.first_waiting_v1(NULL, x.kind, NULL, x.scope, x.place, p_now, p_oversized)];
     END IF;
     WHILE b.per <> 'kind' LOOP  -- in descending order, as in ready_kinds_v1
-        IF b.level = 2 THEN
+        IF p_oversized IS NOT NULL THEN  -- see first_waiting_v1
+            v_kind := {schema}.previous_lane_kind_v1(v_scope, v_group, v_kind);
+        ELSIF b.level = 2 THEN
             SELECT kind INTO v_kind FROM {schema}.job
             WHERE grouped AND state = 0 AND scope || job_group = b.key AND kind >= b.kind_bounds[1] AND kind < v_kind
             ORDER BY kind DESC, ready::integer DESC LIMIT 1;
@@ -178,18 +219,15 @@ BEGIN
             SELECT kind INTO v_kind FROM {schema}.job
             WHERE ready AND state = 0 AND kind >= b.kind_bounds[1] AND kind < v_kind ORDER BY kind DESC LIMIT 1;
         END IF;
-        EXIT WHEN NOT FOUND;
+        EXIT WHEN v_kind IS NULL OR v_kind < b.kind_bounds[1];
         CONTINUE WHEN v_kind = x.kind;
         CONTINUE WHEN width_bucket(v_kind, b.kind_bounds) % 2 = 0 OR {schema}.is_control_v1(v_kind);
         v_kinds := v_kinds || v_kind;
-        v_places := v_places || {schema}.first_waiting_v1(
-            CASE WHEN b.level > 0 THEN x.scope END, v_kind, CASE WHEN b.level = 2 THEN x.job_group END, NULL,
-            x.place, p_now, p_oversized
-        );
+        v_places := v_places || {schema}.first_waiting_v1(v_scope, v_kind, v_group, NULL, x.place, p_now, p_oversized);
     END LOOP;
     IF p_oversized IS NULL THEN  -- a lease would first have marked these jobs as ready
         SELECT v_kinds || array_agg(kind), v_places || array_agg(place) INTO v_kinds, v_places
-        FROM {schema}.unmarked_jobs_v1(CASE WHEN b.level > 0 THEN x.scope END, b.kind_bounds, p_now)
+        FROM {schema}.unmarked_jobs_v1(v_scope, b.kind_bounds, p_now)
         WHERE place < x.place AND {schema}.limit_key_v1(b.per, scope, kind, job_group) = b.key
             AND (kind <> x.kind OR (p_names_scope AND scope <> x.scope)) AND NOT {schema}.is_control_v1(kind)
             AND NOT {schema}.is_oversized_v1(place);
@@ -316,7 +354,7 @@ BEGIN
         v.skipped_key := sha256(b.name) || b.key || CASE WHEN v_takes_turns THEN '' ELSE sha256(x.kind) END;
         PERFORM {schema}.record_spends_v1(p_spends);
         UPDATE {schema}.limit_total SET counted_after = s.now - b.cost_us, total = b.used
-        WHERE name = b.name AND key = b.key AND total <> b.used;
+        WHERE ctid = (SELECT location FROM {schema}.key_total_v1(b.name, b.key)) AND total <> b.used;
         -- An ordered key that is wider than the row can get a holder, which frees the kept room, without opening it.
         IF v_may_get_holder THEN
             v_need := x.cost;
@@ -326,13 +364,15 @@ BEGIN
             v_until := least(v_until, CASE WHEN v_need > b.cost_count THEN {schema}.add_time_v1(s.now, b.cost_us)
                 ELSE {schema}.fits_at_v1(b, v_need, s.now, v_max_rows) END);
             IF b.level = 2 THEN
-                UPDATE {schema}.lane SET closed_until = v_until
-                WHERE (scope, job_group, kind) = (x.scope, x.job_group, x.kind) AND (closed_until IS NULL) IS TRUE;
+                v.has_corrected := {schema}.close_lane_v1(
+                    {schema}.lane_epoch_v1(), x.scope, x.kind, x.job_group, v_until
+                );
             ELSE
-                UPDATE {schema}.scope_head SET closed_until = v_until
-                WHERE (scope, kind) = (x.scope, x.kind) AND (closed_until IS NULL) IS TRUE;
+                UPDATE {schema}.scope_head_v2 SET closed_until = v_until
+                WHERE (scope, epoch, kind) = (x.scope, {schema}.lane_epoch_v1(), x.kind)
+                    AND (closed_until IS NULL) IS TRUE;
+                v.has_corrected := FOUND;
             END IF;
-            v.has_corrected := FOUND;
         END IF;
         RETURN v;
     END LOOP;

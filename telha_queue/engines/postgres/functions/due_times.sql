@@ -99,6 +99,7 @@ DECLARE
     v_sample CONSTANT integer := 16;
     v_max_rows CONSTANT integer := 256;
     v_min_wait_us CONSTANT bigint := 50000;
+    v_epoch CONSTANT bigint := {schema}.lane_epoch_v1();
     v_kind bytea;
     v_places bytea[];
     v_has_ready boolean;
@@ -107,11 +108,13 @@ BEGIN
     SELECT min(closed_until) INTO v_at FROM (
         SELECT *, row_number() OVER (ORDER BY closed_until) AS n FROM (
             (
-                SELECT scope, kind, closed_until FROM {schema}.lane
-                WHERE closed_until > p_now AND closed_until < v_never ORDER BY closed_until LIMIT v_max_rows
+                SELECT scope, kind, closed_until FROM {schema}.lane_v2
+                WHERE epoch = v_epoch AND closed_until > p_now AND closed_until < v_never
+                ORDER BY closed_until LIMIT v_max_rows
             ) UNION ALL (
-                SELECT scope, kind, closed_until FROM {schema}.scope_head
-                WHERE closed_until > p_now AND closed_until < v_never ORDER BY closed_until LIMIT v_max_rows
+                SELECT scope, kind, closed_until FROM {schema}.scope_head_v2
+                WHERE epoch = v_epoch AND closed_until > p_now AND closed_until < v_never
+                ORDER BY closed_until LIMIT v_max_rows
             )
         ) closed
     ) soonest WHERE n = v_max_rows OR (scope = coalesce(p_scope, scope) AND width_bucket(kind, p_kinds) % 2 = 1);

@@ -17,11 +17,10 @@ BEGIN
     );
 END $$;
 
--- Checks a job against the limits from a level on; see check_limits_v1. `closed_level` is NULL unless a limit stops it.
--- `awaits_write` is true if only a write can open its lane. Requires the scheduler lock.
+-- Checks a job against the limits of every level; see check_limits_v1. `closed_level` is NULL unless a limit stops it.
+-- Requires the scheduler lock.
 CREATE OR REPLACE FUNCTION {schema}.check_job_v1(
-    s {schema}.search_v1, p_place bytea, p_level integer,
-    OUT is_open boolean, OUT closed_level integer, OUT awaits_write boolean, OUT kind bytea
+    s {schema}.search_v1, p_place bytea, OUT is_open boolean, OUT closed_level integer, OUT kind bytea
 ) LANGUAGE plpgsql AS $$
 DECLARE
     v_scope bytea;
@@ -32,90 +31,12 @@ BEGIN
     WHERE id = substr(p_place, 10)
         AND CASE WHEN ready AND place = p_place THEN {schema}.is_due_v1(not_before, expires_at, moved_at, s.now) END;
     is_open := FOUND AND p_place <> ALL (s.skipped_places);
-    FOR v_level IN p_level..2 LOOP
+    FOR v_level IN 0..2 LOOP
         EXIT WHEN NOT is_open;
         v_check := {schema}.check_limits_v1(s, v_level, v_scope, kind, v_group);
         is_open := v_check.is_open;
-        awaits_write := v_check.closed_until = 9223372036854775807;
         closed_level := CASE WHEN NOT is_open THEN v_level END;
     END LOOP;
-END $$;
-
--- Grows with the entries and pages of job_ready_in_scope that this session reads, unless track_counts is off.
-CREATE OR REPLACE FUNCTION {schema}.scope_reads_v1() RETURNS bigint LANGUAGE sql AS $$
-    SELECT pg_stat_get_xact_tuples_returned('{schema}.job_ready_in_scope'::regclass)
-        + 4 * pg_stat_get_xact_blocks_fetched('{schema}.job_ready_in_scope'::regclass)
-$$;
-
--- Returns what search_lanes_v1 would, if that is the first ready job under the head. Returns NULL if the lanes must be
--- searched, or should be because the head has fallen far behind. Requires the scheduler lock.
-CREATE OR REPLACE FUNCTION {schema}.open_near_head_v1(s {schema}.search_v1, p_head {schema}.scope_head)
-RETURNS bytea LANGUAGE plpgsql AS $$
-DECLARE
-    v_max_reads CONSTANT integer := 64;
-    v_reads bigint := {schema}.scope_reads_v1();
-    v_place bytea;
-BEGIN
-    IF cardinality(s.limits) = 0 OR (s.has_pauses AND {schema}.is_paused_v1(p_head.scope, p_head.kind)) THEN
-        RETURN NULL;  -- a search without limits is a sweep
-    END IF;
-    v_place := ({schema}.candidates_v1(p_head.scope, ARRAY[p_head.kind], substr(p_head.place, 1, 24), 1, s.now))[1];
-    IF v_place IS NULL OR {schema}.scope_reads_v1() - v_reads NOT BETWEEN 1 AND v_max_reads THEN
-        RETURN NULL;
-    END IF;
-    RETURN CASE WHEN ({schema}.check_job_v1(s, v_place, 1)).is_open THEN v_place END;
-END $$;
-
--- The entries of an index that this session has read without finding a visible row.
-CREATE OR REPLACE FUNCTION {schema}.dead_reads_v1(p_index regclass) RETURNS bigint LANGUAGE sql
-RETURN pg_stat_get_xact_tuples_returned(p_index) - pg_stat_get_xact_tuples_fetched(p_index);
-
--- Returns the first place of each open, unpaused lane, so that a lease can merge the lanes instead of searching them.
--- A merge visits every lane but rarely writes, so this returns NULL unless the lanes are few and an old snapshot keeps
--- many of their versions. Requires the scheduler lock and updated lanes.
-CREATE OR REPLACE FUNCTION {schema}.lane_fronts_v1(s {schema}.search_v1, p_scope bytea, p_kinds bytea[])
-RETURNS bytea[] LANGUAGE plpgsql AS $$
-DECLARE
-    v_max_lanes CONSTANT integer := 64;
-    v_min_versions CONSTANT integer := 256;
-    v_max_lag CONSTANT integer := 32;  -- the dead entries between a lane's stored place and its first job
-    v_dead bigint := {schema}.dead_reads_v1('{schema}.lane_open');
-    v_rows tid[];
-    v_lane record;
-    v_index regclass;
-    v_place bytea;
-    v_places bytea[] := '{}';
-BEGIN
-    v_rows := ARRAY(
-        SELECT l.ctid FROM unnest(p_kinds) k (kind), LATERAL (
-            SELECT scope FROM {schema}.scope_head WHERE closed_until IS NULL AND kind = k.kind
-                AND scope BETWEEN coalesce(p_scope, '') AND coalesce(p_scope, decode(repeat('ff', 33), 'hex'))
-            ORDER BY scope DESC, place DESC
-        ) h LEFT JOIN LATERAL (  -- a head without lanes also counts, because only a search deletes it
-            SELECT ctid FROM {schema}.lane WHERE closed_until IS NULL AND scope = h.scope AND kind = k.kind
-            ORDER BY place DESC
-        ) l ON true
-        LIMIT v_max_lanes + 1
-    );
-    IF cardinality(v_rows) > v_max_lanes OR {schema}.dead_reads_v1('{schema}.lane_open') - v_dead < v_min_versions THEN
-        RETURN NULL;
-    END IF;
-    FOR v_lane IN SELECT ctid, * FROM {schema}.lane WHERE ctid = ANY (v_rows) LOOP
-        CONTINUE WHEN s.has_pauses AND {schema}.is_paused_v1(v_lane.scope, v_lane.kind);
-        v_index := CASE v_lane.job_group
-            WHEN '' THEN '{schema}.job_ready_in_scope'::regclass ELSE '{schema}.job_in_group'::regclass END;
-        v_dead := {schema}.dead_reads_v1(v_index);
-        SELECT place INTO v_place
-        FROM {schema}.lane_jobs_v1(v_lane.scope, v_lane.kind, v_lane.job_group, v_lane.place, s.now) LIMIT 1;
-        IF NOT FOUND THEN
-            DELETE FROM {schema}.lane WHERE ctid = v_lane.ctid;
-            CONTINUE;
-        ELSIF v_place > v_lane.place AND {schema}.dead_reads_v1(v_index) - v_dead > v_max_lag THEN
-            UPDATE {schema}.lane SET place = v_place WHERE ctid = v_lane.ctid;
-        END IF;
-        v_places := v_places || v_place;
-    END LOOP;
-    RETURN v_places;
 END $$;
 
 -- Whether the lanes must be updated before a lease lists its kinds, even if it then reads only the front. An ordered
@@ -147,7 +68,8 @@ RETURNS void LANGUAGE plpgsql AS $$
 BEGIN
     s.limits := '{}';  -- so that a full key does not end the search
     PERFORM {schema}.update_lanes_v1(s.now);
-    PERFORM {schema}.first_eligible_v2(s, p_scope, ARRAY[kind], '{}', NULL) FROM unnest(p_kinds) kind;
+    PERFORM {schema}.first_eligible_v2(s, p_scope, ARRAY[kind], '{}', NULL, {schema}.lane_epoch_v1())
+    FROM unnest(p_kinds) kind;
 END $$;
 
 -- Returns true only if limits admit no job of a kind: it has a full key, or leases have closed all its lanes.
@@ -157,6 +79,7 @@ DECLARE
     l {schema}.job_limit;
     u {schema}.usage_v1;
     v_waste bigint;
+    v_epoch bigint;
 BEGIN
     FOR l IN SELECT * FROM {schema}.lease_limits_v1() LOOP
         CONTINUE WHEN {schema}.level_of_v1(l.per, l.scope) > 0 OR NOT {schema}.limit_matches_v1(l, NULL, p_kind, false);
@@ -166,16 +89,23 @@ BEGIN
             RETURN NOT {schema}.needs_list_v1(v_waste);  -- only the scheduler can start a list
         END IF;
     END LOOP;
+    v_epoch := {schema}.lane_epoch_v1();
     RETURN coalesce(
         (
-            SELECT false FROM {schema}.scope_head WHERE closed_until IS NULL AND kind = p_kind
+            SELECT false FROM {schema}.scope_head_v2 WHERE closed_until IS NULL AND epoch = v_epoch AND kind = p_kind
                 AND scope BETWEEN coalesce(p_scope, '') AND coalesce(p_scope, decode(repeat('ff', 33), 'hex'))
             ORDER BY scope DESC, place DESC LIMIT 1
         ),
         -- Anything that update_lanes_v1 would apply may open a lane.
         (SELECT false FROM {schema}.pending_updates_v1(NULL) LIMIT 1),
-        (SELECT false FROM {schema}.lane WHERE closed_until <= p_now ORDER BY closed_until DESC LIMIT 1),
-        (SELECT false FROM {schema}.scope_head WHERE closed_until <= p_now ORDER BY closed_until DESC LIMIT 1),
+        (
+            SELECT false FROM {schema}.lane_v2 WHERE epoch = v_epoch AND closed_until <= p_now
+            ORDER BY closed_until DESC LIMIT 1
+        ),
+        (
+            SELECT false FROM {schema}.scope_head_v2 WHERE epoch = v_epoch AND closed_until <= p_now
+            ORDER BY closed_until DESC LIMIT 1
+        ),
         (SELECT false FROM {schema}.reserved_slot WHERE ends_at <= p_now LIMIT 1),
         true
     );

@@ -1,5 +1,8 @@
 -- Lanes are an index of ready jobs that lets a lease pass a saturated key without reading its jobs. For their tables
--- and invariants, see migrations/0001_initial/27_lanes.sql.
+-- and invariants, see migrations/0001_initial/27_lanes.sql and migrations/0004_throughput/70_lanes.sql.
+--
+-- A lane has one row for each priority, because dead entries collect at the start of each priority in the indexes of
+-- `job`. Its rows are closed and opened together. See also lane_updates.sql and lane_epochs.sql.
 
 -- Held until commit. Its holder never waits for a job's row, so it may be taken after those.
 CREATE OR REPLACE FUNCTION {schema}.lock_scheduler_v1() RETURNS void LANGUAGE plpgsql AS $$
@@ -7,14 +10,68 @@ BEGIN
     PERFORM pg_advisory_xact_lock(tableoid::integer, 1818324581) FROM {schema}.meta;  -- "lane"
 END $$;
 
--- The updates for a write of these jobs. The planner inlines this function.
-CREATE OR REPLACE FUNCTION {schema}.lane_updates_v1(p_jobs {schema}.job_v1[], p_limited_kinds bytea[])
-RETURNS SETOF {schema}.lane_update LANGUAGE sql IMMUTABLE AS $$
-    SELECT DISTINCT ON (1, 2, 3) scope, kind, job_group, CASE WHEN ready THEN place END FROM unnest(p_jobs)
-    WHERE state <> 1 AND NOT archived AND width_bucket(kind, p_limited_kinds) % 2 = 1 ORDER BY 1, 2, 3, 4
+-- The ready jobs that a row of lane_v2 stands for, in order. The planner inlines this function.
+CREATE OR REPLACE FUNCTION {schema}.row_jobs_v1(p_scope bytea, p_kind bytea, p_group bytea, p_from bytea, p_now bigint)
+RETURNS TABLE (place bytea, is_due boolean) LANGUAGE sql STABLE AS $$
+    SELECT * FROM {schema}.lane_jobs_v1(p_scope, p_kind, p_group, p_from, p_now)
+    WHERE place <= {schema}.priority_end_v1(p_from)
 $$;
 
--- Applies one batch of lane_update, of freed_slot and of ended reservations, and opens rows whose time has come.
+-- Closes a lane, and returns whether it was open. Requires the scheduler lock.
+CREATE OR REPLACE FUNCTION {schema}.close_lane_v1(
+    p_epoch bigint, p_scope bytea, p_kind bytea, p_group bytea, p_until bigint
+) RETURNS boolean LANGUAGE plpgsql AS $$
+BEGIN
+    UPDATE {schema}.lane_v2 SET closed_until = p_until
+    WHERE (scope, epoch, job_group, kind) = (p_scope, p_epoch, p_group, p_kind) AND (closed_until IS NULL) IS TRUE;
+    RETURN FOUND;
+END $$;
+
+-- Returns the last kind before p_before that has a lane in a group, in a scope, or in the queue.
+-- This function and the next include closed lanes, and require the settings of claim_v2.
+CREATE OR REPLACE FUNCTION {schema}.previous_lane_kind_v1(p_scope bytea, p_group bytea, p_before bytea)
+RETURNS bytea LANGUAGE plpgsql STABLE AS $$
+DECLARE
+    v_epoch CONSTANT bigint := {schema}.lane_epoch_v1();
+    v_kind bytea;
+BEGIN
+    IF p_group IS NOT NULL THEN
+        SELECT kind INTO v_kind FROM {schema}.lane_v2
+        WHERE scope = p_scope AND epoch = v_epoch AND job_group = p_group AND kind < p_before
+        ORDER BY kind DESC LIMIT 1;
+    ELSIF p_scope IS NOT NULL THEN
+        SELECT kind INTO v_kind FROM {schema}.lane_v2
+        WHERE scope = p_scope AND epoch = v_epoch AND job_group >= '' AND kind < p_before ORDER BY kind DESC LIMIT 1;
+    ELSE
+        SELECT kind INTO v_kind FROM {schema}.lane_v2
+        WHERE epoch = v_epoch AND priority >= '' AND kind < p_before ORDER BY kind DESC LIMIT 1;
+    END IF;
+    RETURN v_kind;
+END $$;
+
+-- Returns the first place after p_after of a kind's lanes in a group, in a scope, or in the queue.
+CREATE OR REPLACE FUNCTION {schema}.next_lane_place_v1(p_scope bytea, p_kind bytea, p_group bytea, p_after bytea)
+RETURNS bytea LANGUAGE plpgsql STABLE AS $$
+DECLARE
+    v_epoch CONSTANT bigint := {schema}.lane_epoch_v1();
+    v_place bytea;
+BEGIN
+    IF p_group IS NOT NULL THEN
+        SELECT place INTO v_place FROM {schema}.lane_v2
+        WHERE scope = p_scope AND epoch = v_epoch AND job_group = p_group AND kind = p_kind AND place > p_after
+        ORDER BY priority LIMIT 1;
+    ELSIF p_scope IS NOT NULL THEN
+        SELECT place INTO v_place FROM {schema}.lane_v2
+        WHERE scope = p_scope AND epoch = v_epoch AND job_group >= '' AND kind = p_kind AND place > p_after
+        ORDER BY place LIMIT 1;
+    ELSE
+        SELECT place INTO v_place FROM {schema}.lane_v2
+        WHERE epoch = v_epoch AND priority >= '' AND kind = p_kind AND place > p_after ORDER BY place LIMIT 1;
+    END IF;
+    RETURN v_place;
+END $$;
+
+-- Applies one batch of updates and of ended reservations, and opens rows whose time has come.
 -- Returns false if more may remain. Requires the scheduler lock.
 CREATE OR REPLACE FUNCTION {schema}.update_lanes_v1(p_now bigint) RETURNS boolean LANGUAGE plpgsql
 SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_bitmapscan = off SET enable_sort = off
@@ -22,75 +79,75 @@ SET jit = off AS $$
 DECLARE
     v_batch CONSTANT integer := 10000;
     v_many CONSTANT integer := 100;
-    v_max_dead CONSTANT integer := 128;
-    v_dead bigint := {schema}.dead_reads_v1('{schema}.lane_update_live');
+    v_epoch CONSTANT bigint := {schema}.lane_epoch_v1();
     v_updates {schema}.lane_update[];
     v_opened {schema}.lane_update[];
     v_empty tid[];
     v_behind tid[];
     v_heads tid[];
 BEGIN
-    WITH taken AS (
-        DELETE FROM {schema}.lane_update u
-        WHERE ctid = ANY (ARRAY(SELECT ctid FROM {schema}.lane_update ORDER BY scope LIMIT v_batch)) RETURNING u
-    ), ended AS (
+    PERFORM {schema}.adopt_lanes_v1(v_batch);
+    v_updates := {schema}.take_updates_v1(v_batch);
+    WITH ended AS (
         DELETE FROM {schema}.reserved_slot WHERE ctid = ANY (ARRAY(
             SELECT ctid FROM {schema}.reserved_slot WHERE ends_at <= p_now LIMIT v_batch FOR UPDATE SKIP LOCKED
         ))
-        RETURNING (scope, kind, job_group, NULL)::{schema}.lane_update
+        RETURNING (scope, kind, job_group, NULL)::{schema}.lane_update AS u
     )
-    SELECT array_agg(u) INTO v_updates FROM (TABLE taken UNION ALL TABLE ended) updates;
-    v_dead := {schema}.dead_reads_v1('{schema}.lane_update_live') - v_dead;
-    IF v_dead > v_max_dead OR {schema}.may_have_freed_slots_v1() THEN
-        v_updates := v_updates || {schema}.take_freed_slots_v1(v_batch, v_dead > v_max_dead);
-    END IF;
+    SELECT v_updates || array_agg(u) INTO v_updates FROM ended;
     IF cardinality(v_updates) >= v_many THEN  -- a lease would correct these lanes one at a time
         WITH touched AS MATERIALIZED (
             SELECT l.*,
-                (SELECT place FROM {schema}.lane_jobs_v1(u.scope, u.kind, u.job_group, l.place, 0) LIMIT 1) AS first
+                (SELECT place FROM {schema}.row_jobs_v1(u.scope, u.kind, u.job_group, l.place, 0) LIMIT 1) AS first
             FROM (SELECT DISTINCT scope, kind, job_group FROM unnest(v_updates) WHERE place IS NULL) u, LATERAL (
-                SELECT ctid AS location, place FROM {schema}.lane
-                WHERE scope = u.scope AND job_group = u.job_group AND kind = u.kind OFFSET 0
+                SELECT ctid AS location, place FROM {schema}.lane_v2
+                WHERE scope = u.scope AND epoch = v_epoch AND job_group = u.job_group AND kind = u.kind OFFSET 0
             ) l
         )
         SELECT array_agg(location) FILTER (WHERE first IS NULL), array_agg(location) FILTER (WHERE first > place)
         INTO v_empty, v_behind FROM touched;
-        DELETE FROM {schema}.lane WHERE ctid = ANY (v_empty);
-        UPDATE {schema}.lane l SET place = coalesce(
-            (SELECT place FROM {schema}.lane_jobs_v1(l.scope, l.kind, l.job_group, l.place, 0) LIMIT 1), place
+        DELETE FROM {schema}.lane_v2 WHERE ctid = ANY (v_empty);
+        UPDATE {schema}.lane_v2 l SET place = coalesce(
+            (SELECT place FROM {schema}.row_jobs_v1(l.scope, l.kind, l.job_group, l.place, 0) LIMIT 1), place
         ) WHERE ctid = ANY (v_behind);
     END IF;
     v_opened := ARRAY(
         SELECT (scope, kind, job_group, place)::{schema}.lane_update FROM (
-            (SELECT * FROM {schema}.lane WHERE closed_until <= p_now ORDER BY closed_until LIMIT v_batch)
+            (
+                SELECT * FROM {schema}.lane_v2 WHERE epoch = v_epoch AND closed_until <= p_now
+                ORDER BY closed_until LIMIT v_batch
+            )
             UNION ALL
-            SELECT l.* FROM unnest(v_updates) u, LATERAL (
-                SELECT * FROM {schema}.lane WHERE scope = u.scope AND job_group = u.job_group OFFSET 0
+            SELECT l.* FROM (SELECT DISTINCT scope, job_group FROM unnest(v_updates)) u, LATERAL (
+                SELECT * FROM {schema}.lane_v2
+                WHERE scope = u.scope AND epoch = v_epoch AND job_group = u.job_group OFFSET 0
             ) l WHERE l.closed_until IS NOT NULL
         ) closed
         UNION ALL SELECT u FROM unnest(v_updates) u WHERE place IS NOT NULL
     );
     IF cardinality(v_opened) > 0 THEN
         WITH opened AS (
-            INSERT INTO {schema}.lane
-            SELECT DISTINCT ON (1, 2, 3) scope, kind, job_group, place FROM unnest(v_opened) ORDER BY 1, 2, 3, 4
-            ON CONFLICT (scope, job_group, kind) DO UPDATE
+            INSERT INTO {schema}.lane_v2 AS lane (scope, kind, job_group, priority, place, epoch)
+            SELECT DISTINCT ON (1, 2, 3, 4) scope, kind, job_group, {schema}.priority_of_v1(place), place, v_epoch
+            FROM unnest(v_opened) ORDER BY 1, 2, 3, 4, 5
+            ON CONFLICT (scope, epoch, job_group, kind, priority) DO UPDATE
             SET place = least(lane.place, excluded.place), closed_until = NULL
             WHERE excluded.place < lane.place OR lane.closed_until IS NOT NULL
             RETURNING *
         )
-        INSERT INTO {schema}.scope_head SELECT DISTINCT ON (1, 2) scope, kind, place FROM opened ORDER BY 1, 2, 3
-        ON CONFLICT (scope, kind) DO UPDATE SET place = excluded.place WHERE excluded.place < scope_head.place;
+        INSERT INTO {schema}.scope_head_v2 AS head (scope, kind, place, epoch)
+        SELECT DISTINCT ON (1, 2) scope, kind, place, v_epoch FROM opened ORDER BY 1, 2, 3
+        ON CONFLICT (scope, epoch, kind) DO UPDATE SET place = excluded.place WHERE excluded.place < head.place;
     END IF;
     v_heads := ARRAY(
-        SELECT ctid FROM {schema}.scope_head WHERE closed_until <= p_now
+        (SELECT ctid FROM {schema}.scope_head_v2 WHERE epoch = v_epoch AND closed_until <= p_now ORDER BY closed_until)
         UNION ALL
         SELECT h.ctid FROM (SELECT DISTINCT scope FROM unnest(v_updates || v_opened)) u, LATERAL (
-            SELECT ctid, closed_until FROM {schema}.scope_head WHERE scope = u.scope OFFSET 0
+            SELECT ctid, closed_until FROM {schema}.scope_head_v2 WHERE scope = u.scope AND epoch = v_epoch OFFSET 0
         ) h WHERE h.closed_until IS NOT NULL
     );
     IF cardinality(v_heads) > 0 THEN
-        UPDATE {schema}.scope_head SET closed_until = NULL WHERE ctid = ANY (v_heads);
+        UPDATE {schema}.scope_head_v2 SET closed_until = NULL WHERE ctid = ANY (v_heads);
     END IF;
     RETURN coalesce(cardinality(v_updates), 0) < v_batch AND cardinality(v_opened) < v_batch;
 END $$;

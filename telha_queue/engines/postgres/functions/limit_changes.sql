@@ -6,6 +6,8 @@
 CREATE OR REPLACE FUNCTION {schema}.reconsider_v1(p_scope bytea, p_kind bytea, p_group bytea, p_unparks boolean)
 RETURNS void LANGUAGE plpgsql SET lock_timeout = '3s' SET plan_cache_mode = force_generic_plan SET enable_seqscan = off
 SET enable_bitmapscan = off SET jit = off AS $$
+DECLARE
+    v_epoch bigint;
 BEGIN
     IF p_unparks THEN  -- any wait for a job's row should not hold up leases
         PERFORM {schema}.unpark_v1(p_scope, p_kind, p_group);
@@ -14,15 +16,17 @@ BEGIN
     IF p_unparks THEN
         PERFORM {schema}.unpark_v1(p_scope, p_kind, p_group);
     END IF;
+    v_epoch := {schema}.lane_epoch_v1();
     IF p_scope IS NULL THEN
-        INSERT INTO {schema}.lane_update
-        SELECT scope, kind, job_group FROM {schema}.lane WHERE closed_until IS NOT NULL;
-        UPDATE {schema}.scope_head SET closed_until = NULL WHERE closed_until IS NOT NULL;
+        INSERT INTO {schema}.lane_update_v2
+        SELECT scope, kind, job_group FROM {schema}.lane_v2 WHERE epoch = v_epoch AND closed_until IS NOT NULL;
+        UPDATE {schema}.scope_head_v2 SET closed_until = NULL WHERE epoch = v_epoch AND closed_until IS NOT NULL;
     ELSE
-        INSERT INTO {schema}.lane_update SELECT scope, kind, job_group FROM {schema}.lane
-        WHERE scope = p_scope AND job_group BETWEEN coalesce(p_group, '') AND coalesce(p_group, decode('ff', 'hex'))
-            AND (closed_until IS NOT NULL) IS TRUE;
-        UPDATE {schema}.scope_head SET closed_until = NULL WHERE scope = p_scope AND (closed_until IS NOT NULL) IS TRUE;
+        INSERT INTO {schema}.lane_update_v2 SELECT scope, kind, job_group FROM {schema}.lane_v2
+        WHERE scope = p_scope AND epoch = v_epoch AND (closed_until IS NOT NULL) IS TRUE
+            AND job_group BETWEEN coalesce(p_group, '') AND coalesce(p_group, decode('ff', 'hex'));
+        UPDATE {schema}.scope_head_v2 SET closed_until = NULL
+        WHERE scope = p_scope AND epoch = v_epoch AND (closed_until IS NOT NULL) IS TRUE;
     END IF;
 END $$;
 
@@ -115,10 +119,10 @@ BEGIN
         WHERE width_bucket(bound, v_kinds) % 2 > coalesce(width_bucket(bound, v_before.limited_kinds) % 2, 0)
     ) THEN
         LOCK TABLE {schema}.job IN SHARE MODE;
-        INSERT INTO {schema}.lane_update
+        INSERT INTO {schema}.lane_update_v2
         SELECT scope, kind, job_group, (min(ARRAY[place]))[1] FROM {schema}.job
         WHERE ready AND width_bucket(kind, v_kinds) % 2 > coalesce(width_bucket(kind, v_before.limited_kinds) % 2, 0)
-        GROUP BY scope, kind, job_group;
+        GROUP BY scope, kind, job_group, {schema}.priority_of_v1(place);
     END IF;
     PERFORM {schema}.reconsider_v1(NULL, NULL, NULL, true);
     DELETE FROM {schema}.lease_list;
@@ -141,6 +145,7 @@ BEGIN
     UPDATE {schema}.meta SET limited_kinds = NULL;
     LOCK TABLE {schema}.job IN SHARE MODE;
     PERFORM {schema}.lock_scheduler_v1();
+    DELETE FROM {schema}.lane_watermark;
     DELETE FROM {schema}.lane;
     DELETE FROM {schema}.scope_head;
     DELETE FROM {schema}.limit_total;
@@ -199,8 +204,10 @@ BEGIN
     PERFORM {schema}.lock_scheduler_v1();
     DELETE FROM {schema}.turn WHERE at < v_unused_before;
     DELETE FROM {schema}.lease_list WHERE started_at < v_listed_before;
-    DELETE FROM {schema}.lane_update
-    WHERE coalesce(width_bucket(kind, (SELECT limited_kinds FROM {schema}.meta)), 0) % 2 = 0;
+    DELETE FROM {schema}.lane_update_v2 WHERE ctid = ANY (ARRAY(
+        SELECT location FROM {schema}.new_updates_v1(NULL)
+        WHERE coalesce(width_bucket(kind, (SELECT limited_kinds FROM {schema}.meta)), 0) % 2 = 0
+    ));
     PERFORM {schema}.update_lanes_v1(0);
     DELETE FROM {schema}.limit_start WHERE ctid = ANY (v_rows) AND (at <= v_past) IS TRUE;
     FOREACH k IN ARRAY v_keys LOOP

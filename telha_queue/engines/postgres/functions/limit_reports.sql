@@ -139,6 +139,8 @@ END $$;
 -- Without it, the result also has the lanes that ended reservations and newly due jobs will open.
 CREATE OR REPLACE FUNCTION {schema}.open_lanes_v1(p_scope bytea, p_kind bytea, p_now bigint, p_n integer)
 RETURNS SETOF {schema}.lane_update LANGUAGE plpgsql STABLE AS $$
+DECLARE
+    v_epoch CONSTANT bigint := {schema}.lane_epoch_v1();
 BEGIN
     RETURN QUERY WITH updates AS MATERIALIZED (
         (SELECT * FROM {schema}.pending_updates_v1(p_scope) LIMIT 32 * p_n)
@@ -149,26 +151,29 @@ BEGIN
     ), heads AS (
         SELECT p_scope AS scope WHERE p_scope IS NOT NULL
         UNION (
-            SELECT scope FROM {schema}.scope_head WHERE p_scope IS NULL AND closed_until IS NULL AND kind = p_kind
+            SELECT scope FROM {schema}.scope_head_v2
+            WHERE p_scope IS NULL AND epoch = v_epoch AND closed_until IS NULL AND kind = p_kind
             ORDER BY place LIMIT p_n
         ) UNION (
-            SELECT scope FROM {schema}.scope_head WHERE p_scope IS NULL AND closed_until <= p_now AND kind = p_kind
+            SELECT scope FROM {schema}.scope_head_v2
+            WHERE p_scope IS NULL AND epoch = v_epoch AND closed_until <= p_now AND kind = p_kind
             ORDER BY closed_until LIMIT p_n
         ) UNION SELECT scope FROM updates
     )
     SELECT scope, p_kind, job_group, (min(ARRAY[place]))[1] FROM (
         SELECT l.* FROM heads h, LATERAL (
-            SELECT scope, job_group, place FROM {schema}.lane
-            WHERE closed_until IS NULL AND scope = h.scope AND kind = p_kind ORDER BY place LIMIT p_n
+            SELECT scope, job_group, place FROM {schema}.lane_v2
+            WHERE closed_until IS NULL AND scope = h.scope AND epoch = v_epoch AND kind = p_kind
+            ORDER BY place LIMIT p_n
         ) l
         UNION ALL (
-            SELECT scope, job_group, place FROM {schema}.lane
-            WHERE closed_until <= p_now AND kind = p_kind AND scope = coalesce(p_scope, scope)
+            SELECT scope, job_group, place FROM {schema}.lane_v2
+            WHERE epoch = v_epoch AND closed_until <= p_now AND kind = p_kind AND scope = coalesce(p_scope, scope)
             ORDER BY closed_until LIMIT p_n
         )
         UNION ALL SELECT l.* FROM updates u, LATERAL (
-            SELECT scope, job_group, place FROM {schema}.lane
-            WHERE scope = u.scope AND job_group = u.job_group AND kind = p_kind OFFSET 0
+            SELECT scope, job_group, place FROM {schema}.lane_v2
+            WHERE scope = u.scope AND epoch = v_epoch AND job_group = u.job_group AND kind = p_kind OFFSET 0
         ) l
         UNION ALL SELECT scope, job_group, place FROM updates WHERE kind = p_kind AND place IS NOT NULL
     ) lanes

@@ -60,8 +60,9 @@ BEGIN
         WHERE j.id = ANY (ARRAY[f.id]) AND (j.version = f.version) IS TRUE  -- see update_jobs_v1
         RETURNING scope, kind, job_group, place
     ), lanes AS (
-        INSERT INTO {schema}.lane_update
-        SELECT scope, kind, job_group, (min(ARRAY[place]))[1] FROM unparked GROUP BY scope, kind, job_group
+        INSERT INTO {schema}.lane_update_v2
+        SELECT scope, kind, job_group, (min(ARRAY[place]))[1] FROM unparked
+        GROUP BY scope, kind, job_group, {schema}.priority_of_v1(place)
     )
     INSERT INTO {schema}.arrival (scope, kind, place)
     SELECT scope, kind, (min(ARRAY[place]))[1] FROM unparked GROUP BY scope, kind;

@@ -53,12 +53,12 @@ DECLARE
 BEGIN
     IF p.kind <> '' AND EXISTS (SELECT FROM {schema}.limit_budget WHERE width_bucket(p.kind, kind_bounds) % 2 = 1) THEN
         PERFORM {schema}.lock_scheduler_v1();
-        INSERT INTO {schema}.lane_update SELECT scope, kind, job_group FROM {schema}.lane l
+        INSERT INTO {schema}.lane_update_v2 SELECT scope, kind, job_group FROM {schema}.lane_v2 l
         WHERE scope BETWEEN p.scope AND v_last AND kind <> p.kind AND closed_until IS NOT NULL
-            AND (SELECT true FROM {schema}.lane WHERE (scope, job_group, kind) = (l.scope, l.job_group, p.kind));
-        UPDATE {schema}.scope_head h SET closed_until = NULL
+            AND {schema}.next_lane_place_v1(l.scope, p.kind, l.job_group, '') IS NOT NULL;
+        UPDATE {schema}.scope_head_v2 h SET closed_until = NULL
         WHERE scope BETWEEN p.scope AND v_last AND kind <> p.kind AND closed_until IS NOT NULL
-            AND (SELECT true FROM {schema}.scope_head WHERE (scope, kind) = (h.scope, p.kind));
+            AND (SELECT true FROM {schema}.scope_head_v2 WHERE (scope, epoch, kind) = (h.scope, h.epoch, p.kind));
     END IF;
     RETURN NULL;
 END $$;

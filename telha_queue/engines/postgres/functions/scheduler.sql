@@ -5,8 +5,7 @@
 -- cost_budgets.sql.
 --
 -- It takes the first ready jobs, the *front*, for as long as they may be leased, and only then searches the lanes.
--- That search rewrites rows for each job, and an old snapshot makes every later search read all their versions.
--- A few such lanes are therefore merged into a second front; see lane_fronts_v1.
+-- That search costs more, because it rewrites rows for each job.
 
 CREATE OR REPLACE FUNCTION {schema}.is_due_v1(p_not_before bigint, p_expires_at bigint, p_moved_at bigint, p_now bigint)
 RETURNS boolean LANGUAGE sql IMMUTABLE
@@ -89,7 +88,7 @@ RETURNS TABLE (place bytea, is_due boolean) LANGUAGE sql STABLE AS $$
 $$;
 
 -- Returns the place of the first job under an open scope_head that the limits of levels 1 and 2 allow.
-CREATE OR REPLACE FUNCTION {schema}.search_lanes_v1(s {schema}.search_v1, p_row tid, p_head {schema}.scope_head)
+CREATE OR REPLACE FUNCTION {schema}.search_lanes_v2(s {schema}.search_v1, p_row tid, p_head {schema}.scope_head_v2)
 RETURNS bytea LANGUAGE plpgsql AS $$
 DECLARE
     v_check record := {schema}.check_limits_v1(s, 1, p_head.scope, p_head.kind, '');
@@ -101,50 +100,53 @@ DECLARE
     v_best bytea;
 BEGIN
     IF v_check.closed_until IS NOT NULL THEN
-        UPDATE {schema}.scope_head SET closed_until = v_check.closed_until WHERE ctid = p_row;
+        UPDATE {schema}.scope_head_v2 SET closed_until = v_check.closed_until WHERE ctid = p_row;
         RETURN CASE WHEN clock_timestamp() > s.yields_at THEN ''::bytea END;
     END IF;
     IF NOT v_check.is_open OR (s.has_pauses AND {schema}.is_paused_v1(p_head.scope, p_head.kind)) THEN
         RETURN v_check.only_place;
     END IF;
     LOOP
-        SELECT ctid, job_group, place INTO v_lane FROM {schema}.lane
-        WHERE closed_until IS NULL AND scope = p_head.scope AND kind = p_head.kind AND place > v_after
+        SELECT ctid, job_group, place INTO v_lane FROM {schema}.lane_v2
+        WHERE closed_until IS NULL AND scope = p_head.scope AND epoch = p_head.epoch AND kind = p_head.kind
+            AND place > v_after
         ORDER BY place LIMIT 1;
         EXIT WHEN NOT FOUND OR v_lane.place >= v_best;
         IF v_corrected > 0 AND clock_timestamp() > s.yields_at THEN
             RETURN '';
         END IF;
         v_after := v_lane.place;
-        SELECT * INTO v_job FROM {schema}.lane_jobs_v1(p_head.scope, p_head.kind, v_lane.job_group, v_after, s.now)
+        SELECT * INTO v_job FROM {schema}.row_jobs_v1(p_head.scope, p_head.kind, v_lane.job_group, v_after, s.now)
         LIMIT 1;
         IF NOT FOUND THEN
-            DELETE FROM {schema}.lane WHERE ctid = v_lane.ctid;
+            DELETE FROM {schema}.lane_v2 WHERE ctid = v_lane.ctid;
             v_corrected := v_corrected + 1;
             CONTINUE;
         ELSIF v_job.place > v_after THEN
-            UPDATE {schema}.lane SET place = v_job.place WHERE ctid = v_lane.ctid;
+            UPDATE {schema}.lane_v2 SET place = v_job.place WHERE ctid = v_lane.ctid;
             v_corrected := v_corrected + 1;
             CONTINUE;
         END IF;
         v_check := {schema}.check_limits_v1(s, 2, p_head.scope, p_head.kind, v_lane.job_group);
         IF v_check.closed_until IS NOT NULL THEN
-            UPDATE {schema}.lane SET closed_until = v_check.closed_until WHERE ctid = v_lane.ctid;
+            PERFORM {schema}.close_lane_v1(
+                p_head.epoch, p_head.scope, p_head.kind, v_lane.job_group, v_check.closed_until
+            );
             v_corrected := v_corrected + 1;
             CONTINUE;
         END IF;
         v_first_open := coalesce(v_first_open, v_after);
         IF v_check.is_open AND (NOT v_job.is_due OR v_job.place = ANY (s.skipped_places)) THEN
-            SELECT * INTO v_job FROM {schema}.lane_jobs_v1(p_head.scope, p_head.kind, v_lane.job_group, v_after, s.now)
+            SELECT * INTO v_job FROM {schema}.row_jobs_v1(p_head.scope, p_head.kind, v_lane.job_group, v_after, s.now)
             WHERE is_due AND place <> ALL (s.skipped_places) LIMIT 1;
         END IF;
         v_best := least(v_best, CASE WHEN v_check.is_open THEN v_job.place ELSE v_check.only_place END);
         EXIT WHEN v_best <= v_after;
     END LOOP;
     IF v_first_open IS NULL THEN
-        DELETE FROM {schema}.scope_head WHERE ctid = p_row;
+        DELETE FROM {schema}.scope_head_v2 WHERE ctid = p_row;
     ELSIF v_first_open > p_head.place THEN
-        UPDATE {schema}.scope_head SET place = v_first_open WHERE ctid = p_row;
+        UPDATE {schema}.scope_head_v2 SET place = v_first_open WHERE ctid = p_row;
     END IF;
     RETURN CASE WHEN v_corrected > 0 AND clock_timestamp() > s.yields_at THEN '' ELSE v_best END;
 END $$;
@@ -152,11 +154,9 @@ END $$;
 -- Returns the place of the first job that may be leased, among kinds with and without limits.
 CREATE OR REPLACE FUNCTION {schema}.first_eligible_v2(
     s {schema}.search_v1, p_scope bytea, p_limited bytea[], p_free bytea[], p_bound {schema}.scan_bound_v2,
-    p_max_versions integer = NULL  -- a full head of p_scope stays open if it has more dead versions
+    p_epoch bigint
 ) RETURNS bytea LANGUAGE plpgsql AS $$
 DECLARE
-    v_never CONSTANT bigint := 9223372036854775807;
-    v_versions bigint;
     v_best bytea;
     v_kind bytea;
     v_after bytea := '';
@@ -178,23 +178,16 @@ BEGIN
         v_after := '';
         LOOP
             IF p_scope IS NULL THEN
-                SELECT ctid, h, place, closed_until INTO v_head FROM {schema}.scope_head h
-                WHERE closed_until IS NULL AND kind = v_kind AND place > v_after ORDER BY place LIMIT 1;
+                SELECT ctid, h, place, closed_until INTO v_head FROM {schema}.scope_head_v2 h
+                WHERE closed_until IS NULL AND epoch = p_epoch AND kind = v_kind AND place > v_after
+                ORDER BY place LIMIT 1;
             ELSE
-                v_versions := {schema}.dead_reads_v1('{schema}.scope_head_pkey');
-                SELECT ctid, h, place, closed_until INTO v_head FROM {schema}.scope_head h
-                WHERE scope = p_scope AND kind = v_kind;
-                v_versions := {schema}.dead_reads_v1('{schema}.scope_head_pkey') - v_versions;
+                SELECT ctid, h, place, closed_until INTO v_head FROM {schema}.scope_head_v2 h
+                WHERE scope = p_scope AND epoch = p_epoch AND kind = v_kind;
             END IF;
             EXIT WHEN NOT FOUND OR v_head.closed_until IS NOT NULL OR v_head.place >= v_best;
-            IF v_versions > p_max_versions THEN
-                EXIT WHEN ({schema}.check_limits_v1(s, 1, p_scope, v_kind, '')).closed_until = v_never;
-            END IF;
             v_after := v_head.place;
-            v_best := least(v_best, coalesce(
-                CASE WHEN p_scope IS NOT NULL THEN {schema}.open_near_head_v1(s, v_head.h) END,
-                {schema}.search_lanes_v1(s, v_head.ctid, v_head.h)
-            ));
+            v_best := least(v_best, {schema}.search_lanes_v2(s, v_head.ctid, v_head.h));
             EXIT WHEN p_scope IS NOT NULL OR v_best <= v_after;
         END LOOP;
     END LOOP;
@@ -233,16 +226,11 @@ BEGIN
 END $$;
 
 -- Like first_eligible_v2, in the first scope from p_from on that has such a job.
---
--- Closing and reopening a full head leaves two versions, which every search reads while an old snapshot keeps them.
--- Leaving it open costs every search a check instead. So the more scopes a search has passed, the more versions it
--- accepts, which bounds both costs by the number of scopes.
 CREATE OR REPLACE FUNCTION {schema}.first_in_turn_v2(
-    s {schema}.search_v1, p_from bytea, p_limited bytea[], p_free bytea[], p_bound {schema}.scan_bound_v2
+    s {schema}.search_v1, p_from bytea, p_limited bytea[], p_free bytea[], p_bound {schema}.scan_bound_v2,
+    p_epoch bigint
 ) RETURNS bytea LANGUAGE plpgsql AS $$
 DECLARE
-    v_versions_per_scope CONSTANT integer := 8;
-    v_visited integer := 0;
     v_scope bytea;
     v_place bytea;
     v_kind bytea;
@@ -254,8 +242,9 @@ BEGIN
             v_check := {schema}.check_limits_v1(s, 0, NULL, v_kind, '');
             IF v_check.is_open THEN
                 v_scope := least(v_scope, (
-                    SELECT scope FROM {schema}.scope_head
-                    WHERE closed_until IS NULL AND kind = v_kind AND scope >= p_from ORDER BY scope, place LIMIT 1
+                    SELECT scope FROM {schema}.scope_head_v2
+                    WHERE closed_until IS NULL AND epoch = p_epoch AND kind = v_kind AND scope >= p_from
+                    ORDER BY scope, place LIMIT 1
                 ));
             ELSIF v_check.only_place IS NOT NULL THEN
                 v_scope := least(v_scope, (
@@ -270,8 +259,7 @@ BEGIN
             );
         END IF;
         EXIT WHEN v_scope IS NULL;
-        v_visited := v_visited + 1;
-        v_place := {schema}.first_eligible_v2(s, v_scope, p_limited, p_free, p_bound, v_visited * v_versions_per_scope);
+        v_place := {schema}.first_eligible_v2(s, v_scope, p_limited, p_free, p_bound, p_epoch);
         EXIT WHEN v_place IS NOT NULL;
         p_from := v_scope || decode('00', 'hex');
     END LOOP;
@@ -292,10 +280,9 @@ BEGIN
     FOREACH l IN ARRAY s.limits LOOP
         CONTINUE WHEN NOT l.ordered OR NOT {schema}.limit_matches_v1(l, p_scope, p_kind, p_group <> '');
         v_key := {schema}.limit_key_v1(l.per, p_scope, p_kind, p_group);
-        IF NOT {schema}.may_have_freed_slots_v1() THEN  -- usually nothing is pending, which this finds sooner
-            PERFORM FROM {schema}.lane_update ORDER BY scope LIMIT 1;
-            EXIT WHEN NOT FOUND;
-        END IF;
+        PERFORM FROM {schema}.new_updates_v1(NULL) UNION ALL (SELECT FROM ONLY {schema}.lane_update ORDER BY scope)
+        LIMIT 1;
+        EXIT WHEN NOT FOUND;  -- usually nothing is pending, which that query finds sooner than the next
         SELECT bool_or(place < p_place), count(*) > 0 INTO v_has_arrived, v_may_be_freed
         FROM {schema}.pending_updates_v1(CASE WHEN l.per IN ('group', 'scope') THEN p_scope END)
         WHERE {schema}.limit_matches_v1(l, scope, kind, job_group <> '')
@@ -305,13 +292,14 @@ BEGIN
         END IF;
         CONTINUE WHEN NOT v_may_be_freed;
         PERFORM FROM (
-            SELECT * FROM {schema}.lane WHERE l.per = 'group' AND scope = p_scope AND job_group = p_group
-            UNION ALL SELECT * FROM {schema}.lane WHERE l.per <> 'group'
+            SELECT * FROM {schema}.lane_v2 WHERE l.per = 'group' AND scope = p_scope AND job_group = p_group
+            UNION ALL SELECT * FROM {schema}.lane_v2 WHERE l.per <> 'group'
                 AND scope BETWEEN {schema}.key_low_v1(l, v_key) AND {schema}.key_high_v1(l, v_key)
         ) other
-        WHERE place < p_place AND {schema}.limit_matches_v1(l, scope, kind, job_group <> '')
+        WHERE epoch = {schema}.lane_epoch_v1() AND place < p_place
+            AND {schema}.limit_matches_v1(l, scope, kind, job_group <> '')
             AND {schema}.limit_key_v1(l.per, scope, kind, job_group) = v_key
-            AND p_place > (SELECT j.place FROM {schema}.lane_jobs_v1(scope, kind, job_group, other.place, 0) j LIMIT 1)
+            AND p_place > (SELECT j.place FROM {schema}.row_jobs_v1(scope, kind, job_group, other.place, 0) j LIMIT 1)
         LIMIT 1;
         IF FOUND THEN
             RETURN true;
@@ -333,6 +321,7 @@ DECLARE
     v_max_time CONSTANT interval := '500ms';
     s {schema}.search_v1 := (p_now, clock_timestamp() + v_max_time, NULL, p_has_pauses, '{}'::bytea[], '{}'::bytea[]);
     l {schema}.job_limit;
+    v_epoch CONSTANT bigint := {schema}.lane_epoch_v1();
     v_meta {schema}.meta;
     v_limited bytea[] := '{}';
     v_free bytea[] := '{}';
@@ -341,7 +330,6 @@ DECLARE
     v_turn_row tid;
     v_stays boolean;
     v_front bytea[];  -- NULL once the lanes are searched instead
-    v_merges boolean;  -- whether v_front was rebuilt with one job per lane; NULL until that is tried
     v_full bytea[] := '{}';  -- the kinds that have left v_limited, because a limit admits none of their jobs
     v_place bytea;
     v_job record;
@@ -385,11 +373,9 @@ BEGIN
         ELSIF v_front IS NOT NULL THEN
             v_place := v_front[1];
             EXIT WHEN v_place IS NULL;
-            v_check := {schema}.check_job_v1(s, v_place, 0);
-            IF v_merges AND v_check.awaits_write THEN
-                v_front := v_front[2:];
+            v_check := {schema}.check_job_v1(s, v_place);
             -- An ordered key could be freed meanwhile, and a job of another kind would then overtake this one.
-            ELSIF v_check.closed_level = 0 AND NOT p_has_lanes THEN
+            IF v_check.closed_level = 0 AND NOT p_has_lanes THEN
                 v_full := v_full || v_check.kind;
                 v_limited := array_remove(v_limited, v_check.kind);
                 v_front := {schema}.front_v1(
@@ -403,25 +389,16 @@ BEGIN
             p_has_lanes := {schema}.update_lanes_v1(p_now);
             CONTINUE WHEN p_has_lanes;
             v_place := '';
-        ELSIF p_filter IS NULL AND v_merges IS NULL AND NOT v_has_budgets THEN
-            v_front := {schema}.lane_fronts_v1(s, p_scope, v_limited);
-            v_merges := v_front IS NOT NULL;
-            IF v_merges THEN
-                v_front := v_front
-                    || {schema}.front_v1(p_scope, v_free, p_bound, '', least(p_n, v_max_jobs), p_now, p_has_pauses);
-                v_front := ARRAY(SELECT unnest(v_front) ORDER BY 1);
-            END IF;
-            CONTINUE;
         ELSIF p_filter IS NULL THEN
-            v_place := {schema}.first_eligible_v2(s, p_scope, v_limited, v_free, p_bound);
+            v_place := {schema}.first_eligible_v2(s, p_scope, v_limited, v_free, p_bound, v_epoch);
         ELSE
             v_stays := EXISTS (SELECT FROM {schema}.weight WHERE scope = v_turn.scope AND weight > v_turn.used);
             v_place := coalesce(
                 {schema}.first_in_turn_v2(
                     s, coalesce(v_turn.scope || decode(CASE WHEN v_stays THEN '' ELSE '00' END, 'hex'), ''),
-                    v_limited, v_free, p_bound
+                    v_limited, v_free, p_bound, v_epoch
                 ),
-                {schema}.first_in_turn_v2(s, '', v_limited, v_free, p_bound)
+                {schema}.first_in_turn_v2(s, '', v_limited, v_free, p_bound, v_epoch)
             );
         END IF;
         IF v_place = '' THEN
@@ -476,14 +453,6 @@ BEGIN
         INTO v_claimed;
         RETURN NEXT v_claimed;
         v_front := v_front[2:];
-        IF v_merges AND v_front IS NOT NULL AND v_job.kind = ANY (v_limited) THEN
-            v_front := ARRAY(
-                SELECT unnest(v_front) UNION ALL (
-                    SELECT place FROM {schema}.lane_jobs_v1(v_job.scope, v_job.kind, v_job.job_group, v_place, p_now)
-                    LIMIT 1
-                ) ORDER BY 1
-            );
-        END IF;
         v_leased := v_leased || (v_job.scope, v_job.kind, v_job.job_group)::{schema}.lane_v1;
         v_turn.used := CASE WHEN v_stays AND v_job.scope = v_turn.scope THEN v_turn.used + 1 ELSE 1 END;
         v_turn.scope := v_job.scope;
@@ -500,8 +469,8 @@ BEGIN
             END IF;
             -- If this lease fills the group's key, a budget must now be asked about the job of another group.
             IF v_opens_heads AND l.per = 'group' THEN
-                UPDATE {schema}.scope_head SET closed_until = NULL
-                WHERE scope = v_job.scope AND (closed_until IS NOT NULL) IS TRUE;
+                UPDATE {schema}.scope_head_v2 SET closed_until = NULL
+                WHERE scope = v_job.scope AND epoch = v_epoch AND (closed_until IS NOT NULL) IS TRUE;
             END IF;
         END LOOP;
         IF v_has_budgets THEN
@@ -523,12 +492,15 @@ BEGIN
     END IF;
     -- A caller that a limit has stopped goes on to next_opening_v1, which samples the first lanes.
     IF cardinality(v_limited || v_full) > 0 AND (
-        (v_merges IS NOT TRUE AND {schema}.is_sweep_due_v1(cardinality(v_leased))) OR (
+        {schema}.is_sweep_due_v1(cardinality(v_leased)) OR (
             cardinality(v_leased) < p_n AND (v_front IS NULL OR cardinality(v_full) > 0)
             AND (v_has_budgets OR EXISTS (SELECT FROM {schema}.key_setting))
         )
     ) THEN
         PERFORM {schema}.sweep_lanes_v1(s, p_scope, v_limited || v_full);
+        IF v_has_budgets AND p_scope IS NOT NULL THEN  -- first_waiting_v1 starts at the first lane of any scope
+            PERFORM {schema}.sweep_lanes_v1(s, NULL, v_limited || v_full);
+        END IF;
     END IF;
     IF cardinality(v_leased) > 0 THEN
         INSERT INTO {schema}.receipt VALUES (p_call, cardinality(v_leased));

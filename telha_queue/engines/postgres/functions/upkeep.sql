@@ -53,7 +53,7 @@ BEGIN
         requeued = false, deadline = NULL, stamp_worker = NULL, stamp_ttl = NULL, stamp_floor = NULL
     WHERE id = p_id;
     IF NOT v_job.archived THEN
-        INSERT INTO {schema}.lane_update VALUES (v_job.scope, v_job.kind, v_job.job_group);
+        INSERT INTO {schema}.lane_update_v2 VALUES (v_job.scope, v_job.kind, v_job.job_group);
         INSERT INTO {schema}.count_delta
         VALUES (v_job.scope, v_job.kind, v_job.state, -1, 0), (v_job.scope, '', v_state, 1, 0);
     END IF;

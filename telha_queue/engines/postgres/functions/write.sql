@@ -247,16 +247,11 @@ BEGIN
     END IF;
 
     IF v_meta.limited_kinds IS NOT NULL THEN
-        -- A single ready job has no use for freed_slot, so it skips the lookup.
-        IF (cardinality(v_jobs) = 1 AND v_jobs[1].ready) OR NOT {schema}.uses_freed_slots_v1() THEN
-            INSERT INTO {schema}.lane_update SELECT * FROM {schema}.lane_updates_v1(v_jobs, v_meta.limited_kinds);
-        ELSE
-            WITH updates AS (SELECT * FROM {schema}.lane_updates_v1(v_jobs, v_meta.limited_kinds)), freed AS (
-                INSERT INTO {schema}.freed_slot (scope, kind, job_group)
-                SELECT scope, kind, job_group FROM updates WHERE place IS NULL
-            )
-            INSERT INTO {schema}.lane_update SELECT * FROM updates WHERE place IS NOT NULL;
-        END IF;
+        INSERT INTO {schema}.lane_update_v2
+        SELECT DISTINCT ON (1, 2, 3, {schema}.priority_of_v1(place))
+            scope, kind, job_group, CASE WHEN ready THEN place END AS ready_place
+        FROM unnest(v_jobs) WHERE state <> 1 AND NOT archived AND width_bucket(kind, v_meta.limited_kinds) % 2 = 1
+        ORDER BY 1, 2, 3, {schema}.priority_of_v1(place), ready_place;
     END IF;
     IF v_meta.changes_kept > 0 THEN
         INSERT INTO {schema}.change (scope, id, kind, state, at, transition)
@@ -291,7 +286,7 @@ SET enable_bitmapscan = off SET jit = off AS $$
 DECLARE
     v_spend record;
 BEGIN
-    INSERT INTO {schema}.lane_update SELECT scope, kind, job_group FROM {schema}.job
+    INSERT INTO {schema}.lane_update_v2 SELECT scope, kind, job_group FROM {schema}.job
     WHERE id = p_id AND (version = p_version) IS TRUE AND EXISTS (SELECT FROM {schema}.limit_spend WHERE id = p_id);
     IF FOUND THEN
         PERFORM {schema}.lock_scheduler_v1();
@@ -301,7 +296,8 @@ BEGIN
         LOOP
             UPDATE {schema}.limit_spend SET cost = p_cost WHERE ctid = v_spend.ctid;
             UPDATE {schema}.limit_total SET total = total + p_cost - v_spend.cost
-            WHERE name = v_spend.name AND key = v_spend.key AND counted_after < v_spend.at;
+            WHERE ctid = (SELECT location FROM {schema}.key_total_v1(v_spend.name, v_spend.key))
+                AND counted_after < v_spend.at;
         END LOOP;
     END IF;
     RETURN p_result;

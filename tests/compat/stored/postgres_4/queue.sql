@@ -201,6 +201,36 @@ CREATE TYPE stored_queue.version_v1 AS (
 CREATE FUNCTION stored_queue.add_time_v1(p_at bigint, p_us bigint) RETURNS bigint
     LANGUAGE sql IMMUTABLE
     RETURN (LEAST(p_at, ('9223372036854775807'::bigint - p_us)) + p_us);
+CREATE FUNCTION stored_queue.adopt_lanes_v1(p_n integer) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    PERFORM FROM (
+        (SELECT scope FROM ONLY "stored_queue".lane_update ORDER BY scope)
+        UNION ALL (SELECT scope FROM ONLY "stored_queue".lane ORDER BY scope)
+        UNION ALL (SELECT scope FROM ONLY "stored_queue".scope_head ORDER BY scope)
+    ) earlier LIMIT 1;
+    IF NOT FOUND THEN
+        RETURN;
+    END IF;
+    DELETE FROM ONLY "stored_queue".scope_head;
+    WITH RECURSIVE updates AS (
+        DELETE FROM ONLY "stored_queue".lane_update
+        WHERE ctid = ANY (ARRAY(SELECT ctid FROM ONLY "stored_queue".lane_update ORDER BY scope LIMIT p_n)) RETURNING *
+    ), lanes AS (
+        DELETE FROM ONLY "stored_queue".lane
+        WHERE ctid = ANY (ARRAY(SELECT ctid FROM ONLY "stored_queue".lane ORDER BY scope LIMIT p_n))
+        RETURNING scope, kind, job_group, place
+    ), converted (scope, kind, job_group, place, search_from) AS (
+        SELECT scope, kind, job_group, NULL::bytea, place FROM (TABLE updates UNION ALL TABLE lanes) earlier
+        UNION ALL
+        SELECT scope, kind, job_group, first.place, "stored_queue".priority_end_v1(first.place) FROM converted, LATERAL (
+            SELECT place FROM "stored_queue".lane_jobs_v1(scope, kind, job_group, search_from, 0) LIMIT 1
+        ) first
+        WHERE (search_from < converted.place) IS NOT TRUE  -- a corrupt place would be found again
+    )
+    INSERT INTO "stored_queue".lane_update_v2 SELECT scope, kind, job_group, place FROM converted;
+END $$;
 CREATE FUNCTION stored_queue.advance_bound_v1(p_scope bytea, p_kind_bounds bytea[], p_previous bytea, p_min_buffers integer) RETURNS bytea
     LANGUAGE sql STABLE
     SET extra_float_digits TO '1'
@@ -338,10 +368,10 @@ BEGIN
         WHERE width_bucket(bound, v_kinds) % 2 > coalesce(width_bucket(bound, v_before.limited_kinds) % 2, 0)
     ) THEN
         LOCK TABLE "stored_queue".job IN SHARE MODE;
-        INSERT INTO "stored_queue".lane_update
+        INSERT INTO "stored_queue".lane_update_v2
         SELECT scope, kind, job_group, (min(ARRAY[place]))[1] FROM "stored_queue".job
         WHERE ready AND width_bucket(kind, v_kinds) % 2 > coalesce(width_bucket(kind, v_before.limited_kinds) % 2, 0)
-        GROUP BY scope, kind, job_group;
+        GROUP BY scope, kind, job_group, "stored_queue".priority_of_v1(place);
     END IF;
     PERFORM "stored_queue".reconsider_v1(NULL, NULL, NULL, true);
     DELETE FROM "stored_queue".lease_list;
@@ -528,7 +558,7 @@ BEGIN
         v.skipped_key := sha256(b.name) || b.key || CASE WHEN v_takes_turns THEN '' ELSE sha256(x.kind) END;
         PERFORM "stored_queue".record_spends_v1(p_spends);
         UPDATE "stored_queue".limit_total SET counted_after = s.now - b.cost_us, total = b.used
-        WHERE name = b.name AND key = b.key AND total <> b.used;
+        WHERE ctid = (SELECT location FROM "stored_queue".key_total_v1(b.name, b.key)) AND total <> b.used;
         -- An ordered key that is wider than the row can get a holder, which frees the kept room, without opening it.
         IF v_may_get_holder THEN
             v_need := x.cost;
@@ -538,13 +568,15 @@ BEGIN
             v_until := least(v_until, CASE WHEN v_need > b.cost_count THEN "stored_queue".add_time_v1(s.now, b.cost_us)
                 ELSE "stored_queue".fits_at_v1(b, v_need, s.now, v_max_rows) END);
             IF b.level = 2 THEN
-                UPDATE "stored_queue".lane SET closed_until = v_until
-                WHERE (scope, job_group, kind) = (x.scope, x.job_group, x.kind) AND (closed_until IS NULL) IS TRUE;
+                v.has_corrected := "stored_queue".close_lane_v1(
+                    "stored_queue".lane_epoch_v1(), x.scope, x.kind, x.job_group, v_until
+                );
             ELSE
-                UPDATE "stored_queue".scope_head SET closed_until = v_until
-                WHERE (scope, kind) = (x.scope, x.kind) AND (closed_until IS NULL) IS TRUE;
+                UPDATE "stored_queue".scope_head_v2 SET closed_until = v_until
+                WHERE (scope, epoch, kind) = (x.scope, "stored_queue".lane_epoch_v1(), x.kind)
+                    AND (closed_until IS NULL) IS TRUE;
+                v.has_corrected := FOUND;
             END IF;
-            v.has_corrected := FOUND;
         END IF;
         RETURN v;
     END LOOP;
@@ -555,7 +587,7 @@ BEGIN
     END IF;
     RETURN v;
 END $$;
-CREATE FUNCTION stored_queue.check_job_v1(s stored_queue.search_v1, p_place bytea, p_level integer, OUT is_open boolean, OUT closed_level integer, OUT awaits_write boolean, OUT kind bytea) RETURNS record
+CREATE FUNCTION stored_queue.check_job_v1(s stored_queue.search_v1, p_place bytea, OUT is_open boolean, OUT closed_level integer, OUT kind bytea) RETURNS record
     LANGUAGE plpgsql
     AS $$
 DECLARE
@@ -567,11 +599,10 @@ BEGIN
     WHERE id = substr(p_place, 10)
         AND CASE WHEN ready AND place = p_place THEN "stored_queue".is_due_v1(not_before, expires_at, moved_at, s.now) END;
     is_open := FOUND AND p_place <> ALL (s.skipped_places);
-    FOR v_level IN p_level..2 LOOP
+    FOR v_level IN 0..2 LOOP
         EXIT WHEN NOT is_open;
         v_check := "stored_queue".check_limits_v1(s, v_level, v_scope, kind, v_group);
         is_open := v_check.is_open;
-        awaits_write := v_check.closed_until = 9223372036854775807;
         closed_level := CASE WHEN NOT is_open THEN v_level END;
     END LOOP;
 END $$;
@@ -650,6 +681,7 @@ DECLARE
     v_limited bytea[];  -- those kinds, once they have left p_kinds
     v_limited_from bytea;
     v_has_lanes boolean;
+    v_dead_reads bigint;
     v_prefetches boolean := p_prefetch.jobs IS NOT NULL AND NOT v_is_scheduled;
 BEGIN
     IF p_n = 0 AND NOT v_prefetches THEN
@@ -727,13 +759,16 @@ BEGIN
             ))
             RETURNING scope, kind, job_group, place
         ), noted AS (
-            INSERT INTO "stored_queue".lane_update SELECT * FROM due WHERE width_bucket(kind, v_limited_kinds) % 2 = 1
+            INSERT INTO "stored_queue".lane_update_v2 SELECT * FROM due WHERE width_bucket(kind, v_limited_kinds) % 2 = 1
         ), arrived AS (
             INSERT INTO "stored_queue".arrival (scope, kind, place)
             SELECT scope, kind, (min(ARRAY[place]))[1] || (max(ARRAY[place]))[1] FROM due
             GROUP BY scope, kind, "stored_queue".arrival_key_v1(place, (SELECT count(*) FROM due))
         )
         SELECT least(v_after, substr((min(ARRAY[place]))[1], 1, 9)), count(*) INTO v_after, v_count FROM due;
+    END IF;
+    IF v_is_scheduled AND v_limited_kinds IS NOT NULL THEN
+        v_dead_reads := "stored_queue".dead_lane_reads_v1();
     END IF;
     -- The lanes are updated before the kinds are listed, so that the list includes the kinds of all lanes.
     v_has_lanes := v_is_scheduled AND v_limited_kinds IS NOT NULL
@@ -780,6 +815,9 @@ BEGIN
             p_n, p_call, p_version, p_now, p_scope, p_kinds, p_max_bytes, p_worker, p_ttl, p_filter, p_continues,
             v_has_pauses, v_bound, v_has_lanes OR v_limited_kinds IS NULL
         );
+        IF v_dead_reads IS NOT NULL THEN
+            PERFORM "stored_queue".count_dead_reads_v1("stored_queue".dead_lane_reads_v1() - v_dead_reads);
+        END IF;
         RETURN;
     END IF;
     IF v_may_be_limited THEN
@@ -888,11 +926,53 @@ END $$;
 CREATE FUNCTION stored_queue.clock_v1() RETURNS bigint
     LANGUAGE sql
     RETURN ((date_part('epoch'::text, clock_timestamp()) * (1000000)::double precision))::bigint;
+CREATE FUNCTION stored_queue.close_lane_v1(p_epoch bigint, p_scope bytea, p_kind bytea, p_group bytea, p_until bigint) RETURNS boolean
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    UPDATE "stored_queue".lane_v2 SET closed_until = p_until
+    WHERE (scope, epoch, job_group, kind) = (p_scope, p_epoch, p_group, p_kind) AND (closed_until IS NULL) IS TRUE;
+    RETURN FOUND;
+END $$;
 CREATE FUNCTION stored_queue.cost_above_v1(p_place bytea, p_max_cost bigint) RETURNS SETOF bigint
     LANGUAGE sql STABLE
     AS $$
     SELECT cost FROM "stored_queue".job_cost WHERE id = substr(p_place, 10) AND cost > p_max_cost OFFSET 0
 $$;
+CREATE FUNCTION stored_queue.count_dead_reads_v1(p_reads bigint) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_reads_per_write CONSTANT integer := 128;  -- what writing one row costs
+    v_min_rows CONSTANT integer := 16;
+    v_max_rows CONSTANT integer := 20000;  -- bounds the time for which a move holds the lock
+    v_state record;
+    v_rows_before bigint;
+    v_rows bigint;
+BEGIN
+    IF p_reads < v_reads_per_write THEN
+        RETURN;
+    END IF;
+    SELECT ctid, epoch, dead_reads INTO v_state FROM "stored_queue".lane_epoch ORDER BY number DESC LIMIT 1;
+    IF NOT FOUND THEN
+        INSERT INTO "stored_queue".lane_epoch VALUES ("stored_queue".clock_v1(), 0, 0)
+        RETURNING ctid, epoch, dead_reads INTO v_state;
+    END IF;
+    v_rows_before := greatest(v_state.dead_reads / v_reads_per_write, 1);
+    v_state.dead_reads := v_state.dead_reads + p_reads;
+    v_rows := v_state.dead_reads / v_reads_per_write;
+    -- An attempt reads up to v_rows rows, so there is one only each time that this number passes a power of two.
+    IF v_rows >= v_min_rows AND floor(log(2, v_rows)) > floor(log(2, v_rows_before)) THEN
+        IF "stored_queue".move_lanes_v1(v_state.epoch, least(v_rows, v_max_rows)) THEN
+            v_state.epoch := v_state.epoch + 1;
+            v_state.dead_reads := 0;
+        ELSIF v_rows >= v_max_rows THEN  -- so that the attempts do not become ever rarer
+            v_state.dead_reads := 0;
+        END IF;
+    END IF;
+    UPDATE "stored_queue".lane_epoch SET number = number + 1, epoch = v_state.epoch, dead_reads = v_state.dead_reads
+    WHERE ctid = v_state.ctid;
+END $$;
 CREATE FUNCTION stored_queue.count_waste_v1() RETURNS bigint
     LANGUAGE sql
     AS $$
@@ -904,6 +984,23 @@ CREATE FUNCTION stored_queue.created_at_v1(place bytea) RETURNS bigint
     AS $$
     SELECT ('x' || encode(substr(place, 2, 8), 'hex'))::bit(64)::bigint
 $$;
+CREATE FUNCTION stored_queue.dead_lane_reads_v1() RETURNS bigint
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_indexes CONSTANT regclass[] := ARRAY[
+        '"stored_queue".lane_v2_pkey', '"stored_queue".lane_v2_open', '"stored_queue".lane_v2_closed', '"stored_queue".lane_v2_in_scope',
+        '"stored_queue".lane_v2_in_kind', '"stored_queue".scope_head_v2_pkey', '"stored_queue".scope_head_v2_open',
+        '"stored_queue".scope_head_v2_in_turn', '"stored_queue".scope_head_v2_closed'
+    ]::regclass[];
+    v_index regclass;
+    v_reads bigint := 0;
+BEGIN
+    FOREACH v_index IN ARRAY v_indexes LOOP
+        v_reads := v_reads + "stored_queue".dead_reads_v1(v_index);
+    END LOOP;
+    RETURN v_reads;
+END $$;
 CREATE FUNCTION stored_queue.dead_reads_v1(p_index regclass) RETURNS bigint
     LANGUAGE sql
     RETURN (pg_stat_get_xact_tuples_returned((p_index)::oid) - pg_stat_get_xact_tuples_fetched((p_index)::oid));
@@ -945,16 +1042,14 @@ CREATE FUNCTION stored_queue.estimate_archived_v1(p_exact bigint) RETURNS bigint
 $$;
 CREATE FUNCTION stored_queue.first_eligible_v1(s stored_queue.search_v1, p_scope bytea, p_limited bytea[], p_free bytea[]) RETURNS bytea
     LANGUAGE plpgsql
-    AS $_$
+    AS $$
 BEGIN
-    RETURN "stored_queue".first_eligible_v2($1, $2, $3, $4, NULL);
-END $_$;
-CREATE FUNCTION stored_queue.first_eligible_v2(s stored_queue.search_v1, p_scope bytea, p_limited bytea[], p_free bytea[], p_bound stored_queue.scan_bound_v2, p_max_versions integer DEFAULT NULL::integer) RETURNS bytea
+    RETURN '';
+END $$;
+CREATE FUNCTION stored_queue.first_eligible_v2(s stored_queue.search_v1, p_scope bytea, p_limited bytea[], p_free bytea[], p_bound stored_queue.scan_bound_v2, p_epoch bigint) RETURNS bytea
     LANGUAGE plpgsql
     AS $$
 DECLARE
-    v_never CONSTANT bigint := 9223372036854775807;
-    v_versions bigint;
     v_best bytea;
     v_kind bytea;
     v_after bytea := '';
@@ -976,23 +1071,16 @@ BEGIN
         v_after := '';
         LOOP
             IF p_scope IS NULL THEN
-                SELECT ctid, h, place, closed_until INTO v_head FROM "stored_queue".scope_head h
-                WHERE closed_until IS NULL AND kind = v_kind AND place > v_after ORDER BY place LIMIT 1;
+                SELECT ctid, h, place, closed_until INTO v_head FROM "stored_queue".scope_head_v2 h
+                WHERE closed_until IS NULL AND epoch = p_epoch AND kind = v_kind AND place > v_after
+                ORDER BY place LIMIT 1;
             ELSE
-                v_versions := "stored_queue".dead_reads_v1('"stored_queue".scope_head_pkey');
-                SELECT ctid, h, place, closed_until INTO v_head FROM "stored_queue".scope_head h
-                WHERE scope = p_scope AND kind = v_kind;
-                v_versions := "stored_queue".dead_reads_v1('"stored_queue".scope_head_pkey') - v_versions;
+                SELECT ctid, h, place, closed_until INTO v_head FROM "stored_queue".scope_head_v2 h
+                WHERE scope = p_scope AND epoch = p_epoch AND kind = v_kind;
             END IF;
             EXIT WHEN NOT FOUND OR v_head.closed_until IS NOT NULL OR v_head.place >= v_best;
-            IF v_versions > p_max_versions THEN
-                EXIT WHEN ("stored_queue".check_limits_v1(s, 1, p_scope, v_kind, '')).closed_until = v_never;
-            END IF;
             v_after := v_head.place;
-            v_best := least(v_best, coalesce(
-                CASE WHEN p_scope IS NOT NULL THEN "stored_queue".open_near_head_v1(s, v_head.h) END,
-                "stored_queue".search_lanes_v1(s, v_head.ctid, v_head.h)
-            ));
+            v_best := least(v_best, "stored_queue".search_lanes_v2(s, v_head.ctid, v_head.h));
             EXIT WHEN p_scope IS NOT NULL OR v_best <= v_after;
         END LOOP;
     END LOOP;
@@ -1000,16 +1088,14 @@ BEGIN
 END $$;
 CREATE FUNCTION stored_queue.first_in_turn_v1(s stored_queue.search_v1, p_from bytea, p_limited bytea[], p_free bytea[]) RETURNS bytea
     LANGUAGE plpgsql
-    AS $_$
+    AS $$
 BEGIN
-    RETURN "stored_queue".first_in_turn_v2($1, $2, $3, $4, NULL);
-END $_$;
-CREATE FUNCTION stored_queue.first_in_turn_v2(s stored_queue.search_v1, p_from bytea, p_limited bytea[], p_free bytea[], p_bound stored_queue.scan_bound_v2) RETURNS bytea
+    RETURN '';
+END $$;
+CREATE FUNCTION stored_queue.first_in_turn_v2(s stored_queue.search_v1, p_from bytea, p_limited bytea[], p_free bytea[], p_bound stored_queue.scan_bound_v2, p_epoch bigint) RETURNS bytea
     LANGUAGE plpgsql
     AS $$
 DECLARE
-    v_versions_per_scope CONSTANT integer := 8;
-    v_visited integer := 0;
     v_scope bytea;
     v_place bytea;
     v_kind bytea;
@@ -1021,8 +1107,9 @@ BEGIN
             v_check := "stored_queue".check_limits_v1(s, 0, NULL, v_kind, '');
             IF v_check.is_open THEN
                 v_scope := least(v_scope, (
-                    SELECT scope FROM "stored_queue".scope_head
-                    WHERE closed_until IS NULL AND kind = v_kind AND scope >= p_from ORDER BY scope, place LIMIT 1
+                    SELECT scope FROM "stored_queue".scope_head_v2
+                    WHERE closed_until IS NULL AND epoch = p_epoch AND kind = v_kind AND scope >= p_from
+                    ORDER BY scope, place LIMIT 1
                 ));
             ELSIF v_check.only_place IS NOT NULL THEN
                 v_scope := least(v_scope, (
@@ -1037,24 +1124,24 @@ BEGIN
             );
         END IF;
         EXIT WHEN v_scope IS NULL;
-        v_visited := v_visited + 1;
-        v_place := "stored_queue".first_eligible_v2(s, v_scope, p_limited, p_free, p_bound, v_visited * v_versions_per_scope);
+        v_place := "stored_queue".first_eligible_v2(s, v_scope, p_limited, p_free, p_bound, p_epoch);
         EXIT WHEN v_place IS NOT NULL;
         p_from := v_scope || decode('00', 'hex');
     END LOOP;
     RETURN v_place;
 END $$;
-CREATE FUNCTION stored_queue.first_waiting_v1(p_scope bytea, p_kind bytea, p_group bytea, p_excluded bytea, p_before bytea, p_now bigint, p_oversized bytea[]) RETURNS bytea
+CREATE FUNCTION stored_queue.first_waiting_from_v1(p_scope bytea, p_kind bytea, p_group bytea, p_excluded bytea, p_from bytea, p_before bytea, p_now bigint, p_oversized bytea[]) RETURNS bytea
     LANGUAGE plpgsql STABLE
     AS $$
 DECLARE
     v_head_size CONSTANT integer := 256;
+    v_after CONSTANT bytea := substr(p_from, 1, 24);  -- a prefix sorts before the place
     v_head record;
     v_first bytea;
     v_max_cost bigint;
 BEGIN
     IF p_scope IS NULL THEN  -- usually no job precedes, which one probe shows
-        PERFORM FROM "stored_queue".job WHERE ready AND state = 0 AND kind = p_kind AND place < p_before
+        PERFORM FROM "stored_queue".job WHERE ready AND state = 0 AND kind = p_kind AND place >= p_from AND place < p_before
         ORDER BY place LIMIT 1;
         IF NOT FOUND THEN
             RETURN NULL;
@@ -1067,7 +1154,7 @@ BEGIN
     END IF;
     IF p_group IS NOT NULL THEN
         RETURN (
-            SELECT place FROM "stored_queue".lane_jobs_v1(p_scope, p_kind, p_group, '', p_now)
+            SELECT place FROM "stored_queue".lane_jobs_v1(p_scope, p_kind, p_group, p_from, p_now)
             WHERE place < p_before AND is_due AND CASE
                 WHEN v_max_cost IS NOT NULL AND EXISTS (SELECT FROM "stored_queue".cost_above_v1(place, v_max_cost))
                 THEN false ELSE "stored_queue".may_keep_v1(place, p_oversized)
@@ -1077,7 +1164,7 @@ BEGIN
         RETURN (
             SELECT (min(ARRAY[place]))[1] FROM (VALUES (false), (true)) g (grouped), LATERAL (
                 SELECT place FROM "stored_queue".marked_jobs_v1(p_scope, p_kind, grouped, p_now)
-                WHERE place < p_before AND CASE
+                WHERE place >= p_from AND place < p_before AND CASE
                     WHEN v_max_cost IS NOT NULL AND EXISTS (SELECT FROM "stored_queue".cost_above_v1(place, v_max_cost))
                     THEN false ELSE "stored_queue".may_keep_v1(place, p_oversized)
                 END LIMIT 1
@@ -1089,17 +1176,38 @@ BEGIN
             WHEN scope = p_excluded OR NOT "stored_queue".is_due_v1(not_before, expires_at, moved_at, p_now) THEN false
             ELSE NOT "stored_queue".is_paused_v1(scope, kind) AND "stored_queue".may_keep_v1(place, p_oversized)
         END AS is_kept
-        FROM "stored_queue".job WHERE ready AND state = 0 AND kind = p_kind AND place < p_before
+        FROM "stored_queue".job WHERE ready AND state = 0 AND kind = p_kind AND place >= p_from AND place < p_before
     ) head WHERE is_kept OR n = v_head_size LIMIT 1;
     IF NOT FOUND OR v_head.is_kept THEN
         RETURN v_head.place;
     END IF;
-    p_scope := "stored_queue".next_ready_scope_v2('', NULL, ARRAY[p_kind], '');  -- as in unpaused_candidates_v1
+    p_scope := "stored_queue".next_ready_scope_v2('', NULL, ARRAY[p_kind], v_after);  -- as in unpaused_candidates_v1
     WHILE p_scope IS NOT NULL LOOP
-        v_first := least(v_first, "stored_queue".first_waiting_v1(
-            p_scope, p_kind, NULL, p_excluded, coalesce(v_first, p_before), p_now, p_oversized
+        v_first := least(v_first, "stored_queue".first_waiting_from_v1(
+            p_scope, p_kind, NULL, p_excluded, p_from, coalesce(v_first, p_before), p_now, p_oversized
         ));
-        p_scope := "stored_queue".next_ready_scope_v2(p_scope || decode('00', 'hex'), NULL, ARRAY[p_kind], '');
+        p_scope := "stored_queue".next_ready_scope_v2(p_scope || decode('00', 'hex'), NULL, ARRAY[p_kind], v_after);
+    END LOOP;
+    RETURN v_first;
+END $$;
+CREATE FUNCTION stored_queue.first_waiting_v1(p_scope bytea, p_kind bytea, p_group bytea, p_excluded bytea, p_before bytea, p_now bigint, p_oversized bytea[]) RETURNS bytea
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_from bytea;
+    v_end bytea := '';
+    v_first bytea;
+BEGIN
+    IF p_oversized IS NULL THEN
+        RETURN "stored_queue".first_waiting_from_v1(p_scope, p_kind, p_group, p_excluded, '', p_before, p_now, NULL);
+    END IF;
+    WHILE v_first IS NULL AND v_end < p_before LOOP  -- one priority at a time
+        v_from := "stored_queue".next_lane_place_v1(p_scope, p_kind, p_group, v_end);
+        EXIT WHEN v_from IS NULL OR v_from >= p_before;
+        v_end := greatest("stored_queue".priority_end_v1(v_from), v_from);  -- advances even past a corrupt place
+        v_first := "stored_queue".first_waiting_from_v1(
+            p_scope, p_kind, p_group, p_excluded, v_from, least(v_end, p_before), p_now, p_oversized
+        );
     END LOOP;
     RETURN v_first;
 END $$;
@@ -1115,17 +1223,6 @@ BEGIN
         ) leaving WHERE freed >= b.used + p_cost - b.cost_count OR n = p_max_rows LIMIT 1
     );
 END $$;
-CREATE FUNCTION stored_queue.freed_slots_v1() RETURNS TABLE(location tid, scope bytea, kind bytea, job_group bytea)
-    LANGUAGE sql STABLE
-    AS $$
-    SELECT freed.* FROM (SELECT) always LEFT JOIN (
-        SELECT * FROM "stored_queue".freed_watermark ORDER BY number DESC LIMIT 1
-    ) w ON server_start = pg_postmaster_start_time(), LATERAL (
-        (SELECT ctid, scope, kind, job_group FROM "stored_queue".freed_slot WHERE xid = ANY (running_xids) ORDER BY xid)
-        UNION ALL
-        (SELECT ctid, scope, kind, job_group FROM "stored_queue".freed_slot WHERE xid >= coalesce(next_xid, 0) ORDER BY xid)
-    ) freed
-$$;
 CREATE FUNCTION stored_queue.front_v1(p_scope bytea, p_kinds bytea[], p_bound stored_queue.scan_bound_v2, p_after bytea, p_n bigint, p_now bigint, p_has_pauses boolean) RETURNS bytea[]
     LANGUAGE plpgsql STABLE
     AS $$
@@ -1146,6 +1243,7 @@ DECLARE
     l "stored_queue".job_limit;
     u "stored_queue".usage_v1;
     v_waste bigint;
+    v_epoch bigint;
 BEGIN
     FOR l IN SELECT * FROM "stored_queue".lease_limits_v1() LOOP
         CONTINUE WHEN "stored_queue".level_of_v1(l.per, l.scope) > 0 OR NOT "stored_queue".limit_matches_v1(l, NULL, p_kind, false);
@@ -1155,16 +1253,23 @@ BEGIN
             RETURN NOT "stored_queue".needs_list_v1(v_waste);  -- only the scheduler can start a list
         END IF;
     END LOOP;
+    v_epoch := "stored_queue".lane_epoch_v1();
     RETURN coalesce(
         (
-            SELECT false FROM "stored_queue".scope_head WHERE closed_until IS NULL AND kind = p_kind
+            SELECT false FROM "stored_queue".scope_head_v2 WHERE closed_until IS NULL AND epoch = v_epoch AND kind = p_kind
                 AND scope BETWEEN coalesce(p_scope, '') AND coalesce(p_scope, decode(repeat('ff', 33), 'hex'))
             ORDER BY scope DESC, place DESC LIMIT 1
         ),
         -- Anything that update_lanes_v1 would apply may open a lane.
         (SELECT false FROM "stored_queue".pending_updates_v1(NULL) LIMIT 1),
-        (SELECT false FROM "stored_queue".lane WHERE closed_until <= p_now ORDER BY closed_until DESC LIMIT 1),
-        (SELECT false FROM "stored_queue".scope_head WHERE closed_until <= p_now ORDER BY closed_until DESC LIMIT 1),
+        (
+            SELECT false FROM "stored_queue".lane_v2 WHERE epoch = v_epoch AND closed_until <= p_now
+            ORDER BY closed_until DESC LIMIT 1
+        ),
+        (
+            SELECT false FROM "stored_queue".scope_head_v2 WHERE epoch = v_epoch AND closed_until <= p_now
+            ORDER BY closed_until DESC LIMIT 1
+        ),
         (SELECT false FROM "stored_queue".reserved_slot WHERE ends_at <= p_now LIMIT 1),
         true
     );
@@ -1220,7 +1325,7 @@ CREATE TABLE stored_queue.lane_update (
     job_group bytea NOT NULL,
     place bytea
 )
-WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='10000', vacuum_truncate='false');
+WITH (autovacuum_vacuum_scale_factor='0', vacuum_truncate='false', autovacuum_vacuum_threshold='50');
 ALTER TABLE ONLY stored_queue.lane_update REPLICA IDENTITY FULL;
 CREATE FUNCTION stored_queue.is_lane_full_v1(p_lane stored_queue.lane_update, p_now bigint) RETURNS boolean
     LANGUAGE plpgsql STABLE
@@ -1449,6 +1554,8 @@ CREATE FUNCTION stored_queue.kept_places_v1(b stored_queue.budget_v1, x stored_q
     AS $$
 DECLARE
     v_kind bytea := b.kind_bounds[cardinality(b.kind_bounds)];
+    v_scope CONSTANT bytea := CASE WHEN b.level > 0 THEN x.scope END;
+    v_group CONSTANT bytea := CASE WHEN b.level = 2 THEN x.job_group END;
     v_kinds bytea[] := '{}';
     v_places bytea[] := '{}';
 BEGIN
@@ -1457,7 +1564,9 @@ BEGIN
         v_places := ARRAY["stored_queue".first_waiting_v1(NULL, x.kind, NULL, x.scope, x.place, p_now, p_oversized)];
     END IF;
     WHILE b.per <> 'kind' LOOP  -- in descending order, as in ready_kinds_v1
-        IF b.level = 2 THEN
+        IF p_oversized IS NOT NULL THEN  -- see first_waiting_v1
+            v_kind := "stored_queue".previous_lane_kind_v1(v_scope, v_group, v_kind);
+        ELSIF b.level = 2 THEN
             SELECT kind INTO v_kind FROM "stored_queue".job
             WHERE grouped AND state = 0 AND scope || job_group = b.key AND kind >= b.kind_bounds[1] AND kind < v_kind
             ORDER BY kind DESC, ready::integer DESC LIMIT 1;
@@ -1468,18 +1577,15 @@ BEGIN
             SELECT kind INTO v_kind FROM "stored_queue".job
             WHERE ready AND state = 0 AND kind >= b.kind_bounds[1] AND kind < v_kind ORDER BY kind DESC LIMIT 1;
         END IF;
-        EXIT WHEN NOT FOUND;
+        EXIT WHEN v_kind IS NULL OR v_kind < b.kind_bounds[1];
         CONTINUE WHEN v_kind = x.kind;
         CONTINUE WHEN width_bucket(v_kind, b.kind_bounds) % 2 = 0 OR "stored_queue".is_control_v1(v_kind);
         v_kinds := v_kinds || v_kind;
-        v_places := v_places || "stored_queue".first_waiting_v1(
-            CASE WHEN b.level > 0 THEN x.scope END, v_kind, CASE WHEN b.level = 2 THEN x.job_group END, NULL,
-            x.place, p_now, p_oversized
-        );
+        v_places := v_places || "stored_queue".first_waiting_v1(v_scope, v_kind, v_group, NULL, x.place, p_now, p_oversized);
     END LOOP;
     IF p_oversized IS NULL THEN  -- a lease would first have marked these jobs as ready
         SELECT v_kinds || array_agg(kind), v_places || array_agg(place) INTO v_kinds, v_places
-        FROM "stored_queue".unmarked_jobs_v1(CASE WHEN b.level > 0 THEN x.scope END, b.kind_bounds, p_now)
+        FROM "stored_queue".unmarked_jobs_v1(v_scope, b.kind_bounds, p_now)
         WHERE place < x.place AND "stored_queue".limit_key_v1(b.per, scope, kind, job_group) = b.key
             AND (kind <> x.kind OR (p_names_scope AND scope <> x.scope)) AND NOT "stored_queue".is_control_v1(kind)
             AND NOT "stored_queue".is_oversized_v1(place);
@@ -1523,6 +1629,12 @@ CREATE FUNCTION stored_queue.key_low_v1(l stored_queue.job_limit, p_key bytea) R
     LANGUAGE sql IMMUTABLE
     AS $$
     SELECT CASE WHEN l.per IN ('group', 'scope') THEN p_key ELSE coalesce(l.scope, '') END
+$$;
+CREATE FUNCTION stored_queue.key_total_v1(p_name bytea, p_key bytea) RETURNS TABLE(location tid, counted_after bigint, total bigint)
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT ctid, counted_after, total FROM "stored_queue".limit_total
+    WHERE name = p_name AND key BETWEEN p_key AND p_key ORDER BY key DESC LIMIT 1
 $$;
 CREATE FUNCTION stored_queue.key_usage_v1(l stored_queue.job_limit, p_key bytea, p_now bigint) RETURNS stored_queue.usage_v1
     LANGUAGE plpgsql STABLE
@@ -1586,6 +1698,12 @@ CREATE FUNCTION stored_queue.lane_budgets_v1(p_scope bytea, p_kind bytea, p_grou
     WHERE (b.scope IS NULL OR b.scope = p_scope) AND width_bucket(p_kind, b.kind_bounds) % 2 = 1
         AND (p_group <> '' OR b.per <> 'group') AND NOT "stored_queue".is_control_v1(p_kind)
 $$;
+CREATE FUNCTION stored_queue.lane_epoch_v1() RETURNS bigint
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    RETURN coalesce((SELECT epoch FROM "stored_queue".lane_epoch ORDER BY number DESC LIMIT 1), 0);
+END $$;
 CREATE FUNCTION stored_queue.lane_front_v1(p_lane stored_queue.lane_update, p_now bigint) RETURNS bytea
     LANGUAGE plpgsql STABLE
     AS $$
@@ -1596,51 +1714,6 @@ BEGIN
         SELECT place FROM "stored_queue".lane_jobs_v1(p_lane.scope, p_lane.kind, p_lane.job_group, p_lane.place, p_now)
         WHERE CASE WHEN is_due THEN NOT EXISTS (SELECT FROM "stored_queue".cost_above_v1(place, v_max_cost)) END LIMIT 1
     );
-END $$;
-CREATE FUNCTION stored_queue.lane_fronts_v1(s stored_queue.search_v1, p_scope bytea, p_kinds bytea[]) RETURNS bytea[]
-    LANGUAGE plpgsql
-    AS $$
-DECLARE
-    v_max_lanes CONSTANT integer := 64;
-    v_min_versions CONSTANT integer := 256;
-    v_max_lag CONSTANT integer := 32;  -- the dead entries between a lane's stored place and its first job
-    v_dead bigint := "stored_queue".dead_reads_v1('"stored_queue".lane_open');
-    v_rows tid[];
-    v_lane record;
-    v_index regclass;
-    v_place bytea;
-    v_places bytea[] := '{}';
-BEGIN
-    v_rows := ARRAY(
-        SELECT l.ctid FROM unnest(p_kinds) k (kind), LATERAL (
-            SELECT scope FROM "stored_queue".scope_head WHERE closed_until IS NULL AND kind = k.kind
-                AND scope BETWEEN coalesce(p_scope, '') AND coalesce(p_scope, decode(repeat('ff', 33), 'hex'))
-            ORDER BY scope DESC, place DESC
-        ) h LEFT JOIN LATERAL (  -- a head without lanes also counts, because only a search deletes it
-            SELECT ctid FROM "stored_queue".lane WHERE closed_until IS NULL AND scope = h.scope AND kind = k.kind
-            ORDER BY place DESC
-        ) l ON true
-        LIMIT v_max_lanes + 1
-    );
-    IF cardinality(v_rows) > v_max_lanes OR "stored_queue".dead_reads_v1('"stored_queue".lane_open') - v_dead < v_min_versions THEN
-        RETURN NULL;
-    END IF;
-    FOR v_lane IN SELECT ctid, * FROM "stored_queue".lane WHERE ctid = ANY (v_rows) LOOP
-        CONTINUE WHEN s.has_pauses AND "stored_queue".is_paused_v1(v_lane.scope, v_lane.kind);
-        v_index := CASE v_lane.job_group
-            WHEN '' THEN '"stored_queue".job_ready_in_scope'::regclass ELSE '"stored_queue".job_in_group'::regclass END;
-        v_dead := "stored_queue".dead_reads_v1(v_index);
-        SELECT place INTO v_place
-        FROM "stored_queue".lane_jobs_v1(v_lane.scope, v_lane.kind, v_lane.job_group, v_lane.place, s.now) LIMIT 1;
-        IF NOT FOUND THEN
-            DELETE FROM "stored_queue".lane WHERE ctid = v_lane.ctid;
-            CONTINUE;
-        ELSIF v_place > v_lane.place AND "stored_queue".dead_reads_v1(v_index) - v_dead > v_max_lag THEN
-            UPDATE "stored_queue".lane SET place = v_place WHERE ctid = v_lane.ctid;
-        END IF;
-        v_places := v_places || v_place;
-    END LOOP;
-    RETURN v_places;
 END $$;
 CREATE FUNCTION stored_queue.lane_jobs_v1(p_scope bytea, p_kind bytea, p_group bytea, p_from bytea, p_now bigint) RETURNS TABLE(place bytea, is_due boolean)
     LANGUAGE sql STABLE
@@ -1728,12 +1801,6 @@ BEGIN
         EXIT WHEN v_room < 0 OR v_most < 0;
     END LOOP;
 END $$;
-CREATE FUNCTION stored_queue.lane_updates_v1(p_jobs stored_queue.job_v1[], p_limited_kinds bytea[]) RETURNS SETOF stored_queue.lane_update
-    LANGUAGE sql IMMUTABLE
-    AS $$
-    SELECT DISTINCT ON (1, 2, 3) scope, kind, job_group, CASE WHEN ready THEN place END FROM unnest(p_jobs)
-    WHERE state <> 1 AND NOT archived AND width_bucket(kind, p_limited_kinds) % 2 = 1 ORDER BY 1, 2, 3, 4
-$$;
 CREATE FUNCTION stored_queue.lease_limits_v1() RETURNS SETOF stored_queue.job_limit
     LANGUAGE sql STABLE
     AS $$
@@ -2190,11 +2257,6 @@ CREATE FUNCTION stored_queue.max_cost_v1(p_scope bytea, p_kind bytea, p_group by
 BEGIN
     RETURN (SELECT min(cost_count) FROM "stored_queue".lane_budgets_v1(p_scope, p_kind, p_group));
 END $$;
-CREATE FUNCTION stored_queue.may_have_freed_slots_v1() RETURNS boolean
-    LANGUAGE sql
-    AS $$
-    SELECT pg_relation_size('"stored_queue".freed_slot'::regclass, 'main') > 0
-$$;
 CREATE FUNCTION stored_queue.may_keep_v1(p_place bytea, p_oversized bytea[]) RETURNS boolean
     LANGUAGE sql STABLE
     RETURN CASE WHEN (p_oversized IS NULL) THEN (NOT stored_queue.is_oversized_v1(p_place)) ELSE (p_place <> ALL (p_oversized)) END;
@@ -2227,6 +2289,30 @@ BEGIN
         p_spans := v_merged;
     END LOOP;
     RETURN v_merged;
+END $$;
+CREATE FUNCTION stored_queue.move_lanes_v1(p_epoch bigint, p_max_rows bigint) RETURNS boolean
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_lanes CONSTANT tid[] := ARRAY(
+        SELECT ctid FROM "stored_queue".lane_v2 WHERE epoch = p_epoch AND priority >= ''
+        ORDER BY kind, place LIMIT p_max_rows + 1
+    );
+    v_heads CONSTANT tid[] := ARRAY(
+        (SELECT ctid FROM "stored_queue".scope_head_v2 WHERE epoch = p_epoch AND closed_until IS NULL ORDER BY kind, place)
+        UNION ALL (
+            SELECT ctid FROM "stored_queue".scope_head_v2 WHERE epoch = p_epoch AND closed_until IS NOT NULL
+            ORDER BY closed_until
+        )
+        LIMIT p_max_rows + 1
+    );
+BEGIN
+    IF greatest(cardinality(v_lanes), cardinality(v_heads)) > p_max_rows THEN
+        RETURN false;
+    END IF;
+    UPDATE "stored_queue".lane_v2 SET epoch = p_epoch + 1 WHERE ctid = ANY (v_lanes);
+    UPDATE "stored_queue".scope_head_v2 SET epoch = p_epoch + 1 WHERE ctid = ANY (v_heads);
+    RETURN true;
 END $$;
 CREATE FUNCTION stored_queue.narrow_spans_v1(p_scope bytea, p_spans stored_queue.span_v1[]) RETURNS stored_queue.span_v1[]
     LANGUAGE plpgsql STABLE
@@ -2269,6 +2355,23 @@ CREATE FUNCTION stored_queue.needs_list_v1(p_waste_before bigint) RETURNS boolea
     LANGUAGE sql
     AS $$
     SELECT "stored_queue".count_waste_v1() - p_waste_before > 128
+$$;
+CREATE FUNCTION stored_queue.new_updates_v1(p_scope bytea) RETURNS TABLE(location tid, scope bytea, kind bytea, job_group bytea, place bytea)
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT u.* FROM (SELECT) always LEFT JOIN (
+        SELECT * FROM "stored_queue".lane_watermark ORDER BY number DESC LIMIT 1
+    ) w ON server_start = pg_postmaster_start_time(), LATERAL (
+        SELECT xid, xid FROM unnest(running_xids) xid UNION ALL SELECT coalesce(next_xid, 0), 9223372036854775807
+    ) unseen (low, high), LATERAL (
+        (
+            SELECT ctid, scope, kind, job_group, place FROM "stored_queue".lane_update_v2
+            WHERE p_scope IS NULL AND xid BETWEEN low AND high ORDER BY xid
+        ) UNION ALL (
+            SELECT ctid, scope, kind, job_group, place FROM "stored_queue".lane_update_v2
+            WHERE scope = p_scope AND job_group >= '' AND xid BETWEEN low AND high ORDER BY xid, kind
+        )
+    ) u
 $$;
 CREATE FUNCTION stored_queue.next_due_v1(p_scope bytea, p_kinds bytea[], p_now bigint) RETURNS bigint
     LANGUAGE plpgsql STABLE
@@ -2326,6 +2429,27 @@ BEGIN
     END LOOP;
     RETURN v_next;
 END $$;
+CREATE FUNCTION stored_queue.next_lane_place_v1(p_scope bytea, p_kind bytea, p_group bytea, p_after bytea) RETURNS bytea
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_epoch CONSTANT bigint := "stored_queue".lane_epoch_v1();
+    v_place bytea;
+BEGIN
+    IF p_group IS NOT NULL THEN
+        SELECT place INTO v_place FROM "stored_queue".lane_v2
+        WHERE scope = p_scope AND epoch = v_epoch AND job_group = p_group AND kind = p_kind AND place > p_after
+        ORDER BY priority LIMIT 1;
+    ELSIF p_scope IS NOT NULL THEN
+        SELECT place INTO v_place FROM "stored_queue".lane_v2
+        WHERE scope = p_scope AND epoch = v_epoch AND job_group >= '' AND kind = p_kind AND place > p_after
+        ORDER BY place LIMIT 1;
+    ELSE
+        SELECT place INTO v_place FROM "stored_queue".lane_v2
+        WHERE epoch = v_epoch AND priority >= '' AND kind = p_kind AND place > p_after ORDER BY place LIMIT 1;
+    END IF;
+    RETURN v_place;
+END $$;
 CREATE FUNCTION stored_queue.next_opening_v1(p_scope bytea, p_kinds bytea[], p_now bigint) RETURNS bigint
     LANGUAGE plpgsql STABLE
     SET plan_cache_mode TO 'force_generic_plan'
@@ -2340,6 +2464,7 @@ DECLARE
     v_sample CONSTANT integer := 16;
     v_max_rows CONSTANT integer := 256;
     v_min_wait_us CONSTANT bigint := 50000;
+    v_epoch CONSTANT bigint := "stored_queue".lane_epoch_v1();
     v_kind bytea;
     v_places bytea[];
     v_has_ready boolean;
@@ -2348,11 +2473,13 @@ BEGIN
     SELECT min(closed_until) INTO v_at FROM (
         SELECT *, row_number() OVER (ORDER BY closed_until) AS n FROM (
             (
-                SELECT scope, kind, closed_until FROM "stored_queue".lane
-                WHERE closed_until > p_now AND closed_until < v_never ORDER BY closed_until LIMIT v_max_rows
+                SELECT scope, kind, closed_until FROM "stored_queue".lane_v2
+                WHERE epoch = v_epoch AND closed_until > p_now AND closed_until < v_never
+                ORDER BY closed_until LIMIT v_max_rows
             ) UNION ALL (
-                SELECT scope, kind, closed_until FROM "stored_queue".scope_head
-                WHERE closed_until > p_now AND closed_until < v_never ORDER BY closed_until LIMIT v_max_rows
+                SELECT scope, kind, closed_until FROM "stored_queue".scope_head_v2
+                WHERE epoch = v_epoch AND closed_until > p_now AND closed_until < v_never
+                ORDER BY closed_until LIMIT v_max_rows
             )
         ) closed
     ) soonest WHERE n = v_max_rows OR (scope = coalesce(p_scope, scope) AND width_bucket(kind, p_kinds) % 2 = 1);
@@ -2736,6 +2863,8 @@ CREATE FUNCTION stored_queue.only_kind_v1(p_kind bytea) RETURNS bytea[]
 CREATE FUNCTION stored_queue.open_lanes_v1(p_scope bytea, p_kind bytea, p_now bigint, p_n integer) RETURNS SETOF stored_queue.lane_update
     LANGUAGE plpgsql STABLE
     AS $$
+DECLARE
+    v_epoch CONSTANT bigint := "stored_queue".lane_epoch_v1();
 BEGIN
     RETURN QUERY WITH updates AS MATERIALIZED (
         (SELECT * FROM "stored_queue".pending_updates_v1(p_scope) LIMIT 32 * p_n)
@@ -2746,56 +2875,35 @@ BEGIN
     ), heads AS (
         SELECT p_scope AS scope WHERE p_scope IS NOT NULL
         UNION (
-            SELECT scope FROM "stored_queue".scope_head WHERE p_scope IS NULL AND closed_until IS NULL AND kind = p_kind
+            SELECT scope FROM "stored_queue".scope_head_v2
+            WHERE p_scope IS NULL AND epoch = v_epoch AND closed_until IS NULL AND kind = p_kind
             ORDER BY place LIMIT p_n
         ) UNION (
-            SELECT scope FROM "stored_queue".scope_head WHERE p_scope IS NULL AND closed_until <= p_now AND kind = p_kind
+            SELECT scope FROM "stored_queue".scope_head_v2
+            WHERE p_scope IS NULL AND epoch = v_epoch AND closed_until <= p_now AND kind = p_kind
             ORDER BY closed_until LIMIT p_n
         ) UNION SELECT scope FROM updates
     )
     SELECT scope, p_kind, job_group, (min(ARRAY[place]))[1] FROM (
         SELECT l.* FROM heads h, LATERAL (
-            SELECT scope, job_group, place FROM "stored_queue".lane
-            WHERE closed_until IS NULL AND scope = h.scope AND kind = p_kind ORDER BY place LIMIT p_n
+            SELECT scope, job_group, place FROM "stored_queue".lane_v2
+            WHERE closed_until IS NULL AND scope = h.scope AND epoch = v_epoch AND kind = p_kind
+            ORDER BY place LIMIT p_n
         ) l
         UNION ALL (
-            SELECT scope, job_group, place FROM "stored_queue".lane
-            WHERE closed_until <= p_now AND kind = p_kind AND scope = coalesce(p_scope, scope)
+            SELECT scope, job_group, place FROM "stored_queue".lane_v2
+            WHERE epoch = v_epoch AND closed_until <= p_now AND kind = p_kind AND scope = coalesce(p_scope, scope)
             ORDER BY closed_until LIMIT p_n
         )
         UNION ALL SELECT l.* FROM updates u, LATERAL (
-            SELECT scope, job_group, place FROM "stored_queue".lane
-            WHERE scope = u.scope AND job_group = u.job_group AND kind = p_kind OFFSET 0
+            SELECT scope, job_group, place FROM "stored_queue".lane_v2
+            WHERE scope = u.scope AND epoch = v_epoch AND job_group = u.job_group AND kind = p_kind OFFSET 0
         ) l
         UNION ALL SELECT scope, job_group, place FROM updates WHERE kind = p_kind AND place IS NOT NULL
     ) lanes
     WHERE (scope NOT IN (SELECT scope FROM "stored_queue".pause WHERE kind IN ('', p_kind)))
         AND NOT "stored_queue".is_paused_v1('', p_kind)
     GROUP BY scope, job_group;
-END $$;
-CREATE TABLE stored_queue.scope_head (
-    scope bytea NOT NULL,
-    kind bytea NOT NULL,
-    place bytea NOT NULL,
-    closed_until bigint
-)
-WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='10000', vacuum_truncate='false');
-CREATE FUNCTION stored_queue.open_near_head_v1(s stored_queue.search_v1, p_head stored_queue.scope_head) RETURNS bytea
-    LANGUAGE plpgsql
-    AS $$
-DECLARE
-    v_max_reads CONSTANT integer := 64;
-    v_reads bigint := "stored_queue".scope_reads_v1();
-    v_place bytea;
-BEGIN
-    IF cardinality(s.limits) = 0 OR (s.has_pauses AND "stored_queue".is_paused_v1(p_head.scope, p_head.kind)) THEN
-        RETURN NULL;  -- a search without limits is a sweep
-    END IF;
-    v_place := ("stored_queue".candidates_v1(p_head.scope, ARRAY[p_head.kind], substr(p_head.place, 1, 24), 1, s.now))[1];
-    IF v_place IS NULL OR "stored_queue".scope_reads_v1() - v_reads NOT BETWEEN 1 AND v_max_reads THEN
-        RETURN NULL;
-    END IF;
-    RETURN CASE WHEN ("stored_queue".check_job_v1(s, v_place, 1)).is_open THEN v_place END;
 END $$;
 CREATE FUNCTION stored_queue.open_spans_v1(p_kinds bytea[], p_low bytea) RETURNS stored_queue.span_v1[]
     LANGUAGE plpgsql IMMUTABLE
@@ -2892,12 +3000,12 @@ DECLARE
 BEGIN
     IF p.kind <> '' AND EXISTS (SELECT FROM "stored_queue".limit_budget WHERE width_bucket(p.kind, kind_bounds) % 2 = 1) THEN
         PERFORM "stored_queue".lock_scheduler_v1();
-        INSERT INTO "stored_queue".lane_update SELECT scope, kind, job_group FROM "stored_queue".lane l
+        INSERT INTO "stored_queue".lane_update_v2 SELECT scope, kind, job_group FROM "stored_queue".lane_v2 l
         WHERE scope BETWEEN p.scope AND v_last AND kind <> p.kind AND closed_until IS NOT NULL
-            AND (SELECT true FROM "stored_queue".lane WHERE (scope, job_group, kind) = (l.scope, l.job_group, p.kind));
-        UPDATE "stored_queue".scope_head h SET closed_until = NULL
+            AND "stored_queue".next_lane_place_v1(l.scope, p.kind, l.job_group, '') IS NOT NULL;
+        UPDATE "stored_queue".scope_head_v2 h SET closed_until = NULL
         WHERE scope BETWEEN p.scope AND v_last AND kind <> p.kind AND closed_until IS NOT NULL
-            AND (SELECT true FROM "stored_queue".scope_head WHERE (scope, kind) = (h.scope, p.kind));
+            AND (SELECT true FROM "stored_queue".scope_head_v2 WHERE (scope, epoch, kind) = (h.scope, h.epoch, p.kind));
     END IF;
     RETURN NULL;
 END $$;
@@ -2937,18 +3045,44 @@ $$;
 CREATE FUNCTION stored_queue.pending_updates_v1(p_scope bytea) RETURNS SETOF stored_queue.lane_update
     LANGUAGE sql STABLE
     AS $$
-    (
-        SELECT * FROM "stored_queue".lane_update
+    SELECT scope, kind, job_group, place FROM "stored_queue".new_updates_v1(p_scope)
+    UNION ALL (
+        SELECT * FROM ONLY "stored_queue".lane_update
+        WHERE scope BETWEEN coalesce(p_scope, '') AND coalesce(p_scope, decode(repeat('ff', 33), 'hex')) ORDER BY scope
+    ) UNION ALL (
+        SELECT scope, kind, job_group, place FROM ONLY "stored_queue".lane
         WHERE scope BETWEEN coalesce(p_scope, '') AND coalesce(p_scope, decode(repeat('ff', 33), 'hex')) ORDER BY scope
     )
-    UNION ALL SELECT scope, kind, job_group, NULL FROM "stored_queue".freed_slots_v1() WHERE scope = coalesce(p_scope, scope)
 $$;
 CREATE FUNCTION stored_queue.place_at_v1(p_place bytea, p_at bigint) RETURNS bytea
     LANGUAGE sql IMMUTABLE
     RETURN (substr(p_place, 1, 1) || int8send(COALESCE(p_at, '9223372036854775807'::bigint)));
+CREATE FUNCTION stored_queue.previous_lane_kind_v1(p_scope bytea, p_group bytea, p_before bytea) RETURNS bytea
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_epoch CONSTANT bigint := "stored_queue".lane_epoch_v1();
+    v_kind bytea;
+BEGIN
+    IF p_group IS NOT NULL THEN
+        SELECT kind INTO v_kind FROM "stored_queue".lane_v2
+        WHERE scope = p_scope AND epoch = v_epoch AND job_group = p_group AND kind < p_before
+        ORDER BY kind DESC LIMIT 1;
+    ELSIF p_scope IS NOT NULL THEN
+        SELECT kind INTO v_kind FROM "stored_queue".lane_v2
+        WHERE scope = p_scope AND epoch = v_epoch AND job_group >= '' AND kind < p_before ORDER BY kind DESC LIMIT 1;
+    ELSE
+        SELECT kind INTO v_kind FROM "stored_queue".lane_v2
+        WHERE epoch = v_epoch AND priority >= '' AND kind < p_before ORDER BY kind DESC LIMIT 1;
+    END IF;
+    RETURN v_kind;
+END $$;
 CREATE FUNCTION stored_queue.priority_end_v1(p_place bytea) RETURNS bytea
     LANGUAGE sql IMMUTABLE
     RETURN (substr(p_place, 1, 1) || decode('ff'::text, 'hex'::text));
+CREATE FUNCTION stored_queue.priority_of_v1(p_place bytea) RETURNS bytea
+    LANGUAGE sql IMMUTABLE
+    RETURN substr(p_place, 1, 1);
 CREATE FUNCTION stored_queue.purge_v1(p_ids bytea[]) RETURNS void
     LANGUAGE plpgsql
     AS $$
@@ -3024,6 +3158,8 @@ CREATE FUNCTION stored_queue.reconsider_v1(p_scope bytea, p_kind bytea, p_group 
     SET enable_bitmapscan TO 'off'
     SET jit TO 'off'
     AS $$
+DECLARE
+    v_epoch bigint;
 BEGIN
     IF p_unparks THEN  -- any wait for a job's row should not hold up leases
         PERFORM "stored_queue".unpark_v1(p_scope, p_kind, p_group);
@@ -3032,27 +3168,33 @@ BEGIN
     IF p_unparks THEN
         PERFORM "stored_queue".unpark_v1(p_scope, p_kind, p_group);
     END IF;
+    v_epoch := "stored_queue".lane_epoch_v1();
     IF p_scope IS NULL THEN
-        INSERT INTO "stored_queue".lane_update
-        SELECT scope, kind, job_group FROM "stored_queue".lane WHERE closed_until IS NOT NULL;
-        UPDATE "stored_queue".scope_head SET closed_until = NULL WHERE closed_until IS NOT NULL;
+        INSERT INTO "stored_queue".lane_update_v2
+        SELECT scope, kind, job_group FROM "stored_queue".lane_v2 WHERE epoch = v_epoch AND closed_until IS NOT NULL;
+        UPDATE "stored_queue".scope_head_v2 SET closed_until = NULL WHERE epoch = v_epoch AND closed_until IS NOT NULL;
     ELSE
-        INSERT INTO "stored_queue".lane_update SELECT scope, kind, job_group FROM "stored_queue".lane
-        WHERE scope = p_scope AND job_group BETWEEN coalesce(p_group, '') AND coalesce(p_group, decode('ff', 'hex'))
-            AND (closed_until IS NOT NULL) IS TRUE;
-        UPDATE "stored_queue".scope_head SET closed_until = NULL WHERE scope = p_scope AND (closed_until IS NOT NULL) IS TRUE;
+        INSERT INTO "stored_queue".lane_update_v2 SELECT scope, kind, job_group FROM "stored_queue".lane_v2
+        WHERE scope = p_scope AND epoch = v_epoch AND (closed_until IS NOT NULL) IS TRUE
+            AND job_group BETWEEN coalesce(p_group, '') AND coalesce(p_group, decode('ff', 'hex'));
+        UPDATE "stored_queue".scope_head_v2 SET closed_until = NULL
+        WHERE scope = p_scope AND epoch = v_epoch AND (closed_until IS NOT NULL) IS TRUE;
     END IF;
 END $$;
 CREATE FUNCTION stored_queue.record_spends_v1(p_spends stored_queue.spend_v1[]) RETURNS void
     LANGUAGE plpgsql
     AS $$
+DECLARE
+    v_spend "stored_queue".spend_v1;
 BEGIN
     IF cardinality(p_spends) > 0 THEN
         INSERT INTO "stored_queue".limit_spend (name, key, at, cost, id) SELECT name, key, at, cost, id FROM unnest(p_spends);
-        INSERT INTO "stored_queue".limit_total
-        SELECT DISTINCT ON (name, key) name, key, counted_after, total FROM unnest(p_spends)
-        ORDER BY name, key, total DESC
-        ON CONFLICT (name, key) DO UPDATE SET counted_after = excluded.counted_after, total = excluded.total;
+        FOR v_spend IN SELECT DISTINCT ON (name, key) * FROM unnest(p_spends) ORDER BY name, key, total DESC LOOP
+            UPDATE "stored_queue".limit_total SET counted_after = v_spend.counted_after, total = v_spend.total
+            WHERE ctid = (SELECT location FROM "stored_queue".key_total_v1(v_spend.name, v_spend.key));
+            CONTINUE WHEN FOUND;
+            INSERT INTO "stored_queue".limit_total VALUES (v_spend.name, v_spend.key, v_spend.counted_after, v_spend.total);
+        END LOOP;
     END IF;
 END $$;
 CREATE FUNCTION stored_queue.record_start_v1(p_name bytea, p_key bytea, p_at bigint) RETURNS void
@@ -3103,7 +3245,7 @@ CREATE FUNCTION stored_queue.report_cost_v1(p_result integer, p_version bigint, 
 DECLARE
     v_spend record;
 BEGIN
-    INSERT INTO "stored_queue".lane_update SELECT scope, kind, job_group FROM "stored_queue".job
+    INSERT INTO "stored_queue".lane_update_v2 SELECT scope, kind, job_group FROM "stored_queue".job
     WHERE id = p_id AND (version = p_version) IS TRUE AND EXISTS (SELECT FROM "stored_queue".limit_spend WHERE id = p_id);
     IF FOUND THEN
         PERFORM "stored_queue".lock_scheduler_v1();
@@ -3113,7 +3255,8 @@ BEGIN
         LOOP
             UPDATE "stored_queue".limit_spend SET cost = p_cost WHERE ctid = v_spend.ctid;
             UPDATE "stored_queue".limit_total SET total = total + p_cost - v_spend.cost
-            WHERE name = v_spend.name AND key = v_spend.key AND counted_after < v_spend.at;
+            WHERE ctid = (SELECT location FROM "stored_queue".key_total_v1(v_spend.name, v_spend.key))
+                AND counted_after < v_spend.at;
         END LOOP;
     END IF;
     RETURN p_result;
@@ -3139,6 +3282,7 @@ BEGIN
     UPDATE "stored_queue".meta SET limited_kinds = NULL;
     LOCK TABLE "stored_queue".job IN SHARE MODE;
     PERFORM "stored_queue".lock_scheduler_v1();
+    DELETE FROM "stored_queue".lane_watermark;
     DELETE FROM "stored_queue".lane;
     DELETE FROM "stored_queue".scope_head;
     DELETE FROM "stored_queue".limit_total;
@@ -3176,12 +3320,18 @@ BEGIN
     INSERT INTO "stored_queue".lease_list
     VALUES (l.name, p_key, v_number, v_number, cardinality(v_ids), coalesce(v_end.started_at, v_number), v_ids);
 END $$;
+CREATE FUNCTION stored_queue.row_jobs_v1(p_scope bytea, p_kind bytea, p_group bytea, p_from bytea, p_now bigint) RETURNS TABLE(place bytea, is_due boolean)
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT * FROM "stored_queue".lane_jobs_v1(p_scope, p_kind, p_group, p_from, p_now)
+    WHERE place <= "stored_queue".priority_end_v1(p_from)
+$$;
 CREATE FUNCTION stored_queue.schedule_v1(p_n bigint, p_call bytea, p_version bigint, p_now bigint, p_scope bytea, p_kinds bytea[], p_max_bytes bigint, p_worker bytea, p_ttl bigint, p_filter bytea, p_continues boolean, p_has_pauses boolean) RETURNS SETOF stored_queue.claimed_v1
     LANGUAGE plpgsql
-    AS $_$
+    AS $$
 BEGIN
-    RETURN QUERY SELECT * FROM "stored_queue".schedule_v2($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, NULL, true);
-END $_$;
+    RETURN NEXT "stored_queue".unfinished_claim_v1();
+END $$;
 CREATE FUNCTION stored_queue.schedule_v2(p_n bigint, p_call bytea, p_version bigint, p_now bigint, p_scope bytea, p_kinds bytea[], p_max_bytes bigint, p_worker bytea, p_ttl bigint, p_filter bytea, p_continues boolean, p_has_pauses boolean, p_bound stored_queue.scan_bound_v2, p_has_lanes boolean) RETURNS SETOF stored_queue.claimed_v1
     LANGUAGE plpgsql
     SET enable_incremental_sort TO 'off'
@@ -3191,6 +3341,7 @@ DECLARE
     v_max_time CONSTANT interval := '500ms';
     s "stored_queue".search_v1 := (p_now, clock_timestamp() + v_max_time, NULL, p_has_pauses, '{}'::bytea[], '{}'::bytea[]);
     l "stored_queue".job_limit;
+    v_epoch CONSTANT bigint := "stored_queue".lane_epoch_v1();
     v_meta "stored_queue".meta;
     v_limited bytea[] := '{}';
     v_free bytea[] := '{}';
@@ -3199,7 +3350,6 @@ DECLARE
     v_turn_row tid;
     v_stays boolean;
     v_front bytea[];  -- NULL once the lanes are searched instead
-    v_merges boolean;  -- whether v_front was rebuilt with one job per lane; NULL until that is tried
     v_full bytea[] := '{}';  -- the kinds that have left v_limited, because a limit admits none of their jobs
     v_place bytea;
     v_job record;
@@ -3242,11 +3392,9 @@ BEGIN
         ELSIF v_front IS NOT NULL THEN
             v_place := v_front[1];
             EXIT WHEN v_place IS NULL;
-            v_check := "stored_queue".check_job_v1(s, v_place, 0);
-            IF v_merges AND v_check.awaits_write THEN
-                v_front := v_front[2:];
+            v_check := "stored_queue".check_job_v1(s, v_place);
             -- An ordered key could be freed meanwhile, and a job of another kind would then overtake this one.
-            ELSIF v_check.closed_level = 0 AND NOT p_has_lanes THEN
+            IF v_check.closed_level = 0 AND NOT p_has_lanes THEN
                 v_full := v_full || v_check.kind;
                 v_limited := array_remove(v_limited, v_check.kind);
                 v_front := "stored_queue".front_v1(
@@ -3260,25 +3408,16 @@ BEGIN
             p_has_lanes := "stored_queue".update_lanes_v1(p_now);
             CONTINUE WHEN p_has_lanes;
             v_place := '';
-        ELSIF p_filter IS NULL AND v_merges IS NULL AND NOT v_has_budgets THEN
-            v_front := "stored_queue".lane_fronts_v1(s, p_scope, v_limited);
-            v_merges := v_front IS NOT NULL;
-            IF v_merges THEN
-                v_front := v_front
-                    || "stored_queue".front_v1(p_scope, v_free, p_bound, '', least(p_n, v_max_jobs), p_now, p_has_pauses);
-                v_front := ARRAY(SELECT unnest(v_front) ORDER BY 1);
-            END IF;
-            CONTINUE;
         ELSIF p_filter IS NULL THEN
-            v_place := "stored_queue".first_eligible_v2(s, p_scope, v_limited, v_free, p_bound);
+            v_place := "stored_queue".first_eligible_v2(s, p_scope, v_limited, v_free, p_bound, v_epoch);
         ELSE
             v_stays := EXISTS (SELECT FROM "stored_queue".weight WHERE scope = v_turn.scope AND weight > v_turn.used);
             v_place := coalesce(
                 "stored_queue".first_in_turn_v2(
                     s, coalesce(v_turn.scope || decode(CASE WHEN v_stays THEN '' ELSE '00' END, 'hex'), ''),
-                    v_limited, v_free, p_bound
+                    v_limited, v_free, p_bound, v_epoch
                 ),
-                "stored_queue".first_in_turn_v2(s, '', v_limited, v_free, p_bound)
+                "stored_queue".first_in_turn_v2(s, '', v_limited, v_free, p_bound, v_epoch)
             );
         END IF;
         IF v_place = '' THEN
@@ -3332,14 +3471,6 @@ BEGIN
         INTO v_claimed;
         RETURN NEXT v_claimed;
         v_front := v_front[2:];
-        IF v_merges AND v_front IS NOT NULL AND v_job.kind = ANY (v_limited) THEN
-            v_front := ARRAY(
-                SELECT unnest(v_front) UNION ALL (
-                    SELECT place FROM "stored_queue".lane_jobs_v1(v_job.scope, v_job.kind, v_job.job_group, v_place, p_now)
-                    LIMIT 1
-                ) ORDER BY 1
-            );
-        END IF;
         v_leased := v_leased || (v_job.scope, v_job.kind, v_job.job_group)::"stored_queue".lane_v1;
         v_turn.used := CASE WHEN v_stays AND v_job.scope = v_turn.scope THEN v_turn.used + 1 ELSE 1 END;
         v_turn.scope := v_job.scope;
@@ -3356,8 +3487,8 @@ BEGIN
             END IF;
             -- If this lease fills the group's key, a budget must now be asked about the job of another group.
             IF v_opens_heads AND l.per = 'group' THEN
-                UPDATE "stored_queue".scope_head SET closed_until = NULL
-                WHERE scope = v_job.scope AND (closed_until IS NOT NULL) IS TRUE;
+                UPDATE "stored_queue".scope_head_v2 SET closed_until = NULL
+                WHERE scope = v_job.scope AND epoch = v_epoch AND (closed_until IS NOT NULL) IS TRUE;
             END IF;
         END LOOP;
         IF v_has_budgets THEN
@@ -3378,12 +3509,15 @@ BEGIN
     END IF;
     -- A caller that a limit has stopped goes on to next_opening_v1, which samples the first lanes.
     IF cardinality(v_limited || v_full) > 0 AND (
-        (v_merges IS NOT TRUE AND "stored_queue".is_sweep_due_v1(cardinality(v_leased))) OR (
+        "stored_queue".is_sweep_due_v1(cardinality(v_leased)) OR (
             cardinality(v_leased) < p_n AND (v_front IS NULL OR cardinality(v_full) > 0)
             AND (v_has_budgets OR EXISTS (SELECT FROM "stored_queue".key_setting))
         )
     ) THEN
         PERFORM "stored_queue".sweep_lanes_v1(s, p_scope, v_limited || v_full);
+        IF v_has_budgets AND p_scope IS NOT NULL THEN  -- first_waiting_v1 starts at the first lane of any scope
+            PERFORM "stored_queue".sweep_lanes_v1(s, NULL, v_limited || v_full);
+        END IF;
     END IF;
     IF cardinality(v_leased) > 0 THEN
         INSERT INTO "stored_queue".receipt VALUES (p_call, cardinality(v_leased));
@@ -3440,13 +3574,25 @@ END $$;
 CREATE FUNCTION stored_queue.schema_version() RETURNS integer
     LANGUAGE sql
     AS $$SELECT 4$$;
-CREATE FUNCTION stored_queue.scope_reads_v1() RETURNS bigint
-    LANGUAGE sql
-    AS $$
-    SELECT pg_stat_get_xact_tuples_returned('"stored_queue".job_ready_in_scope'::regclass)
-        + 4 * pg_stat_get_xact_blocks_fetched('"stored_queue".job_ready_in_scope'::regclass)
-$$;
+CREATE TABLE stored_queue.scope_head (
+    scope bytea NOT NULL,
+    kind bytea NOT NULL,
+    place bytea NOT NULL,
+    closed_until bigint
+)
+WITH (autovacuum_vacuum_scale_factor='0', vacuum_truncate='false', autovacuum_vacuum_threshold='50');
 CREATE FUNCTION stored_queue.search_lanes_v1(s stored_queue.search_v1, p_row tid, p_head stored_queue.scope_head) RETURNS bytea
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    RETURN '';
+END $$;
+CREATE TABLE stored_queue.scope_head_v2 (
+    epoch bigint NOT NULL
+)
+INHERITS (stored_queue.scope_head)
+WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='10000', vacuum_truncate='false');
+CREATE FUNCTION stored_queue.search_lanes_v2(s stored_queue.search_v1, p_row tid, p_head stored_queue.scope_head_v2) RETURNS bytea
     LANGUAGE plpgsql
     AS $$
 DECLARE
@@ -3459,50 +3605,53 @@ DECLARE
     v_best bytea;
 BEGIN
     IF v_check.closed_until IS NOT NULL THEN
-        UPDATE "stored_queue".scope_head SET closed_until = v_check.closed_until WHERE ctid = p_row;
+        UPDATE "stored_queue".scope_head_v2 SET closed_until = v_check.closed_until WHERE ctid = p_row;
         RETURN CASE WHEN clock_timestamp() > s.yields_at THEN ''::bytea END;
     END IF;
     IF NOT v_check.is_open OR (s.has_pauses AND "stored_queue".is_paused_v1(p_head.scope, p_head.kind)) THEN
         RETURN v_check.only_place;
     END IF;
     LOOP
-        SELECT ctid, job_group, place INTO v_lane FROM "stored_queue".lane
-        WHERE closed_until IS NULL AND scope = p_head.scope AND kind = p_head.kind AND place > v_after
+        SELECT ctid, job_group, place INTO v_lane FROM "stored_queue".lane_v2
+        WHERE closed_until IS NULL AND scope = p_head.scope AND epoch = p_head.epoch AND kind = p_head.kind
+            AND place > v_after
         ORDER BY place LIMIT 1;
         EXIT WHEN NOT FOUND OR v_lane.place >= v_best;
         IF v_corrected > 0 AND clock_timestamp() > s.yields_at THEN
             RETURN '';
         END IF;
         v_after := v_lane.place;
-        SELECT * INTO v_job FROM "stored_queue".lane_jobs_v1(p_head.scope, p_head.kind, v_lane.job_group, v_after, s.now)
+        SELECT * INTO v_job FROM "stored_queue".row_jobs_v1(p_head.scope, p_head.kind, v_lane.job_group, v_after, s.now)
         LIMIT 1;
         IF NOT FOUND THEN
-            DELETE FROM "stored_queue".lane WHERE ctid = v_lane.ctid;
+            DELETE FROM "stored_queue".lane_v2 WHERE ctid = v_lane.ctid;
             v_corrected := v_corrected + 1;
             CONTINUE;
         ELSIF v_job.place > v_after THEN
-            UPDATE "stored_queue".lane SET place = v_job.place WHERE ctid = v_lane.ctid;
+            UPDATE "stored_queue".lane_v2 SET place = v_job.place WHERE ctid = v_lane.ctid;
             v_corrected := v_corrected + 1;
             CONTINUE;
         END IF;
         v_check := "stored_queue".check_limits_v1(s, 2, p_head.scope, p_head.kind, v_lane.job_group);
         IF v_check.closed_until IS NOT NULL THEN
-            UPDATE "stored_queue".lane SET closed_until = v_check.closed_until WHERE ctid = v_lane.ctid;
+            PERFORM "stored_queue".close_lane_v1(
+                p_head.epoch, p_head.scope, p_head.kind, v_lane.job_group, v_check.closed_until
+            );
             v_corrected := v_corrected + 1;
             CONTINUE;
         END IF;
         v_first_open := coalesce(v_first_open, v_after);
         IF v_check.is_open AND (NOT v_job.is_due OR v_job.place = ANY (s.skipped_places)) THEN
-            SELECT * INTO v_job FROM "stored_queue".lane_jobs_v1(p_head.scope, p_head.kind, v_lane.job_group, v_after, s.now)
+            SELECT * INTO v_job FROM "stored_queue".row_jobs_v1(p_head.scope, p_head.kind, v_lane.job_group, v_after, s.now)
             WHERE is_due AND place <> ALL (s.skipped_places) LIMIT 1;
         END IF;
         v_best := least(v_best, CASE WHEN v_check.is_open THEN v_job.place ELSE v_check.only_place END);
         EXIT WHEN v_best <= v_after;
     END LOOP;
     IF v_first_open IS NULL THEN
-        DELETE FROM "stored_queue".scope_head WHERE ctid = p_row;
+        DELETE FROM "stored_queue".scope_head_v2 WHERE ctid = p_row;
     ELSIF v_first_open > p_head.place THEN
-        UPDATE "stored_queue".scope_head SET place = v_first_open WHERE ctid = p_row;
+        UPDATE "stored_queue".scope_head_v2 SET place = v_first_open WHERE ctid = p_row;
     END IF;
     RETURN CASE WHEN v_corrected > 0 AND clock_timestamp() > s.yields_at THEN '' ELSE v_best END;
 END $$;
@@ -3523,7 +3672,7 @@ BEGIN
         requeued = false, deadline = NULL, stamp_worker = NULL, stamp_ttl = NULL, stamp_floor = NULL
     WHERE id = p_id;
     IF NOT v_job.archived THEN
-        INSERT INTO "stored_queue".lane_update VALUES (v_job.scope, v_job.kind, v_job.job_group);
+        INSERT INTO "stored_queue".lane_update_v2 VALUES (v_job.scope, v_job.kind, v_job.job_group);
         INSERT INTO "stored_queue".count_delta
         VALUES (v_job.scope, v_job.kind, v_job.state, -1, 0), (v_job.scope, '', v_state, 1, 0);
     END IF;
@@ -3613,7 +3762,7 @@ BEGIN
                 ORDER BY at, number
             ) difference
         ), 0)
-        FROM "stored_queue".limit_total t WHERE name = p_name AND key = p_key
+        FROM "stored_queue".key_total_v1(p_name, p_key) t
     ), 0);
 END $$;
 CREATE FUNCTION stored_queue.store_costs_v1(p_result integer, p_version bigint, p_ids bytea[], p_costs bigint[]) RETURNS integer
@@ -3668,9 +3817,10 @@ CREATE FUNCTION stored_queue.sweep_lanes_v1(s stored_queue.search_v1, p_scope by
 BEGIN
     s.limits := '{}';  -- so that a full key does not end the search
     PERFORM "stored_queue".update_lanes_v1(s.now);
-    PERFORM "stored_queue".first_eligible_v2(s, p_scope, ARRAY[kind], '{}', NULL) FROM unnest(p_kinds) kind;
+    PERFORM "stored_queue".first_eligible_v2(s, p_scope, ARRAY[kind], '{}', NULL, "stored_queue".lane_epoch_v1())
+    FROM unnest(p_kinds) kind;
 END $$;
-CREATE FUNCTION stored_queue.take_freed_slots_v1(p_n integer, p_is_active boolean) RETURNS stored_queue.lane_update[]
+CREATE FUNCTION stored_queue.take_updates_v1(p_n integer) RETURNS stored_queue.lane_update[]
     LANGUAGE plpgsql
     AS $$
 DECLARE
@@ -3680,23 +3830,23 @@ DECLARE
     v_updates "stored_queue".lane_update[];
 BEGIN
     WITH taken AS (
-        DELETE FROM "stored_queue".freed_slot
-        WHERE ctid = ANY (ARRAY(SELECT location FROM "stored_queue".freed_slots_v1() LIMIT p_n)) RETURNING *
+        DELETE FROM "stored_queue".lane_update_v2
+        WHERE ctid = ANY (ARRAY(SELECT location FROM "stored_queue".new_updates_v1(NULL) LIMIT p_n)) RETURNING *
     )
-    SELECT array_agg((scope, kind, job_group, NULL)::"stored_queue".lane_update) INTO v_updates FROM taken;
-    IF (v_updates IS NULL AND p_is_active = "stored_queue".uses_freed_slots_v1()) OR cardinality(v_updates) = p_n THEN
+    SELECT array_agg((scope, kind, job_group, place)::"stored_queue".lane_update) INTO v_updates FROM taken;
+    IF v_updates IS NULL OR cardinality(v_updates) = p_n THEN
         RETURN v_updates;
     END IF;
-    -- A snapshot does not list its own transaction, which may free more slots.
+    -- A snapshot does not list its own transaction, which may append more updates.
     v_next_xid := least(pg_snapshot_xmax(v_seen), pg_current_xact_id())::text::bigint;
     v_running_xids := ARRAY(SELECT x::text::bigint FROM pg_snapshot_xip(v_seen) x WHERE x < pg_current_xact_id());
-    UPDATE "stored_queue".freed_watermark SET
+    UPDATE "stored_queue".lane_watermark SET
         number = number + 1, server_start = pg_postmaster_start_time(), next_xid = v_next_xid,
-        running_xids = v_running_xids, is_active = p_is_active
-    WHERE ctid = (SELECT ctid FROM "stored_queue".freed_watermark ORDER BY number DESC LIMIT 1);
+        running_xids = v_running_xids
+    WHERE ctid = (SELECT ctid FROM "stored_queue".lane_watermark ORDER BY number DESC LIMIT 1);
     IF NOT FOUND THEN
-        INSERT INTO "stored_queue".freed_watermark
-        VALUES ("stored_queue".clock_v1(), pg_postmaster_start_time(), v_next_xid, v_running_xids, p_is_active);
+        INSERT INTO "stored_queue".lane_watermark
+        VALUES ("stored_queue".clock_v1(), pg_postmaster_start_time(), v_next_xid, v_running_xids);
     END IF;
     RETURN v_updates;
 END $$;
@@ -3757,8 +3907,10 @@ BEGIN
     PERFORM "stored_queue".lock_scheduler_v1();
     DELETE FROM "stored_queue".turn WHERE at < v_unused_before;
     DELETE FROM "stored_queue".lease_list WHERE started_at < v_listed_before;
-    DELETE FROM "stored_queue".lane_update
-    WHERE coalesce(width_bucket(kind, (SELECT limited_kinds FROM "stored_queue".meta)), 0) % 2 = 0;
+    DELETE FROM "stored_queue".lane_update_v2 WHERE ctid = ANY (ARRAY(
+        SELECT location FROM "stored_queue".new_updates_v1(NULL)
+        WHERE coalesce(width_bucket(kind, (SELECT limited_kinds FROM "stored_queue".meta)), 0) % 2 = 0
+    ));
     PERFORM "stored_queue".update_lanes_v1(0);
     DELETE FROM "stored_queue".limit_start WHERE ctid = ANY (v_rows) AND (at <= v_past) IS TRUE;
     FOREACH k IN ARRAY v_keys LOOP
@@ -3864,8 +4016,9 @@ BEGIN
         WHERE j.id = ANY (ARRAY[f.id]) AND (j.version = f.version) IS TRUE  -- see update_jobs_v1
         RETURNING scope, kind, job_group, place
     ), lanes AS (
-        INSERT INTO "stored_queue".lane_update
-        SELECT scope, kind, job_group, (min(ARRAY[place]))[1] FROM unparked GROUP BY scope, kind, job_group
+        INSERT INTO "stored_queue".lane_update_v2
+        SELECT scope, kind, job_group, (min(ARRAY[place]))[1] FROM unparked
+        GROUP BY scope, kind, job_group, "stored_queue".priority_of_v1(place)
     )
     INSERT INTO "stored_queue".arrival (scope, kind, place)
     SELECT scope, kind, (min(ARRAY[place]))[1] FROM unparked GROUP BY scope, kind;
@@ -3957,75 +4110,75 @@ CREATE FUNCTION stored_queue.update_lanes_v1(p_now bigint) RETURNS boolean
 DECLARE
     v_batch CONSTANT integer := 10000;
     v_many CONSTANT integer := 100;
-    v_max_dead CONSTANT integer := 128;
-    v_dead bigint := "stored_queue".dead_reads_v1('"stored_queue".lane_update_live');
+    v_epoch CONSTANT bigint := "stored_queue".lane_epoch_v1();
     v_updates "stored_queue".lane_update[];
     v_opened "stored_queue".lane_update[];
     v_empty tid[];
     v_behind tid[];
     v_heads tid[];
 BEGIN
-    WITH taken AS (
-        DELETE FROM "stored_queue".lane_update u
-        WHERE ctid = ANY (ARRAY(SELECT ctid FROM "stored_queue".lane_update ORDER BY scope LIMIT v_batch)) RETURNING u
-    ), ended AS (
+    PERFORM "stored_queue".adopt_lanes_v1(v_batch);
+    v_updates := "stored_queue".take_updates_v1(v_batch);
+    WITH ended AS (
         DELETE FROM "stored_queue".reserved_slot WHERE ctid = ANY (ARRAY(
             SELECT ctid FROM "stored_queue".reserved_slot WHERE ends_at <= p_now LIMIT v_batch FOR UPDATE SKIP LOCKED
         ))
-        RETURNING (scope, kind, job_group, NULL)::"stored_queue".lane_update
+        RETURNING (scope, kind, job_group, NULL)::"stored_queue".lane_update AS u
     )
-    SELECT array_agg(u) INTO v_updates FROM (TABLE taken UNION ALL TABLE ended) updates;
-    v_dead := "stored_queue".dead_reads_v1('"stored_queue".lane_update_live') - v_dead;
-    IF v_dead > v_max_dead OR "stored_queue".may_have_freed_slots_v1() THEN
-        v_updates := v_updates || "stored_queue".take_freed_slots_v1(v_batch, v_dead > v_max_dead);
-    END IF;
+    SELECT v_updates || array_agg(u) INTO v_updates FROM ended;
     IF cardinality(v_updates) >= v_many THEN  -- a lease would correct these lanes one at a time
         WITH touched AS MATERIALIZED (
             SELECT l.*,
-                (SELECT place FROM "stored_queue".lane_jobs_v1(u.scope, u.kind, u.job_group, l.place, 0) LIMIT 1) AS first
+                (SELECT place FROM "stored_queue".row_jobs_v1(u.scope, u.kind, u.job_group, l.place, 0) LIMIT 1) AS first
             FROM (SELECT DISTINCT scope, kind, job_group FROM unnest(v_updates) WHERE place IS NULL) u, LATERAL (
-                SELECT ctid AS location, place FROM "stored_queue".lane
-                WHERE scope = u.scope AND job_group = u.job_group AND kind = u.kind OFFSET 0
+                SELECT ctid AS location, place FROM "stored_queue".lane_v2
+                WHERE scope = u.scope AND epoch = v_epoch AND job_group = u.job_group AND kind = u.kind OFFSET 0
             ) l
         )
         SELECT array_agg(location) FILTER (WHERE first IS NULL), array_agg(location) FILTER (WHERE first > place)
         INTO v_empty, v_behind FROM touched;
-        DELETE FROM "stored_queue".lane WHERE ctid = ANY (v_empty);
-        UPDATE "stored_queue".lane l SET place = coalesce(
-            (SELECT place FROM "stored_queue".lane_jobs_v1(l.scope, l.kind, l.job_group, l.place, 0) LIMIT 1), place
+        DELETE FROM "stored_queue".lane_v2 WHERE ctid = ANY (v_empty);
+        UPDATE "stored_queue".lane_v2 l SET place = coalesce(
+            (SELECT place FROM "stored_queue".row_jobs_v1(l.scope, l.kind, l.job_group, l.place, 0) LIMIT 1), place
         ) WHERE ctid = ANY (v_behind);
     END IF;
     v_opened := ARRAY(
         SELECT (scope, kind, job_group, place)::"stored_queue".lane_update FROM (
-            (SELECT * FROM "stored_queue".lane WHERE closed_until <= p_now ORDER BY closed_until LIMIT v_batch)
+            (
+                SELECT * FROM "stored_queue".lane_v2 WHERE epoch = v_epoch AND closed_until <= p_now
+                ORDER BY closed_until LIMIT v_batch
+            )
             UNION ALL
-            SELECT l.* FROM unnest(v_updates) u, LATERAL (
-                SELECT * FROM "stored_queue".lane WHERE scope = u.scope AND job_group = u.job_group OFFSET 0
+            SELECT l.* FROM (SELECT DISTINCT scope, job_group FROM unnest(v_updates)) u, LATERAL (
+                SELECT * FROM "stored_queue".lane_v2
+                WHERE scope = u.scope AND epoch = v_epoch AND job_group = u.job_group OFFSET 0
             ) l WHERE l.closed_until IS NOT NULL
         ) closed
         UNION ALL SELECT u FROM unnest(v_updates) u WHERE place IS NOT NULL
     );
     IF cardinality(v_opened) > 0 THEN
         WITH opened AS (
-            INSERT INTO "stored_queue".lane
-            SELECT DISTINCT ON (1, 2, 3) scope, kind, job_group, place FROM unnest(v_opened) ORDER BY 1, 2, 3, 4
-            ON CONFLICT (scope, job_group, kind) DO UPDATE
+            INSERT INTO "stored_queue".lane_v2 AS lane (scope, kind, job_group, priority, place, epoch)
+            SELECT DISTINCT ON (1, 2, 3, 4) scope, kind, job_group, "stored_queue".priority_of_v1(place), place, v_epoch
+            FROM unnest(v_opened) ORDER BY 1, 2, 3, 4, 5
+            ON CONFLICT (scope, epoch, job_group, kind, priority) DO UPDATE
             SET place = least(lane.place, excluded.place), closed_until = NULL
             WHERE excluded.place < lane.place OR lane.closed_until IS NOT NULL
             RETURNING *
         )
-        INSERT INTO "stored_queue".scope_head SELECT DISTINCT ON (1, 2) scope, kind, place FROM opened ORDER BY 1, 2, 3
-        ON CONFLICT (scope, kind) DO UPDATE SET place = excluded.place WHERE excluded.place < scope_head.place;
+        INSERT INTO "stored_queue".scope_head_v2 AS head (scope, kind, place, epoch)
+        SELECT DISTINCT ON (1, 2) scope, kind, place, v_epoch FROM opened ORDER BY 1, 2, 3
+        ON CONFLICT (scope, epoch, kind) DO UPDATE SET place = excluded.place WHERE excluded.place < head.place;
     END IF;
     v_heads := ARRAY(
-        SELECT ctid FROM "stored_queue".scope_head WHERE closed_until <= p_now
+        (SELECT ctid FROM "stored_queue".scope_head_v2 WHERE epoch = v_epoch AND closed_until <= p_now ORDER BY closed_until)
         UNION ALL
         SELECT h.ctid FROM (SELECT DISTINCT scope FROM unnest(v_updates || v_opened)) u, LATERAL (
-            SELECT ctid, closed_until FROM "stored_queue".scope_head WHERE scope = u.scope OFFSET 0
+            SELECT ctid, closed_until FROM "stored_queue".scope_head_v2 WHERE scope = u.scope AND epoch = v_epoch OFFSET 0
         ) h WHERE h.closed_until IS NOT NULL
     );
     IF cardinality(v_heads) > 0 THEN
-        UPDATE "stored_queue".scope_head SET closed_until = NULL WHERE ctid = ANY (v_heads);
+        UPDATE "stored_queue".scope_head_v2 SET closed_until = NULL WHERE ctid = ANY (v_heads);
     END IF;
     RETURN coalesce(cardinality(v_updates), 0) < v_batch AND cardinality(v_opened) < v_batch;
 END $$;
@@ -4054,12 +4207,6 @@ BEGIN
         END IF;
     END LOOP;
 END $$;
-CREATE FUNCTION stored_queue.uses_freed_slots_v1() RETURNS boolean
-    LANGUAGE plpgsql STABLE
-    AS $$
-BEGIN
-    RETURN (SELECT is_active FROM "stored_queue".freed_watermark ORDER BY number DESC LIMIT 1) IS TRUE;
-END $$;
 CREATE FUNCTION stored_queue.would_overtake_v1(s stored_queue.search_v1, p_scope bytea, p_kind bytea, p_group bytea, p_place bytea) RETURNS boolean
     LANGUAGE plpgsql STABLE
     AS $$
@@ -4072,10 +4219,9 @@ BEGIN
     FOREACH l IN ARRAY s.limits LOOP
         CONTINUE WHEN NOT l.ordered OR NOT "stored_queue".limit_matches_v1(l, p_scope, p_kind, p_group <> '');
         v_key := "stored_queue".limit_key_v1(l.per, p_scope, p_kind, p_group);
-        IF NOT "stored_queue".may_have_freed_slots_v1() THEN  -- usually nothing is pending, which this finds sooner
-            PERFORM FROM "stored_queue".lane_update ORDER BY scope LIMIT 1;
-            EXIT WHEN NOT FOUND;
-        END IF;
+        PERFORM FROM "stored_queue".new_updates_v1(NULL) UNION ALL (SELECT FROM ONLY "stored_queue".lane_update ORDER BY scope)
+        LIMIT 1;
+        EXIT WHEN NOT FOUND;  -- usually nothing is pending, which that query finds sooner than the next
         SELECT bool_or(place < p_place), count(*) > 0 INTO v_has_arrived, v_may_be_freed
         FROM "stored_queue".pending_updates_v1(CASE WHEN l.per IN ('group', 'scope') THEN p_scope END)
         WHERE "stored_queue".limit_matches_v1(l, scope, kind, job_group <> '')
@@ -4085,13 +4231,14 @@ BEGIN
         END IF;
         CONTINUE WHEN NOT v_may_be_freed;
         PERFORM FROM (
-            SELECT * FROM "stored_queue".lane WHERE l.per = 'group' AND scope = p_scope AND job_group = p_group
-            UNION ALL SELECT * FROM "stored_queue".lane WHERE l.per <> 'group'
+            SELECT * FROM "stored_queue".lane_v2 WHERE l.per = 'group' AND scope = p_scope AND job_group = p_group
+            UNION ALL SELECT * FROM "stored_queue".lane_v2 WHERE l.per <> 'group'
                 AND scope BETWEEN "stored_queue".key_low_v1(l, v_key) AND "stored_queue".key_high_v1(l, v_key)
         ) other
-        WHERE place < p_place AND "stored_queue".limit_matches_v1(l, scope, kind, job_group <> '')
+        WHERE epoch = "stored_queue".lane_epoch_v1() AND place < p_place
+            AND "stored_queue".limit_matches_v1(l, scope, kind, job_group <> '')
             AND "stored_queue".limit_key_v1(l.per, scope, kind, job_group) = v_key
-            AND p_place > (SELECT j.place FROM "stored_queue".lane_jobs_v1(scope, kind, job_group, other.place, 0) j LIMIT 1)
+            AND p_place > (SELECT j.place FROM "stored_queue".row_jobs_v1(scope, kind, job_group, other.place, 0) j LIMIT 1)
         LIMIT 1;
         IF FOUND THEN
             RETURN true;
@@ -4226,16 +4373,11 @@ BEGIN
         INSERT INTO "stored_queue".count_delta SELECT scope, kind, state, delta, p_now FROM unnest(p_counts);
     END IF;
     IF v_meta.limited_kinds IS NOT NULL THEN
-        -- A single ready job has no use for freed_slot, so it skips the lookup.
-        IF (cardinality(v_jobs) = 1 AND v_jobs[1].ready) OR NOT "stored_queue".uses_freed_slots_v1() THEN
-            INSERT INTO "stored_queue".lane_update SELECT * FROM "stored_queue".lane_updates_v1(v_jobs, v_meta.limited_kinds);
-        ELSE
-            WITH updates AS (SELECT * FROM "stored_queue".lane_updates_v1(v_jobs, v_meta.limited_kinds)), freed AS (
-                INSERT INTO "stored_queue".freed_slot (scope, kind, job_group)
-                SELECT scope, kind, job_group FROM updates WHERE place IS NULL
-            )
-            INSERT INTO "stored_queue".lane_update SELECT * FROM updates WHERE place IS NOT NULL;
-        END IF;
+        INSERT INTO "stored_queue".lane_update_v2
+        SELECT DISTINCT ON (1, 2, 3, "stored_queue".priority_of_v1(place))
+            scope, kind, job_group, CASE WHEN ready THEN place END AS ready_place
+        FROM unnest(v_jobs) WHERE state <> 1 AND NOT archived AND width_bucket(kind, v_meta.limited_kinds) % 2 = 1
+        ORDER BY 1, 2, 3, "stored_queue".priority_of_v1(place), ready_place;
     END IF;
     IF v_meta.changes_kept > 0 THEN
         INSERT INTO "stored_queue".change (scope, id, kind, state, at, transition)
@@ -4318,30 +4460,6 @@ CREATE TABLE stored_queue.feed (
     newest bigint DEFAULT 0 NOT NULL,
     CONSTRAINT feed_is_only_row_check CHECK (is_only_row)
 );
-CREATE TABLE stored_queue.freed_slot (
-    xid bigint DEFAULT ((pg_current_xact_id())::text)::bigint NOT NULL,
-    number bigint NOT NULL,
-    scope bytea NOT NULL,
-    kind bytea NOT NULL,
-    job_group bytea NOT NULL
-)
-WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='0');
-ALTER TABLE stored_queue.freed_slot ALTER COLUMN number ADD GENERATED ALWAYS AS IDENTITY (
-    SEQUENCE NAME stored_queue.freed_slot_number_seq
-    START WITH 1
-    INCREMENT BY 1
-    NO MINVALUE
-    NO MAXVALUE
-    CACHE 1
-);
-CREATE TABLE stored_queue.freed_watermark (
-    number bigint NOT NULL,
-    server_start timestamp with time zone NOT NULL,
-    next_xid bigint NOT NULL,
-    running_xids bigint[] NOT NULL,
-    is_active boolean NOT NULL
-)
-WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='10000', vacuum_truncate='false');
 CREATE TABLE stored_queue.job_cost (
     id bytea NOT NULL,
     cost bigint NOT NULL
@@ -4358,6 +4476,39 @@ CREATE TABLE stored_queue.lane (
     job_group bytea NOT NULL,
     place bytea NOT NULL,
     closed_until bigint
+)
+WITH (autovacuum_vacuum_scale_factor='0', vacuum_truncate='false', autovacuum_vacuum_threshold='50');
+CREATE TABLE stored_queue.lane_epoch (
+    number bigint NOT NULL,
+    epoch bigint NOT NULL,
+    dead_reads bigint NOT NULL
+)
+WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='10000', vacuum_truncate='false');
+CREATE TABLE stored_queue.lane_update_v2 (
+    xid bigint DEFAULT ((pg_current_xact_id())::text)::bigint NOT NULL,
+    number bigint NOT NULL
+)
+INHERITS (stored_queue.lane_update)
+WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='10000', vacuum_truncate='false');
+ALTER TABLE stored_queue.lane_update_v2 ALTER COLUMN number ADD GENERATED ALWAYS AS IDENTITY (
+    SEQUENCE NAME stored_queue.lane_update_v2_number_seq
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1
+);
+CREATE TABLE stored_queue.lane_v2 (
+    epoch bigint NOT NULL,
+    priority bytea NOT NULL
+)
+INHERITS (stored_queue.lane)
+WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='10000', vacuum_truncate='false');
+CREATE TABLE stored_queue.lane_watermark (
+    number bigint NOT NULL,
+    server_start timestamp with time zone NOT NULL,
+    next_xid bigint NOT NULL,
+    running_xids bigint[] NOT NULL
 )
 WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='10000', vacuum_truncate='false');
 CREATE TABLE stored_queue.limit_budget (
@@ -4500,52 +4651,52 @@ CREATE TABLE stored_queue.worker (
     details bytea NOT NULL
 )
 WITH (fillfactor='50', vacuum_truncate='false');
-INSERT INTO stored_queue.access_tokens VALUES (true, '\x7b0a202276657273696f6e223a20312c0a2022746f6b656e73223a205b0a20207b0a20202022746f6b656e5f6964223a20226331393165626665222c0a202020226e616d65223a2022726561646572222c0a20202022736861323536223a202233343565626561616232646434353162373863653637393331626363353766373365313666313231336538656265653864653362343633633533356636376236222c0a2020202273636f706573223a205b0a202020202261636d65220a2020205d2c0a202020227065726d697373696f6e73223a205b0a2020202022726561643a776f726b5f6974656d220a2020205d2c0a20202022637265617465645f6174223a20313739383633343737323030303734322c0a20202022657870697265735f6174223a206e756c6c0a20207d0a205d0a7d', '\xaa0d40b61256407c9f22b2ab489529f2', '\x0000000000000000000000000000000000000000000000000000000000000000');
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (727, 1, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x800006379da05b600001977420dc0070009bc90ade4e7824ee80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (992, 2, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x800006379da05b600101977420dc007001a3baed408d876ccc80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (996, 3, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x800006379da05b600201977420dc00700286ed5e9472edb28880ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1000, 4, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x800006379da05b600301977420dc007003846bb5aabded7ce080ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1003, 5, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x800006379da05b600401977420dc0070048ecee331526b47c280ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1008, 6, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x800006379da05b600601977420dc007006bdcfae31bbc1f1c780ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1010, 7, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x800006379da05b600701977420dc007007a167a6b9785ee76c80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1011, 8, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x800006379da05b600801977420dc007008898f6691dd1887d680ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1013, 9, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x800006379da05b600901977420dc0070099a9ed48178be0e4980ff', NULL);
+INSERT INTO stored_queue.access_tokens VALUES (true, '\x7b0a202276657273696f6e223a20312c0a2022746f6b656e73223a205b0a20207b0a20202022746f6b656e5f6964223a20226536363731613862222c0a202020226e616d65223a2022726561646572222c0a20202022736861323536223a202231373266336464653763303466343264616164666630646261323166663135356162303635613663626331626566393665363832393739636638383462386138222c0a2020202273636f706573223a205b0a202020202261636d65220a2020205d2c0a202020227065726d697373696f6e73223a205b0a2020202022726561643a776f726b5f6974656d220a2020205d2c0a20202022637265617465645f6174223a20313739383636383638353938383337342c0a20202022657870697265735f6174223a206e756c6c0a20207d0a205d0a7d', '\x90e9066bf45342e9bdb5a07ce6495481', '\x0000000000000000000000000000000000000000000000000000000000000000');
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (727, 1, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x800006379da05b600001977420dc0070009acad045f3b0d7b080ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (993, 2, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x800006379da05b600101977420dc007001b0a8637e2ef6e19b80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (997, 3, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x800006379da05b600201977420dc0070029f9d6110b16a19bf80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1000, 4, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x800006379da05b600301977420dc007003916b99b11b0d2d4780ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1003, 5, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x800006379da05b600401977420dc007004aa992cc9d8ab76a780ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1008, 6, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x800006379da05b600601977420dc007006a19e937ee3d8230d80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1011, 7, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x800006379da05b600701977420dc0070078af9978dab0bda6080ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1012, 8, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x800006379da05b600801977420dc00700882ef43b69830cb6a80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1014, 9, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x800006379da05b600901977420dc0070098f572ec45332b68880ff', NULL);
 INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1017, 10, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', NULL, 1750000012000000);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1022, 11, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x800006379da079e48001977420e3d07000a8336f4033cb195b80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1027, 12, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', '\x800006379da079e48101977420e3d070018406597e869d24f080ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1031, 13, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x800006379da079e48201977420e3d07002930ccd489e868d5380ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1033, 14, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', NULL, 1750003602000000);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1034, 15, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x800006379da079e48401977420e3d07004a4291b1cfbf81fa580ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1035, 16, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x800006379da079e48501977420e3d070059acd2d8d53b58a3280ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1037, 17, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x800006379da079e48601977420e3d07006b006c39351fb326280ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1039, 18, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x800006379da079e48701977420e3d07007916cc72aa39293cb80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1041, 19, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x800006379da079e48801977420e3d0700881e040c437a0f12a80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1042, 20, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x030006379da079e48801977420e3d0700881e040c437a0f12a030006379da079e48801977420e3d0700881e040c437a0f12a', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1043, 21, '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\xff0006379da079e48901977420e3d07009a13d72d5e2aaa8b9ffff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1045, 22, '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x800006379da079e48a01977420e3d0700ab54e6bca267d9a2c80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1051, 23, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700bac4ec6e82aa382ca80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1054, 24, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700bac4ec6e82aa382ca800006379da079e48b01977420e3d0700bac4ec6e82aa382ca', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1055, 25, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x800006379da079e48c01977420e3d0700cb7a4e0e9c3690ae680ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1072, 26, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4201977420ef8870029ef12f35dc025c6b80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1078, 27, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef8870089ce432667990a9c880ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1080, 28, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', NULL, 1750000125000000);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1081, 29, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700a86c935c11212036880ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1084, 30, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4d01977420ef88700db1c9735e939c039980ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1088, 31, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4e01977420ef88700eb050d18c24e46fd680ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1091, 32, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4f01977420ef88700fb375a29f08e5f3de800006379da0a7ab4f01977420ef88700fb375a29f08e5f3de', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1094, 33, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', '\x800006379da0a7ab5101977420ef887011bd4524537c62d19a80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1097, 34, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x800006379da0a7ab5201977420ef887012a1e71b2f7ded47ac80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1099, 35, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', NULL, 1750000015000000);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1100, 36, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x800006379da0a7ab5301977420ef887013a3a336126a59a7f980ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1023, 11, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x800006379da079e48001977420e3d07000ac5c6c2f68f6715280ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1028, 12, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', '\x800006379da079e48101977420e3d07001a723dd454a1a555280ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1032, 13, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x800006379da079e48201977420e3d07002975514287b10b00d80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1034, 14, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', NULL, 1750003602000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1035, 15, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x800006379da079e48401977420e3d07004b3d6c213827c180480ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1037, 16, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x800006379da079e48501977420e3d07005b9630cf253bbf43080ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1039, 17, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x800006379da079e48601977420e3d07006a8aa83b11b855de580ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1041, 18, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x800006379da079e48701977420e3d070078b3701357b6358c880ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1043, 19, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x800006379da079e48801977420e3d0700880c396392d52a80b80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1044, 20, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x030006379da079e48801977420e3d0700880c396392d52a80b030006379da079e48801977420e3d0700880c396392d52a80b', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1045, 21, '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\xff0006379da079e48901977420e3d07009b8ba96f11b9f06d5ffff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1047, 22, '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x800006379da079e48a01977420e3d0700a8231ebe4bdbc9fd580ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1052, 23, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700ba0f5cdd8ebe337d180ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1056, 24, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700ba0f5cdd8ebe337d1800006379da079e48b01977420e3d0700ba0f5cdd8ebe337d1', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1057, 25, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x800006379da079e48c01977420e3d0700caca9f93b8a52e87980ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1074, 26, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4201977420ef887002ab2c0b938ae65d5280ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1079, 27, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef887008b5adf86fb1613ea680ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1083, 28, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', NULL, 1750000125000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1084, 29, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700abd6801fc7e16e32080ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1086, 30, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4d01977420ef88700da29189365e13394880ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1090, 31, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4e01977420ef88700e9e61c0ff985bc17780ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1093, 32, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4f01977420ef88700fa76769e6e66e97b0800006379da0a7ab4f01977420ef88700fa76769e6e66e97b0', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1097, 33, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', '\x800006379da0a7ab5101977420ef887011b7da76453207e85080ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1100, 34, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x800006379da0a7ab5201977420ef887012a6c5b7462341fa4080ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1102, 35, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', NULL, 1750000015000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1103, 36, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x800006379da0a7ab5301977420ef887013b194762b18d7ddb480ff', NULL);
 INSERT INTO stored_queue.backlog_lock VALUES (48176);
-INSERT INTO stored_queue.blob VALUES ('\x01977420dc007001a3baed408d876ccc', true, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
-INSERT INTO stored_queue.blob VALUES ('\x01977420e3d07000a8336f4033cb195b', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
-INSERT INTO stored_queue.blob VALUES ('\x01977420e3d07002930ccd489e868d53', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (1, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012a1e71b2f7ded47ac', '\x696e206261636b6f6666', 0, 1750000005000000, 'enqueued');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (2, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012a1e71b2f7ded47ac', '\x696e206261636b6f6666', 1, 1750000005000000, 'leased');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (3, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012a1e71b2f7ded47ac', '\x696e206261636b6f6666', 0, 1750000005000000, 'failed');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (4, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887013a3a336126a59a7f9', '\x6a757374206c6561736564', 0, 1750000005000000, 'enqueued');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (5, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887013a3a336126a59a7f9', '\x6a757374206c6561736564', 1, 1750000005000000, 'leased');
+INSERT INTO stored_queue.blob VALUES ('\x01977420dc007001b0a8637e2ef6e19b', true, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
+INSERT INTO stored_queue.blob VALUES ('\x01977420e3d07000ac5c6c2f68f67152', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
+INSERT INTO stored_queue.blob VALUES ('\x01977420e3d07002975514287b10b00d', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (1, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012a6c5b7462341fa40', '\x696e206261636b6f6666', 0, 1750000005000000, 'enqueued');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (2, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012a6c5b7462341fa40', '\x696e206261636b6f6666', 1, 1750000005000000, 'leased');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (3, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012a6c5b7462341fa40', '\x696e206261636b6f6666', 0, 1750000005000000, 'failed');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (4, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887013b194762b18d7ddb4', '\x6a757374206c6561736564', 0, 1750000005000000, 'enqueued');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (5, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887013b194762b18d7ddb4', '\x6a757374206c6561736564', 1, 1750000005000000, 'leased');
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', 2, 1, 1750000000000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', -1, 1, 1750000000000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', 2, 1, 1750000000000000);
@@ -4637,453 +4788,454 @@ INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', 0, -1, 1750000005000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', 1, 1, 1750000005000000);
 INSERT INTO stored_queue.data VALUES ('\x086163636f756e747337', '\x62616c616e6365');
-INSERT INTO stored_queue.feed VALUES (true, 1750001267364979, 1750001267364979);
-INSERT INTO stored_queue.job VALUES (-8387498803188155958, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -299110232744301408, 2, false, false, false, false, '\x01977420dc0070009bc90ade4e7824ee', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x', '\x800006379da05b600001977420dc0070009bc90ade4e7824ee', NULL, '\x01dc001cc41001977420dc0070009bc90ade4e7824eeac736d616c6c20726573756c74c400cc80cf0006379da05b6000020001c0c0c0c0c0c0dc010193cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a57374617473a13593cf0006379da05b6000a57374617473a13693cf0006379da05b6000a57374617473a13793cf0006379da05b6000a57374617473a13893cf0006379da05b6000a57374617473a13993cf0006379da05b6000a57374617473a2313093cf0006379da05b6000a57374617473a2313193cf0006379da05b6000a57374617473a2313293cf0006379da05b6000a57374617473a2313393cf0006379da05b6000a57374617473a2313493cf0006379da05b6000a57374617473a2313593cf0006379da05b6000a57374617473a2313693cf0006379da05b6000a57374617473a2313793cf0006379da05b6000a57374617473a2313893cf0006379da05b6000a57374617473a2313993cf0006379da05b6000a57374617473a2323093cf0006379da05b6000a57374617473a2323193cf0006379da05b6000a57374617473a2323293cf0006379da05b6000a57374617473a2323393cf0006379da05b6000a57374617473a2323493cf0006379da05b6000a57374617473a2323593cf0006379da05b6000a57374617473a2323693cf0006379da05b6000a57374617473a2323793cf0006379da05b6000a57374617473a2323893cf0006379da05b6000a57374617473a2323993cf0006379da05b6000a57374617473a2333093cf0006379da05b6000a57374617473a2333193cf0006379da05b6000a57374617473a2333293cf0006379da05b6000a57374617473a2333393cf0006379da05b6000a57374617473a2333493cf0006379da05b6000a57374617473a2333593cf0006379da05b6000a57374617473a2333693cf0006379da05b6000a57374617473a2333793cf0006379da05b6000a57374617473a2333893cf0006379da05b6000a57374617473a2333993cf0006379da05b6000a57374617473a2343093cf0006379da05b6000a57374617473a2343193cf0006379da05b6000a57374617473a2343293cf0006379da05b6000a57374617473a2343393cf0006379da05b6000a57374617473a2343493cf0006379da05b6000a57374617473a2343593cf0006379da05b6000a57374617473a2343693cf0006379da05b6000a57374617473a2343793cf0006379da05b6000a57374617473a2343893cf0006379da05b6000a57374617473a2343993cf0006379da05b6000a57374617473a2353093cf0006379da05b6000a57374617473a2353193cf0006379da05b6000a57374617473a2353293cf0006379da05b6000a57374617473a2353393cf0006379da05b6000a57374617473a2353493cf0006379da05b6000a57374617473a2353593cf0006379da05b6000a57374617473a2353693cf0006379da05b6000a57374617473a2353793cf0006379da05b6000a57374617473a2353893cf0006379da05b6000a57374617473a2353993cf0006379da05b6000a57374617473a2363093cf0006379da05b6000a57374617473a2363193cf0006379da05b6000a57374617473a2363293cf0006379da05b6000a57374617473a2363393cf0006379da05b6000a57374617473a2363493cf0006379da05b6000a57374617473a2363593cf0006379da05b6000a57374617473a2363693cf0006379da05b6000a57374617473a2363793cf0006379da05b6000a57374617473a2363893cf0006379da05b6000a57374617473a2363993cf0006379da05b6000a57374617473a2373093cf0006379da05b6000a57374617473a2373193cf0006379da05b6000a57374617473a2373293cf0006379da05b6000a57374617473a2373393cf0006379da05b6000a57374617473a2373493cf0006379da05b6000a57374617473a2373593cf0006379da05b6000a57374617473a2373693cf0006379da05b6000a57374617473a2373793cf0006379da05b6000a57374617473a2373893cf0006379da05b6000a57374617473a2373993cf0006379da05b6000a57374617473a2383093cf0006379da05b6000a57374617473a2383193cf0006379da05b6000a57374617473a2383293cf0006379da05b6000a57374617473a2383393cf0006379da05b6000a57374617473a2383493cf0006379da05b6000a57374617473a2383593cf0006379da05b6000a57374617473a2383693cf0006379da05b6000a57374617473a2383793cf0006379da05b6000a57374617473a2383893cf0006379da05b6000a57374617473a2383993cf0006379da05b6000a57374617473a2393093cf0006379da05b6000a57374617473a2393193cf0006379da05b6000a57374617473a2393293cf0006379da05b6000a57374617473a2393393cf0006379da05b6000a57374617473a2393493cf0006379da05b6000a57374617473a2393593cf0006379da05b6000a57374617473a2393693cf0006379da05b6000a57374617473a2393793cf0006379da05b6000a57374617473a2393893cf0006379da05b6000a57374617473a2393993cf0006379da05b6000a57374617473a331303093cf0006379da05b6000a57374617473a331303193cf0006379da05b6000a57374617473a331303293cf0006379da05b6000a57374617473a331303393cf0006379da05b6000a57374617473a331303493cf0006379da05b6000a57374617473a331303593cf0006379da05b6000a57374617473a331303693cf0006379da05b6000a57374617473a331303793cf0006379da05b6000a57374617473a331303893cf0006379da05b6000a57374617473a331303993cf0006379da05b6000a57374617473a331313093cf0006379da05b6000a57374617473a331313193cf0006379da05b6000a57374617473a331313293cf0006379da05b6000a57374617473a331313393cf0006379da05b6000a57374617473a331313493cf0006379da05b6000a57374617473a331313593cf0006379da05b6000a57374617473a331313693cf0006379da05b6000a57374617473a331313793cf0006379da05b6000a57374617473a331313893cf0006379da05b6000a57374617473a331313993cf0006379da05b6000a57374617473a331323093cf0006379da05b6000a57374617473a331323193cf0006379da05b6000a57374617473a331323293cf0006379da05b6000a57374617473a331323393cf0006379da05b6000a57374617473a331323493cf0006379da05b6000a57374617473a331323593cf0006379da05b6000a57374617473a331323693cf0006379da05b6000a57374617473a331323793cf0006379da05b6000a57374617473a331323893cf0006379da05b6000a57374617473a331323993cf0006379da05b6000a57374617473a331333093cf0006379da05b6000a57374617473a331333193cf0006379da05b6000a57374617473a331333293cf0006379da05b6000a57374617473a331333393cf0006379da05b6000a57374617473a331333493cf0006379da05b6000a57374617473a331333593cf0006379da05b6000a57374617473a331333693cf0006379da05b6000a57374617473a331333793cf0006379da05b6000a57374617473a331333893cf0006379da05b6000a57374617473a331333993cf0006379da05b6000a57374617473a331343093cf0006379da05b6000a57374617473a331343193cf0006379da05b6000a57374617473a331343293cf0006379da05b6000a57374617473a331343393cf0006379da05b6000a57374617473a331343493cf0006379da05b6000a57374617473a331343593cf0006379da05b6000a57374617473a331343693cf0006379da05b6000a57374617473a331343793cf0006379da05b6000a57374617473a331343893cf0006379da05b6000a57374617473a331343993cf0006379da05b6000a57374617473a331353093cf0006379da05b6000a57374617473a331353193cf0006379da05b6000a57374617473a331353293cf0006379da05b6000a57374617473a331353393cf0006379da05b6000a57374617473a331353493cf0006379da05b6000a57374617473a331353593cf0006379da05b6000a57374617473a331353693cf0006379da05b6000a57374617473a331353793cf0006379da05b6000a57374617473a331353893cf0006379da05b6000a57374617473a331353993cf0006379da05b6000a57374617473a331363093cf0006379da05b6000a57374617473a331363193cf0006379da05b6000a57374617473a331363293cf0006379da05b6000a57374617473a331363393cf0006379da05b6000a57374617473a331363493cf0006379da05b6000a57374617473a331363593cf0006379da05b6000a57374617473a331363693cf0006379da05b6000a57374617473a331363793cf0006379da05b6000a57374617473a331363893cf0006379da05b6000a57374617473a331363993cf0006379da05b6000a57374617473a331373093cf0006379da05b6000a57374617473a331373193cf0006379da05b6000a57374617473a331373293cf0006379da05b6000a57374617473a331373393cf0006379da05b6000a57374617473a331373493cf0006379da05b6000a57374617473a331373593cf0006379da05b6000a57374617473a331373693cf0006379da05b6000a57374617473a331373793cf0006379da05b6000a57374617473a331373893cf0006379da05b6000a57374617473a331373993cf0006379da05b6000a57374617473a331383093cf0006379da05b6000a57374617473a331383193cf0006379da05b6000a57374617473a331383293cf0006379da05b6000a57374617473a331383393cf0006379da05b6000a57374617473a331383493cf0006379da05b6000a57374617473a331383593cf0006379da05b6000a57374617473a331383693cf0006379da05b6000a57374617473a331383793cf0006379da05b6000a57374617473a331383893cf0006379da05b6000a57374617473a331383993cf0006379da05b6000a57374617473a331393093cf0006379da05b6000a57374617473a331393193cf0006379da05b6000a57374617473a331393293cf0006379da05b6000a57374617473a331393393cf0006379da05b6000a57374617473a331393493cf0006379da05b6000a57374617473a331393593cf0006379da05b6000a57374617473a331393693cf0006379da05b6000a57374617473a331393793cf0006379da05b6000a57374617473a331393893cf0006379da05b6000a57374617473a331393993cf0006379da05b6000a57374617473a332303093cf0006379da05b6000a57374617473a332303193cf0006379da05b6000a57374617473a332303293cf0006379da05b6000a57374617473a332303393cf0006379da05b6000a57374617473a332303493cf0006379da05b6000a57374617473a332303593cf0006379da05b6000a57374617473a332303693cf0006379da05b6000a57374617473a332303793cf0006379da05b6000a57374617473a332303893cf0006379da05b6000a57374617473a332303993cf0006379da05b6000a57374617473a332313093cf0006379da05b6000a57374617473a332313193cf0006379da05b6000a57374617473a332313293cf0006379da05b6000a57374617473a332313393cf0006379da05b6000a57374617473a332313493cf0006379da05b6000a57374617473a332313593cf0006379da05b6000a57374617473a332313693cf0006379da05b6000a57374617473a332313793cf0006379da05b6000a57374617473a332313893cf0006379da05b6000a57374617473a332313993cf0006379da05b6000a57374617473a332323093cf0006379da05b6000a57374617473a332323193cf0006379da05b6000a57374617473a332323293cf0006379da05b6000a57374617473a332323393cf0006379da05b6000a57374617473a332323493cf0006379da05b6000a57374617473a332323593cf0006379da05b6000a57374617473a332323693cf0006379da05b6000a57374617473a332323793cf0006379da05b6000a57374617473a332323893cf0006379da05b6000a57374617473a332323993cf0006379da05b6000a57374617473a332333093cf0006379da05b6000a57374617473a332333193cf0006379da05b6000a57374617473a332333293cf0006379da05b6000a57374617473a332333393cf0006379da05b6000a57374617473a332333493cf0006379da05b6000a57374617473a332333593cf0006379da05b6000a57374617473a332333693cf0006379da05b6000a57374617473a332333793cf0006379da05b6000a57374617473a332333893cf0006379da05b6000a57374617473a332333993cf0006379da05b6000a57374617473a332343093cf0006379da05b6000a57374617473a332343193cf0006379da05b6000a57374617473a332343293cf0006379da05b6000a57374617473a332343393cf0006379da05b6000a57374617473a332343493cf0006379da05b6000a57374617473a332343593cf0006379da05b6000a57374617473a332343693cf0006379da05b6000a57374617473a332343793cf0006379da05b6000a57374617473a332343893cf0006379da05b6000a57374617473a332343993cf0006379da05b6000a57374617473a332353093cf0006379da05b6000a57374617473a332353193cf0006379da05b6000a57374617473a332353293cf0006379da05b6000a57374617473a332353393cf0006379da05b6000a57374617473a332353493cf0006379da05b6000a57374617473a332353593cf0006379da05b6000a57374617473a332353693cf0006379da05b6000a57374617473a332353793cf0006379da05b6000a57374617473a332353893cf0006379da05b6000a57374617473a332353993cf0006379da05b6000a9636f6d706c65746564c000c0c00600c0c0c0c0c0c0c404646f6e6504');
-INSERT INTO stored_queue.job VALUES (-3003549539644882882, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 8166742718286170742, 2, false, false, false, false, '\x01977420dc007001a3baed408d876ccc', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x', '\x800006379da05b600101977420dc007001a3baed408d876ccc', NULL, '\x01dc001cc41001977420dc007001a3baed408d876cccac6c6172676520726573756c74c400cc80cf0006379da05b6001020001c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0cd1400');
-INSERT INTO stored_queue.job VALUES (1387260108746158615, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -1371445723418229087, 4, false, false, false, false, '\x01977420dc00700286ed5e9472edb288', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x', '\x800006379da05b600201977420dc00700286ed5e9472edb288', NULL, '\x01dc0016c41001977420dc00700286ed5e9472edb288a9657868617573746564c400cc80cf0006379da05b6002040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164b0636f6e6e656374696f6e20726573657400a8617474656d707473c00000c0c0');
-INSERT INTO stored_queue.job VALUES (1460778319322981970, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 2127488719297315714, 4, false, false, false, false, '\x01977420dc007003846bb5aabded7ce0', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x', '\x800006379da05b600301977420dc007003846bb5aabded7ce0', NULL, '\x01dc0016c41001977420dc007003846bb5aabded7ce0a974696d6564206f7574c400cc80cf0006379da05b6003040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a8746f6f20736c6f7700a774696d656f7574c00000c0c0');
-INSERT INTO stored_queue.job VALUES (8304096655536616684, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 5755789838630064695, 4, false, false, false, false, '\x01977420dc0070048ecee331526b47c2', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x', '\x800006379da05b600401977420dc0070048ecee331526b47c2', NULL, '\x01dc0023c41001977420dc0070048ecee331526b47c2a872656a6563746564c400cc80cf0006379da05b6004040101c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a962616420696e70757400ad6e6f745f726574727961626c65c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c001');
-INSERT INTO stored_queue.job VALUES (6870983440405902439, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc007005b90e919ec4bdcdf4', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c656420646570656e64656e74', '\x', '\x800006379da05b600501977420dc007005b90e919ec4bdcdf4', NULL, '\x01dc0021c41001977420dc007005b90e919ec4bdcdf4b363616e63656c6c656420646570656e64656e74c400cc80cf0006379da05b6005040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a464656164d934646570656e64656e63792030313937373432302d646330302d373030342d386563652d653333313532366234376332206465616400aa646570656e64656e6379c00000c0c0c0c0c0c0c0c0c0c0c41001977420dc0070048ecee331526b47c201c41001977420dc0070048ecee331526b47c2');
-INSERT INTO stored_queue.job VALUES (-2907481917703529641, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc007006bdcfae31bbc1f1c7', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x', '\x800006379da05b600601977420dc007006bdcfae31bbc1f1c7', NULL, '\x01dc0016c41001977420dc007006bdcfae31bbc1f1c7a963616e63656c6c6564c400cc80cf0006379da05b6006040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a963616e63656c6c6564b76279206f70657261746f723a206e6f74206e656564656400a963616e63656c6c6564c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-1102786290257511711, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, 7488325367532818024, 4, false, false, false, false, '\x01977420dc007008898f6691dd1887d6', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x', '\x800006379da05b600801977420dc007008898f6691dd1887d6', NULL, '\x01dc0016c41001977420dc007008898f6691dd1887d6a6706f69736f6ec400cc80cf0006379da05b6008040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a464656164b76c65617365206f6620776f726b6572206578706972656400a6706f69736f6ea6776f726b65720001c0c0');
-INSERT INTO stored_queue.job VALUES (-1102786290257511711, 1750000002000000, 0, 1750000012000000, NULL, NULL, NULL, NULL, 268766025984628266, 0, false, false, true, false, '\x01977420dc0070099a9ed48178be0e49', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x', '\x800006379da05b600901977420dc0070099a9ed48178be0e49', NULL, '\x01dc0016c41001977420dc0070099a9ed48178be0e49a6726561706564c400cc80cf0006379da05b6009000101c0c0cf0006379da1127b00c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a6726561706564a6776f726b657200c0a6776f726b65720001c0c0');
-INSERT INTO stored_queue.job VALUES (8226058829907038460, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc007007a167a6b9785ee76c', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x', '\x800006379da05b600701977420dc007007a167a6b9785ee76c', NULL, '\x01dc0017c41001977420dc007007a167a6b9785ee76ca765787069726564c400cc80cf0006379da05b6007040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da079e480a765787069726564c000a765787069726564c00000c0c0cf0006379da06aa240');
-INSERT INTO stored_queue.job VALUES (6719147824547730668, 1750000002000000, 5120, NULL, NULL, NULL, NULL, NULL, 1655383121861134399, 4, true, false, false, false, '\x01977420e3d07000a8336f4033cb195b', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x', '\x800006379da079e48001977420e3d07000a8336f4033cb195b', NULL, '\x01dc0016c41001977420e3d07000a8336f4033cb195ba86172636869766564c0cc80cf0006379da079e480040101c0c0c0c0c0c09493cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a464656164a962616420696e70757493cf0006379da079e480a86172636869766564ab6279206f70657261746f72cd1400ad6e6f745f726574727961626c65c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-3400491936053511483, 1750000002000000, 5120, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d07002930ccd489e868d53', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x', '\x800006379da079e48201977420e3d07002930ccd489e868d53', NULL, '\x01dc0016c41001977420e3d07002930ccd489e868d53aa6964656d706f74656e74c0cc80cf0006379da079e482000000c0c0c0a76f726465722037c0c09193cf0006379da079e480a8656e717565756564c0cd1400c0c00000c092a463697479aa53c3a36f205061756c6f');
-INSERT INTO stored_queue.job VALUES (-4191343935011748385, 1750000002000000, 0, 1750003602000000, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420e3d07003945aaba97d67d75b', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', '\x', '\x000006379da079e48301977420e3d07003945aaba97d67d75b', NULL, '\x01dc0016c41001977420e3d07003945aaba97d67d75ba764656c61796564c40000cf0006379da079e483000000c0c0cf0006379e770d8880c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (8510067380642150852, 1750000002000000, 0, NULL, 1750003602000000, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07004a4291b1cfbf81fa5', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x', '\x800006379da079e48401977420e3d07004a4291b1cfbf81fa5', NULL, '\x01dc0017c41001977420e3d07004a4291b1cfbf81fa5a86578706972696e67c400cc80cf0006379da079e484000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0cf0006379e770d8880');
-INSERT INTO stored_queue.job VALUES (-8657739791561820357, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d070059acd2d8d53b58a32', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x', '\x800006379da079e48501977420e3d070059acd2d8d53b58a32', NULL, '\x01dc001ec41001977420e3d070059acd2d8d53b58a32ab756e6971756520646f6e65c400cc80cf0006379da079e485000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a4646f6e6502');
-INSERT INTO stored_queue.job VALUES (-3385167153317368229, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07006b006c39351fb3262', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x', '\x800006379da079e48601977420e3d07006b006c39351fb3262', NULL, '\x01dc001ec41001977420e3d07006b006c39351fb3262ad756e69717565206c6561736564c400cc80cf0006379da079e486000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a66c656173656401');
-INSERT INTO stored_queue.job VALUES (-2702480765185744668, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07007916cc72aa39293cb', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x', '\x800006379da079e48701977420e3d07007916cc72aa39293cb', NULL, '\x01dc001ec41001977420e3d07007916cc72aa39293cbab756e697175652033363030c400cc80cf0006379da079e487000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a433363030cf0006379e770d8880');
-INSERT INTO stored_queue.job VALUES (2579157209730498267, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d0700881e040c437a0f12a', '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x', '\x030006379da079e48801977420e3d0700881e040c437a0f12a', NULL, '\x01dc0016c41001977420e3d0700881e040c437a0f12aaa72656c6174c3b372696fc40003cf0006379da079e488000000c0c0c0c0c0c09293cf0006379da079e480a8656e717565756564c093cf0006379da079e480ab72657363686564756c6564aa7072696f72697479203300c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-1977616261913787723, 1750000002000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d07009a13d72d5e2aaa8b9', '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\x', '\xff0006379da079e48901977420e3d07009a13d72d5e2aaa8b9', NULL, '\x01dc0016c41001977420e3d07009a13d72d5e2aaa8b9a673797374656dc400ccffcf0006379da079e489000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (5192398172041479463, 1750000002000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d0700ab54e6bca267d9a2c', '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x', '\x800006379da079e48a01977420e3d0700ab54e6bca267d9a2c', NULL, '\x01dc0016c41001977420e3d0700ab54e6bca267d9a2ca6706175736564c400cc80cf0006379da079e48a000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-2122454327096242260, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, -548194849418423475, 0, false, true, true, false, '\x01977420e3d0700bac4ec6e82aa382ca', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x', '\x800006379da079e48b01977420e3d0700bac4ec6e82aa382ca', NULL, '\x01dc0016c41001977420e3d0700bac4ec6e82aa382caa8726573746f726564c400cc80cf0006379da079e48b000001c0c0c0c0c0c09393cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a8726573746f726564a6776f726b657200c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (5251580834218319163, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420ef88700082916b3336fc55d7', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x646570656e64656e74', '\x', '\x800006379da0a7ab4001977420ef88700082916b3336fc55d7', NULL, '\x01dc0022c41001977420ef88700082916b3336fc55d7a9646570656e64656e74c400cc80cf0006379da0a7ab40000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700cb7a4e0e9c3690ae600c41001977420e3d0700cb7a4e0e9c3690ae6cf0006379da0f3f680');
-INSERT INTO stored_queue.job VALUES (-4111159634056974403, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, -1689131655387764448, 1, false, false, false, false, '\x01977420e3d0700cb7a4e0e9c3690ae6', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x', '\x800006379da079e48c01977420e3d0700cb7a4e0e9c3690ae6', NULL, '\x01dc0023c41001977420e3d0700cb7a4e0e9c3690ae6a772756e6e696e67c400cc80cf0006379da079e48c0100cf0006379debe5d473a6776f726b6572cf0006379dc46af140c0c0c0c4067061676520389693cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657295cf0006379da08926c0a8657874656e646564c003cf0006379da0a7ab4093cf0006379da0a7ab40aa636865636b706f696e74b064757261626c652c203620627974657393cf0006379da0a7ab40aa636865636b706f696e74a73620627974657393cf0006379da0a7ab40a8657874656e646564c000c0c00000ce23c34600c0c0ce0007a120a468616c66c406706167652037c0c0c0c0c0c0c0c001');
-INSERT INTO stored_queue.job VALUES (-4111159634056974403, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420ef8870019c4e6f06013c0c67', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x70726f63656564696e6720646570656e64656e74', '\x', '\x800006379da0a7ab4101977420ef8870019c4e6f06013c0c67', NULL, '\x01dc0021c41001977420ef8870019c4e6f06013c0c67b470726f63656564696e6720646570656e64656e74c400cc80cf0006379da0a7ab41000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700cb7a4e0e9c3690ae602c41001977420e3d0700cb7a4e0e9c3690ae6');
-INSERT INTO stored_queue.job VALUES (6942988941948530853, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef8870079d6562c7ffd5f5fc', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef8870079d6562c7ffd5f5fc', NULL, '\x01dc0024c41001977420ef8870079d6562c7ffd5f5fca473656e64c400cc80cf0006379da0a7ab47000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
-INSERT INTO stored_queue.job VALUES (574034970720916158, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 4665850814656714628, 2, false, false, false, true, '\x01977420ef8870029ef12f35dc025c6b', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4201977420ef8870029ef12f35dc025c6b', NULL, '\x01dc0024c41001977420ef8870029ef12f35dc025c6ba473656e64c400cc80cf0006379da0a7ab420200cf0006379debe5d473c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
-INSERT INTO stored_queue.job VALUES (574034970720916158, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 4665850814656714628, 2, false, false, false, true, '\x01977420ef887003bd5ac66796ed3d35', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4301977420ef887003bd5ac66796ed3d35', NULL, '\x01dc0024c41001977420ef887003bd5ac66796ed3d35a473656e64c400cc80cf0006379da0a7ab430200cf0006379debe5d473c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
-INSERT INTO stored_queue.job VALUES (574034970720916158, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 4665850814656714628, 2, false, false, false, true, '\x01977420ef8870049d868c46dd601502', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4401977420ef8870049d868c46dd601502', NULL, '\x01dc0024c41001977420ef8870049d868c46dd601502a473656e64c400cc80cf0006379da0a7ab440200cf0006379debe5d473c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
-INSERT INTO stored_queue.job VALUES (574034970720916158, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 4665850814656714628, 2, false, false, false, true, '\x01977420ef887005a9e0c0630e283dc8', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4501977420ef887005a9e0c0630e283dc8', NULL, '\x01dc0024c41001977420ef887005a9e0c0630e283dc8a473656e64c400cc80cf0006379da0a7ab450200cf0006379debe5d473c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
-INSERT INTO stored_queue.job VALUES (574034970720916158, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 4665850814656714628, 2, false, false, false, true, '\x01977420ef88700681b2438cfebc671b', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4601977420ef88700681b2438cfebc671b', NULL, '\x01dc0024c41001977420ef88700681b2438cfebc671ba473656e64c400cc80cf0006379da0a7ab460200cf0006379debe5d473c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
-INSERT INTO stored_queue.job VALUES (-2982267105908796293, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef887009b79f360d6e310e9d', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef887009b79f360d6e310e9d', NULL, '\x01dc0024c41001977420ef887009b79f360d6e310e9da56f72646572c400cc80cf0006379da0a7ab49000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a67365636f6e64');
-INSERT INTO stored_queue.job VALUES (-2012404723683057926, 1750000005000000, 0, 1750000125000000, NULL, NULL, NULL, NULL, -7447525367371563377, 0, false, false, true, true, '\x01977420ef8870089ce432667990a9c8', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef8870089ce432667990a9c8', NULL, '\x01dc0024c41001977420ef8870089ce432667990a9c8a56f72646572c400cc80cf0006379da0a7ab480001cf0006379debe5d473c0c0cf0006379da7ceb940c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a56669727374');
-INSERT INTO stored_queue.job VALUES (2769240545567594855, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef88700ba2a6f28d30c25515', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4b01977420ef88700ba2a6f28d30c25515', NULL, '\x01dc0016c41001977420ef88700ba2a6f28d30c25515a873796e633a63726dc400cc80cf0006379da0a7ab4b000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (1246764407900764931, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750001267364979, 1246764407900764931, 1, false, false, false, false, '\x01977420ef88700a86c935c112120368', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700a86c935c112120368', '\x776f726b6572', '\x01dc0016c41001977420ef88700a86c935c112120368a873796e633a63726dc400cc80cf0006379da0a7ab4a000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (2769240545567594855, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef88700c922d4327eab600b4', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4c01977420ef88700c922d4327eab600b4', NULL, '\x01dc0016c41001977420ef88700c922d4327eab600b4a873796e633a63726dc400cc80cf0006379da0a7ab4c000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-1956929279414443889, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef88700db1c9735e939c0399', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700db1c9735e939c0399', NULL, '\x01dc0024c41001977420ef88700db1c9735e939c0399a473656e64c400cc80cf0006379da0a7ab4d000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
-INSERT INTO stored_queue.job VALUES (-3899740874793273263, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef887010be8e722a4e35becf', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab5001977420ef887010be8e722a4e35becf', NULL, '\x01dc0025c41001977420ef887010be8e722a4e35becfa5656d626564c400cc80cf0006379da0a7ab50000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a978');
-INSERT INTO stored_queue.job VALUES (-3899740874793273263, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, true, '\x01977420ef88700eb050d18c24e46fd6', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4e01977420ef88700eb050d18c24e46fd6', NULL, '\x01dc0025c41001977420ef88700eb050d18c24e46fd6a5656d626564c400cc80cf0006379da0a7ab4e000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9ccc9');
-INSERT INTO stored_queue.job VALUES (6479261583857622646, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, -2704024003722668712, 1, false, false, false, true, '\x01977420ef88700fb375a29f08e5f3de', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4f01977420ef88700fb375a29f08e5f3de', NULL, '\x01dc0025c41001977420ef88700fb375a29f08e5f3dea5656d626564c400cc80cf0006379da0a7ab4f0100cf0006379debe5d474a6776f726b6572cf0006379dc46af140c0c0c0c09593cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a872656c6561736564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a57374617473a7636f737420373000c0c00000ce23c34600c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a932');
-INSERT INTO stored_queue.job VALUES (-6195760368693331444, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef887011bd4524537c62d19a', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', '\x', '\x800006379da0a7ab5101977420ef887011bd4524537c62d19a', NULL, '\x01dc0025c41001977420ef887011bd4524537c62d19aa5696e646578c400cc80cf0006379da0a7ab51000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c000');
-INSERT INTO stored_queue.job VALUES (2272370943491034471, 1750000005000000, 0, 1750000015000000, NULL, NULL, NULL, NULL, -1883895074469560836, 0, false, false, true, false, '\x01977420ef887012a1e71b2f7ded47ac', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x', '\x800006379da0a7ab5201977420ef887012a1e71b2f7ded47ac', NULL, '\x01dc0016c41001977420ef887012a1e71b2f7ded47acaa696e206261636b6f6666c400cc80cf0006379da0a7ab520001cf0006379debe5d473c0c0cf0006379da14041c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (1455009660679564543, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750001267364979, 1455009660679564543, 1, false, false, false, false, '\x01977420ef887013a3a336126a59a7f9', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x', '\x800006379da0a7ab5301977420ef887013a3a336126a59a7f9', '\x776f726b6572', '\x01dc0016c41001977420ef887013a3a336126a59a7f9ab6a757374206c6561736564c400cc80cf0006379da0a7ab53000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88700eb050d18c24e46fd6', 201);
-INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88700fb375a29f08e5f3de', 50);
-INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef887010be8e722a4e35becf', 120);
-INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef887011bd4524537c62d19a', 0);
-INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', false, '\x6f726465722037', '\x01977420e3d07002930ccd489e868d53');
-INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x646f6e65', '\x01977420e3d070059acd2d8d53b58a32');
-INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x6c6561736564', '\x01977420e3d07006b006c39351fb3262');
-INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x33363030', '\x01977420e3d07007916cc72aa39293cb');
+INSERT INTO stored_queue.feed VALUES (true, 1750001961737262, 1750001961737262);
+INSERT INTO stored_queue.job VALUES (-1381906244604441282, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 2812369048824251805, 2, false, false, false, false, '\x01977420dc0070009acad045f3b0d7b0', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x', '\x800006379da05b600001977420dc0070009acad045f3b0d7b0', NULL, '\x01dc001cc41001977420dc0070009acad045f3b0d7b0ac736d616c6c20726573756c74c400cc80cf0006379da05b6000020001c0c0c0c0c0c0dc010193cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a57374617473a13593cf0006379da05b6000a57374617473a13693cf0006379da05b6000a57374617473a13793cf0006379da05b6000a57374617473a13893cf0006379da05b6000a57374617473a13993cf0006379da05b6000a57374617473a2313093cf0006379da05b6000a57374617473a2313193cf0006379da05b6000a57374617473a2313293cf0006379da05b6000a57374617473a2313393cf0006379da05b6000a57374617473a2313493cf0006379da05b6000a57374617473a2313593cf0006379da05b6000a57374617473a2313693cf0006379da05b6000a57374617473a2313793cf0006379da05b6000a57374617473a2313893cf0006379da05b6000a57374617473a2313993cf0006379da05b6000a57374617473a2323093cf0006379da05b6000a57374617473a2323193cf0006379da05b6000a57374617473a2323293cf0006379da05b6000a57374617473a2323393cf0006379da05b6000a57374617473a2323493cf0006379da05b6000a57374617473a2323593cf0006379da05b6000a57374617473a2323693cf0006379da05b6000a57374617473a2323793cf0006379da05b6000a57374617473a2323893cf0006379da05b6000a57374617473a2323993cf0006379da05b6000a57374617473a2333093cf0006379da05b6000a57374617473a2333193cf0006379da05b6000a57374617473a2333293cf0006379da05b6000a57374617473a2333393cf0006379da05b6000a57374617473a2333493cf0006379da05b6000a57374617473a2333593cf0006379da05b6000a57374617473a2333693cf0006379da05b6000a57374617473a2333793cf0006379da05b6000a57374617473a2333893cf0006379da05b6000a57374617473a2333993cf0006379da05b6000a57374617473a2343093cf0006379da05b6000a57374617473a2343193cf0006379da05b6000a57374617473a2343293cf0006379da05b6000a57374617473a2343393cf0006379da05b6000a57374617473a2343493cf0006379da05b6000a57374617473a2343593cf0006379da05b6000a57374617473a2343693cf0006379da05b6000a57374617473a2343793cf0006379da05b6000a57374617473a2343893cf0006379da05b6000a57374617473a2343993cf0006379da05b6000a57374617473a2353093cf0006379da05b6000a57374617473a2353193cf0006379da05b6000a57374617473a2353293cf0006379da05b6000a57374617473a2353393cf0006379da05b6000a57374617473a2353493cf0006379da05b6000a57374617473a2353593cf0006379da05b6000a57374617473a2353693cf0006379da05b6000a57374617473a2353793cf0006379da05b6000a57374617473a2353893cf0006379da05b6000a57374617473a2353993cf0006379da05b6000a57374617473a2363093cf0006379da05b6000a57374617473a2363193cf0006379da05b6000a57374617473a2363293cf0006379da05b6000a57374617473a2363393cf0006379da05b6000a57374617473a2363493cf0006379da05b6000a57374617473a2363593cf0006379da05b6000a57374617473a2363693cf0006379da05b6000a57374617473a2363793cf0006379da05b6000a57374617473a2363893cf0006379da05b6000a57374617473a2363993cf0006379da05b6000a57374617473a2373093cf0006379da05b6000a57374617473a2373193cf0006379da05b6000a57374617473a2373293cf0006379da05b6000a57374617473a2373393cf0006379da05b6000a57374617473a2373493cf0006379da05b6000a57374617473a2373593cf0006379da05b6000a57374617473a2373693cf0006379da05b6000a57374617473a2373793cf0006379da05b6000a57374617473a2373893cf0006379da05b6000a57374617473a2373993cf0006379da05b6000a57374617473a2383093cf0006379da05b6000a57374617473a2383193cf0006379da05b6000a57374617473a2383293cf0006379da05b6000a57374617473a2383393cf0006379da05b6000a57374617473a2383493cf0006379da05b6000a57374617473a2383593cf0006379da05b6000a57374617473a2383693cf0006379da05b6000a57374617473a2383793cf0006379da05b6000a57374617473a2383893cf0006379da05b6000a57374617473a2383993cf0006379da05b6000a57374617473a2393093cf0006379da05b6000a57374617473a2393193cf0006379da05b6000a57374617473a2393293cf0006379da05b6000a57374617473a2393393cf0006379da05b6000a57374617473a2393493cf0006379da05b6000a57374617473a2393593cf0006379da05b6000a57374617473a2393693cf0006379da05b6000a57374617473a2393793cf0006379da05b6000a57374617473a2393893cf0006379da05b6000a57374617473a2393993cf0006379da05b6000a57374617473a331303093cf0006379da05b6000a57374617473a331303193cf0006379da05b6000a57374617473a331303293cf0006379da05b6000a57374617473a331303393cf0006379da05b6000a57374617473a331303493cf0006379da05b6000a57374617473a331303593cf0006379da05b6000a57374617473a331303693cf0006379da05b6000a57374617473a331303793cf0006379da05b6000a57374617473a331303893cf0006379da05b6000a57374617473a331303993cf0006379da05b6000a57374617473a331313093cf0006379da05b6000a57374617473a331313193cf0006379da05b6000a57374617473a331313293cf0006379da05b6000a57374617473a331313393cf0006379da05b6000a57374617473a331313493cf0006379da05b6000a57374617473a331313593cf0006379da05b6000a57374617473a331313693cf0006379da05b6000a57374617473a331313793cf0006379da05b6000a57374617473a331313893cf0006379da05b6000a57374617473a331313993cf0006379da05b6000a57374617473a331323093cf0006379da05b6000a57374617473a331323193cf0006379da05b6000a57374617473a331323293cf0006379da05b6000a57374617473a331323393cf0006379da05b6000a57374617473a331323493cf0006379da05b6000a57374617473a331323593cf0006379da05b6000a57374617473a331323693cf0006379da05b6000a57374617473a331323793cf0006379da05b6000a57374617473a331323893cf0006379da05b6000a57374617473a331323993cf0006379da05b6000a57374617473a331333093cf0006379da05b6000a57374617473a331333193cf0006379da05b6000a57374617473a331333293cf0006379da05b6000a57374617473a331333393cf0006379da05b6000a57374617473a331333493cf0006379da05b6000a57374617473a331333593cf0006379da05b6000a57374617473a331333693cf0006379da05b6000a57374617473a331333793cf0006379da05b6000a57374617473a331333893cf0006379da05b6000a57374617473a331333993cf0006379da05b6000a57374617473a331343093cf0006379da05b6000a57374617473a331343193cf0006379da05b6000a57374617473a331343293cf0006379da05b6000a57374617473a331343393cf0006379da05b6000a57374617473a331343493cf0006379da05b6000a57374617473a331343593cf0006379da05b6000a57374617473a331343693cf0006379da05b6000a57374617473a331343793cf0006379da05b6000a57374617473a331343893cf0006379da05b6000a57374617473a331343993cf0006379da05b6000a57374617473a331353093cf0006379da05b6000a57374617473a331353193cf0006379da05b6000a57374617473a331353293cf0006379da05b6000a57374617473a331353393cf0006379da05b6000a57374617473a331353493cf0006379da05b6000a57374617473a331353593cf0006379da05b6000a57374617473a331353693cf0006379da05b6000a57374617473a331353793cf0006379da05b6000a57374617473a331353893cf0006379da05b6000a57374617473a331353993cf0006379da05b6000a57374617473a331363093cf0006379da05b6000a57374617473a331363193cf0006379da05b6000a57374617473a331363293cf0006379da05b6000a57374617473a331363393cf0006379da05b6000a57374617473a331363493cf0006379da05b6000a57374617473a331363593cf0006379da05b6000a57374617473a331363693cf0006379da05b6000a57374617473a331363793cf0006379da05b6000a57374617473a331363893cf0006379da05b6000a57374617473a331363993cf0006379da05b6000a57374617473a331373093cf0006379da05b6000a57374617473a331373193cf0006379da05b6000a57374617473a331373293cf0006379da05b6000a57374617473a331373393cf0006379da05b6000a57374617473a331373493cf0006379da05b6000a57374617473a331373593cf0006379da05b6000a57374617473a331373693cf0006379da05b6000a57374617473a331373793cf0006379da05b6000a57374617473a331373893cf0006379da05b6000a57374617473a331373993cf0006379da05b6000a57374617473a331383093cf0006379da05b6000a57374617473a331383193cf0006379da05b6000a57374617473a331383293cf0006379da05b6000a57374617473a331383393cf0006379da05b6000a57374617473a331383493cf0006379da05b6000a57374617473a331383593cf0006379da05b6000a57374617473a331383693cf0006379da05b6000a57374617473a331383793cf0006379da05b6000a57374617473a331383893cf0006379da05b6000a57374617473a331383993cf0006379da05b6000a57374617473a331393093cf0006379da05b6000a57374617473a331393193cf0006379da05b6000a57374617473a331393293cf0006379da05b6000a57374617473a331393393cf0006379da05b6000a57374617473a331393493cf0006379da05b6000a57374617473a331393593cf0006379da05b6000a57374617473a331393693cf0006379da05b6000a57374617473a331393793cf0006379da05b6000a57374617473a331393893cf0006379da05b6000a57374617473a331393993cf0006379da05b6000a57374617473a332303093cf0006379da05b6000a57374617473a332303193cf0006379da05b6000a57374617473a332303293cf0006379da05b6000a57374617473a332303393cf0006379da05b6000a57374617473a332303493cf0006379da05b6000a57374617473a332303593cf0006379da05b6000a57374617473a332303693cf0006379da05b6000a57374617473a332303793cf0006379da05b6000a57374617473a332303893cf0006379da05b6000a57374617473a332303993cf0006379da05b6000a57374617473a332313093cf0006379da05b6000a57374617473a332313193cf0006379da05b6000a57374617473a332313293cf0006379da05b6000a57374617473a332313393cf0006379da05b6000a57374617473a332313493cf0006379da05b6000a57374617473a332313593cf0006379da05b6000a57374617473a332313693cf0006379da05b6000a57374617473a332313793cf0006379da05b6000a57374617473a332313893cf0006379da05b6000a57374617473a332313993cf0006379da05b6000a57374617473a332323093cf0006379da05b6000a57374617473a332323193cf0006379da05b6000a57374617473a332323293cf0006379da05b6000a57374617473a332323393cf0006379da05b6000a57374617473a332323493cf0006379da05b6000a57374617473a332323593cf0006379da05b6000a57374617473a332323693cf0006379da05b6000a57374617473a332323793cf0006379da05b6000a57374617473a332323893cf0006379da05b6000a57374617473a332323993cf0006379da05b6000a57374617473a332333093cf0006379da05b6000a57374617473a332333193cf0006379da05b6000a57374617473a332333293cf0006379da05b6000a57374617473a332333393cf0006379da05b6000a57374617473a332333493cf0006379da05b6000a57374617473a332333593cf0006379da05b6000a57374617473a332333693cf0006379da05b6000a57374617473a332333793cf0006379da05b6000a57374617473a332333893cf0006379da05b6000a57374617473a332333993cf0006379da05b6000a57374617473a332343093cf0006379da05b6000a57374617473a332343193cf0006379da05b6000a57374617473a332343293cf0006379da05b6000a57374617473a332343393cf0006379da05b6000a57374617473a332343493cf0006379da05b6000a57374617473a332343593cf0006379da05b6000a57374617473a332343693cf0006379da05b6000a57374617473a332343793cf0006379da05b6000a57374617473a332343893cf0006379da05b6000a57374617473a332343993cf0006379da05b6000a57374617473a332353093cf0006379da05b6000a57374617473a332353193cf0006379da05b6000a57374617473a332353293cf0006379da05b6000a57374617473a332353393cf0006379da05b6000a57374617473a332353493cf0006379da05b6000a57374617473a332353593cf0006379da05b6000a57374617473a332353693cf0006379da05b6000a57374617473a332353793cf0006379da05b6000a57374617473a332353893cf0006379da05b6000a57374617473a332353993cf0006379da05b6000a9636f6d706c65746564c000c0c00600c0c0c0c0c0c0c404646f6e6504');
+INSERT INTO stored_queue.job VALUES (-4328852785271554706, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 486559919472357031, 2, false, false, false, false, '\x01977420dc007001b0a8637e2ef6e19b', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x', '\x800006379da05b600101977420dc007001b0a8637e2ef6e19b', NULL, '\x01dc001cc41001977420dc007001b0a8637e2ef6e19bac6c6172676520726573756c74c400cc80cf0006379da05b6001020001c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0cd1400');
+INSERT INTO stored_queue.job VALUES (450234555170343763, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -7154479640038893889, 4, false, false, false, false, '\x01977420dc0070029f9d6110b16a19bf', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x', '\x800006379da05b600201977420dc0070029f9d6110b16a19bf', NULL, '\x01dc0016c41001977420dc0070029f9d6110b16a19bfa9657868617573746564c400cc80cf0006379da05b6002040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164b0636f6e6e656374696f6e20726573657400a8617474656d707473c00000c0c0');
+INSERT INTO stored_queue.job VALUES (4493847596508626920, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 8630709234069873982, 4, false, false, false, false, '\x01977420dc007003916b99b11b0d2d47', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x', '\x800006379da05b600301977420dc007003916b99b11b0d2d47', NULL, '\x01dc0016c41001977420dc007003916b99b11b0d2d47a974696d6564206f7574c400cc80cf0006379da05b6003040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a8746f6f20736c6f7700a774696d656f7574c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-4110516878321733150, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -8027197660499011861, 4, false, false, false, false, '\x01977420dc007004aa992cc9d8ab76a7', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x', '\x800006379da05b600401977420dc007004aa992cc9d8ab76a7', NULL, '\x01dc0023c41001977420dc007004aa992cc9d8ab76a7a872656a6563746564c400cc80cf0006379da05b6004040101c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a962616420696e70757400ad6e6f745f726574727961626c65c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c001');
+INSERT INTO stored_queue.job VALUES (-5764924928932127153, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc0070059554ae43dec34124', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c656420646570656e64656e74', '\x', '\x800006379da05b600501977420dc0070059554ae43dec34124', NULL, '\x01dc0021c41001977420dc0070059554ae43dec34124b363616e63656c6c656420646570656e64656e74c400cc80cf0006379da05b6005040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a464656164d934646570656e64656e63792030313937373432302d646330302d373030342d616139392d326363396438616237366137206465616400aa646570656e64656e6379c00000c0c0c0c0c0c0c0c0c0c0c41001977420dc007004aa992cc9d8ab76a701c41001977420dc007004aa992cc9d8ab76a7');
+INSERT INTO stored_queue.job VALUES (2114944546512942672, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc007006a19e937ee3d8230d', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x', '\x800006379da05b600601977420dc007006a19e937ee3d8230d', NULL, '\x01dc0016c41001977420dc007006a19e937ee3d8230da963616e63656c6c6564c400cc80cf0006379da05b6006040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a963616e63656c6c6564b76279206f70657261746f723a206e6f74206e656564656400a963616e63656c6c6564c00000c0c0');
+INSERT INTO stored_queue.job VALUES (1109768377225730536, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, -6364556288793463571, 4, false, false, false, false, '\x01977420dc00700882ef43b69830cb6a', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x', '\x800006379da05b600801977420dc00700882ef43b69830cb6a', NULL, '\x01dc0016c41001977420dc00700882ef43b69830cb6aa6706f69736f6ec400cc80cf0006379da05b6008040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a464656164b76c65617365206f6620776f726b6572206578706972656400a6706f69736f6ea6776f726b65720001c0c0');
+INSERT INTO stored_queue.job VALUES (1109768377225730536, 1750000002000000, 0, 1750000012000000, NULL, NULL, NULL, NULL, 4119553348349031172, 0, false, false, true, false, '\x01977420dc0070098f572ec45332b688', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x', '\x800006379da05b600901977420dc0070098f572ec45332b688', NULL, '\x01dc0016c41001977420dc0070098f572ec45332b688a6726561706564c400cc80cf0006379da05b6009000101c0c0cf0006379da1127b00c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a6726561706564a6776f726b657200c0a6776f726b65720001c0c0');
+INSERT INTO stored_queue.job VALUES (-5292736367242511496, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc0070078af9978dab0bda60', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x', '\x800006379da05b600701977420dc0070078af9978dab0bda60', NULL, '\x01dc0017c41001977420dc0070078af9978dab0bda60a765787069726564c400cc80cf0006379da05b6007040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da079e480a765787069726564c000a765787069726564c00000c0c0cf0006379da06aa240');
+INSERT INTO stored_queue.job VALUES (3624804480465460562, 1750000002000000, 5120, NULL, NULL, NULL, NULL, NULL, -6013242374008427080, 4, true, false, false, false, '\x01977420e3d07000ac5c6c2f68f67152', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x', '\x800006379da079e48001977420e3d07000ac5c6c2f68f67152', NULL, '\x01dc0016c41001977420e3d07000ac5c6c2f68f67152a86172636869766564c0cc80cf0006379da079e480040101c0c0c0c0c0c09493cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a464656164a962616420696e70757493cf0006379da079e480a86172636869766564ab6279206f70657261746f72cd1400ad6e6f745f726574727961626c65c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-8678089783049989883, 1750000002000000, 5120, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d07002975514287b10b00d', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x', '\x800006379da079e48201977420e3d07002975514287b10b00d', NULL, '\x01dc0016c41001977420e3d07002975514287b10b00daa6964656d706f74656e74c0cc80cf0006379da079e482000000c0c0c0a76f726465722037c0c09193cf0006379da079e480a8656e717565756564c0cd1400c0c00000c092a463697479aa53c3a36f205061756c6f');
+INSERT INTO stored_queue.job VALUES (593027696252121783, 1750000002000000, 0, 1750003602000000, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420e3d07003b9d6037532a87806', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', '\x', '\x000006379da079e48301977420e3d07003b9d6037532a87806', NULL, '\x01dc0016c41001977420e3d07003b9d6037532a87806a764656c61796564c40000cf0006379da079e483000000c0c0cf0006379e770d8880c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-2932155868745928518, 1750000002000000, 0, NULL, 1750003602000000, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07004b3d6c213827c1804', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x', '\x800006379da079e48401977420e3d07004b3d6c213827c1804', NULL, '\x01dc0017c41001977420e3d07004b3d6c213827c1804a86578706972696e67c400cc80cf0006379da079e484000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0cf0006379e770d8880');
+INSERT INTO stored_queue.job VALUES (-2826841243592907994, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07005b9630cf253bbf430', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x', '\x800006379da079e48501977420e3d07005b9630cf253bbf430', NULL, '\x01dc001ec41001977420e3d07005b9630cf253bbf430ab756e6971756520646f6e65c400cc80cf0006379da079e485000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a4646f6e6502');
+INSERT INTO stored_queue.job VALUES (7919444785480321362, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07006a8aa83b11b855de5', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x', '\x800006379da079e48601977420e3d07006a8aa83b11b855de5', NULL, '\x01dc001ec41001977420e3d07006a8aa83b11b855de5ad756e69717565206c6561736564c400cc80cf0006379da079e486000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a66c656173656401');
+INSERT INTO stored_queue.job VALUES (7429202716589289152, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d070078b3701357b6358c8', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x', '\x800006379da079e48701977420e3d070078b3701357b6358c8', NULL, '\x01dc001ec41001977420e3d070078b3701357b6358c8ab756e697175652033363030c400cc80cf0006379da079e487000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a433363030cf0006379e770d8880');
+INSERT INTO stored_queue.job VALUES (6771337153514768806, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d0700880c396392d52a80b', '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x', '\x030006379da079e48801977420e3d0700880c396392d52a80b', NULL, '\x01dc0016c41001977420e3d0700880c396392d52a80baa72656c6174c3b372696fc40003cf0006379da079e488000000c0c0c0c0c0c09293cf0006379da079e480a8656e717565756564c093cf0006379da079e480ab72657363686564756c6564aa7072696f72697479203300c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (2685068460426398273, 1750000002000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d07009b8ba96f11b9f06d5', '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\x', '\xff0006379da079e48901977420e3d07009b8ba96f11b9f06d5', NULL, '\x01dc0016c41001977420e3d07009b8ba96f11b9f06d5a673797374656dc400ccffcf0006379da079e489000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-6145245233459612790, 1750000002000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d0700a8231ebe4bdbc9fd5', '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x', '\x800006379da079e48a01977420e3d0700a8231ebe4bdbc9fd5', NULL, '\x01dc0016c41001977420e3d0700a8231ebe4bdbc9fd5a6706175736564c400cc80cf0006379da079e48a000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-410094801970040850, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, -2101609863525511065, 0, false, true, true, false, '\x01977420e3d0700ba0f5cdd8ebe337d1', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x', '\x800006379da079e48b01977420e3d0700ba0f5cdd8ebe337d1', NULL, '\x01dc0016c41001977420e3d0700ba0f5cdd8ebe337d1a8726573746f726564c400cc80cf0006379da079e48b000001c0c0c0c0c0c09393cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a8726573746f726564a6776f726b657200c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (5093163697279218597, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420ef887000b148449bb80111ad', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x646570656e64656e74', '\x', '\x800006379da0a7ab4001977420ef887000b148449bb80111ad', NULL, '\x01dc0022c41001977420ef887000b148449bb80111ada9646570656e64656e74c400cc80cf0006379da0a7ab40000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700caca9f93b8a52e87900c41001977420e3d0700caca9f93b8a52e879cf0006379da0f3f680');
+INSERT INTO stored_queue.job VALUES (-5708048482731361753, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, -4266960273263229534, 1, false, false, false, false, '\x01977420e3d0700caca9f93b8a52e879', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x', '\x800006379da079e48c01977420e3d0700caca9f93b8a52e879', NULL, '\x01dc0023c41001977420e3d0700caca9f93b8a52e879a772756e6e696e67c400cc80cf0006379da079e48c0100cf0006379e15491c2ea6776f726b6572cf0006379dc46af140c0c0c0c4067061676520389693cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657295cf0006379da08926c0a8657874656e646564c003cf0006379da0a7ab4093cf0006379da0a7ab40aa636865636b706f696e74b064757261626c652c203620627974657393cf0006379da0a7ab40aa636865636b706f696e74a73620627974657393cf0006379da0a7ab40a8657874656e646564c000c0c00000ce23c34600c0c0ce0007a120a468616c66c406706167652037c0c0c0c0c0c0c0c001');
+INSERT INTO stored_queue.job VALUES (-5708048482731361753, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420ef887001b22493d7a8f21927', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x70726f63656564696e6720646570656e64656e74', '\x', '\x800006379da0a7ab4101977420ef887001b22493d7a8f21927', NULL, '\x01dc0021c41001977420ef887001b22493d7a8f21927b470726f63656564696e6720646570656e64656e74c400cc80cf0006379da0a7ab41000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700caca9f93b8a52e87902c41001977420e3d0700caca9f93b8a52e879');
+INSERT INTO stored_queue.job VALUES (401125585140323534, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef887007804f203a4ac77398', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef887007804f203a4ac77398', NULL, '\x01dc0024c41001977420ef887007804f203a4ac77398a473656e64c400cc80cf0006379da0a7ab47000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
+INSERT INTO stored_queue.job VALUES (8105319612810101750, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 7943475799360976201, 2, false, false, false, true, '\x01977420ef887002ab2c0b938ae65d52', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4201977420ef887002ab2c0b938ae65d52', NULL, '\x01dc0024c41001977420ef887002ab2c0b938ae65d52a473656e64c400cc80cf0006379da0a7ab420200cf0006379e15491c2ec0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
+INSERT INTO stored_queue.job VALUES (8105319612810101750, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 7943475799360976201, 2, false, false, false, true, '\x01977420ef887003b9b748d5c5922a10', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4301977420ef887003b9b748d5c5922a10', NULL, '\x01dc0024c41001977420ef887003b9b748d5c5922a10a473656e64c400cc80cf0006379da0a7ab430200cf0006379e15491c2ec0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
+INSERT INTO stored_queue.job VALUES (8105319612810101750, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 7943475799360976201, 2, false, false, false, true, '\x01977420ef887004aa47e70870008f74', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4401977420ef887004aa47e70870008f74', NULL, '\x01dc0024c41001977420ef887004aa47e70870008f74a473656e64c400cc80cf0006379da0a7ab440200cf0006379e15491c2ec0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
+INSERT INTO stored_queue.job VALUES (8105319612810101750, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 7943475799360976201, 2, false, false, false, true, '\x01977420ef8870058a727a2d40ccfd0e', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4501977420ef8870058a727a2d40ccfd0e', NULL, '\x01dc0024c41001977420ef8870058a727a2d40ccfd0ea473656e64c400cc80cf0006379da0a7ab450200cf0006379e15491c2ec0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
+INSERT INTO stored_queue.job VALUES (8105319612810101750, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 7943475799360976201, 2, false, false, false, true, '\x01977420ef8870069dd8ed2ed2f40b8f', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4601977420ef8870069dd8ed2ed2f40b8f', NULL, '\x01dc0024c41001977420ef8870069dd8ed2ed2f40b8fa473656e64c400cc80cf0006379da0a7ab460200cf0006379e15491c2ec0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
+INSERT INTO stored_queue.job VALUES (225761707077823247, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef887009842aeec7472575c0', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef887009842aeec7472575c0', NULL, '\x01dc0024c41001977420ef887009842aeec7472575c0a56f72646572c400cc80cf0006379da0a7ab49000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a67365636f6e64');
+INSERT INTO stored_queue.job VALUES (5023512810297147947, 1750000005000000, 0, 1750000125000000, NULL, NULL, NULL, NULL, -2133991732697290623, 0, false, false, true, true, '\x01977420ef887008b5adf86fb1613ea6', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef887008b5adf86fb1613ea6', NULL, '\x01dc0024c41001977420ef887008b5adf86fb1613ea6a56f72646572c400cc80cf0006379da0a7ab480001cf0006379e15491c2ec0c0cf0006379da7ceb940c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a56669727374');
+INSERT INTO stored_queue.job VALUES (2009107052768125756, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef88700b8888ed2316f5ca14', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4b01977420ef88700b8888ed2316f5ca14', NULL, '\x01dc0016c41001977420ef88700b8888ed2316f5ca14a873796e633a63726dc400cc80cf0006379da0a7ab4b000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-8594306049644283042, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750001961737262, -8594306049644283042, 1, false, false, false, false, '\x01977420ef88700abd6801fc7e16e320', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700abd6801fc7e16e320', '\x776f726b6572', '\x01dc0016c41001977420ef88700abd6801fc7e16e320a873796e633a63726dc400cc80cf0006379da0a7ab4a000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (2009107052768125756, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef88700c9eac350e072e0047', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4c01977420ef88700c9eac350e072e0047', NULL, '\x01dc0016c41001977420ef88700c9eac350e072e0047a873796e633a63726dc400cc80cf0006379da0a7ab4c000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-8515923766718839741, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef88700da29189365e133948', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700da29189365e133948', NULL, '\x01dc0024c41001977420ef88700da29189365e133948a473656e64c400cc80cf0006379da0a7ab4d000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
+INSERT INTO stored_queue.job VALUES (7090585482245888113, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef887010bcddadf071eaeb1b', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab5001977420ef887010bcddadf071eaeb1b', NULL, '\x01dc0025c41001977420ef887010bcddadf071eaeb1ba5656d626564c400cc80cf0006379da0a7ab50000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a978');
+INSERT INTO stored_queue.job VALUES (7090585482245888113, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, true, '\x01977420ef88700e9e61c0ff985bc177', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4e01977420ef88700e9e61c0ff985bc177', NULL, '\x01dc0025c41001977420ef88700e9e61c0ff985bc177a5656d626564c400cc80cf0006379da0a7ab4e000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9ccc9');
+INSERT INTO stored_queue.job VALUES (5922511226518646083, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, 1957291001905688618, 1, false, false, false, true, '\x01977420ef88700fa76769e6e66e97b0', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4f01977420ef88700fa76769e6e66e97b0', NULL, '\x01dc0025c41001977420ef88700fa76769e6e66e97b0a5656d626564c400cc80cf0006379da0a7ab4f0100cf0006379e15491c2fa6776f726b6572cf0006379dc46af140c0c0c0c09593cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a872656c6561736564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a57374617473a7636f737420373000c0c00000ce23c34600c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a932');
+INSERT INTO stored_queue.job VALUES (-2511963532342790271, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef887011b7da76453207e850', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', '\x', '\x800006379da0a7ab5101977420ef887011b7da76453207e850', NULL, '\x01dc0025c41001977420ef887011b7da76453207e850a5696e646578c400cc80cf0006379da0a7ab51000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c000');
+INSERT INTO stored_queue.job VALUES (8221872550114458325, 1750000005000000, 0, 1750000015000000, NULL, NULL, NULL, NULL, -1941201036818091408, 0, false, false, true, false, '\x01977420ef887012a6c5b7462341fa40', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x', '\x800006379da0a7ab5201977420ef887012a6c5b7462341fa40', NULL, '\x01dc0016c41001977420ef887012a6c5b7462341fa40aa696e206261636b6f6666c400cc80cf0006379da0a7ab520001cf0006379e15491c2ec0c0cf0006379da14041c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (8654559803241506768, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750001961737262, 8654559803241506768, 1, false, false, false, false, '\x01977420ef887013b194762b18d7ddb4', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x', '\x800006379da0a7ab5301977420ef887013b194762b18d7ddb4', '\x776f726b6572', '\x01dc0016c41001977420ef887013b194762b18d7ddb4ab6a757374206c6561736564c400cc80cf0006379da0a7ab53000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88700e9e61c0ff985bc177', 201);
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88700fa76769e6e66e97b0', 50);
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef887010bcddadf071eaeb1b', 120);
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef887011b7da76453207e850', 0);
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', false, '\x6f726465722037', '\x01977420e3d07002975514287b10b00d');
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x646f6e65', '\x01977420e3d07005b9630cf253bbf430');
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x6c6561736564', '\x01977420e3d07006a8aa83b11b855de5');
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x33363030', '\x01977420e3d070078b3701357b6358c8');
 INSERT INTO stored_queue.job_limit VALUES ('\x6261636b6c6f67', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', NULL, 'scope', NULL, NULL, NULL, false, 6, '{"\\x00","\\xff"}');
 INSERT INTO stored_queue.job_limit VALUES ('\x656e76c3ad6f', NULL, '{"\\x3d73656e64"}', 'group', NULL, 2, 60000000, false, NULL, '{"\\x73656e64","\\x73656e6400"}');
 INSERT INTO stored_queue.job_limit VALUES ('\x6c696d69743a73796e63', NULL, '{"\\x3d63c3b3706961","\\x5e73796e633a"}', 'kind', 1, NULL, NULL, false, NULL, '{"\\x63c3b3706961","\\x63c3b370696100","\\x73796e633a","\\x73796e633aff"}');
 INSERT INTO stored_queue.job_limit VALUES ('\x6f7264657273', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '{"\\x5e6f72646572"}', 'all', 1, NULL, NULL, true, NULL, '{"\\x6f72646572","\\x6f72646572ff"}');
 INSERT INTO stored_queue.job_limit VALUES ('\x746f6b656e73', NULL, '{"\\x3d656d626564"}', 'group', NULL, NULL, NULL, false, NULL, '{"\\x656d626564","\\x656d62656400"}');
 INSERT INTO stored_queue.key_setting VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 'group', NULL, NULL, NULL, 200, 30000000, NULL, NULL);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef8870089ce432667990a9c8', NULL);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef887009b79f360d6e310e9d', NULL);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700a86c935c112120368', NULL);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef8870079d6562c7ffd5f5fc', NULL);
-INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700db1c9735e939c0399', NULL);
-INSERT INTO stored_queue.lane VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4e01977420ef88700eb050d18c24e46fd6', NULL);
-INSERT INTO stored_queue.lane_update VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', NULL);
+INSERT INTO stored_queue.lane_update_v2 OVERRIDING SYSTEM VALUE VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', NULL, 1095, 15);
+INSERT INTO stored_queue.lane_v2 VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef887008b5adf86fb1613ea6', NULL, 0, '\x80');
+INSERT INTO stored_queue.lane_v2 VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef887009842aeec7472575c0', NULL, 0, '\x80');
+INSERT INTO stored_queue.lane_v2 VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700abd6801fc7e16e320', NULL, 0, '\x80');
+INSERT INTO stored_queue.lane_v2 VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef887007804f203a4ac77398', NULL, 0, '\x80');
+INSERT INTO stored_queue.lane_v2 VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700da29189365e133948', NULL, 0, '\x80');
+INSERT INTO stored_queue.lane_v2 VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4f01977420ef88700fa76769e6e66e97b0', NULL, 0, '\x80');
+INSERT INTO stored_queue.lane_watermark VALUES (1798668685894466, '2026-12-30 22:11:25.211084+00', 1094, '{}');
 INSERT INTO stored_queue.limit_budget VALUES ('\x746f6b656e73', NULL, 'group', '{"\\x656d626564","\\x656d62656400"}', 100, 60000000);
-INSERT INTO stored_queue.limit_spend OVERRIDING SYSTEM VALUE VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1750000005000000, 1, 50, '\x01977420ef88700fb375a29f08e5f3de', NULL);
-INSERT INTO stored_queue.limit_spend OVERRIDING SYSTEM VALUE VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1750000005000000, 2, 70, '\x01977420ef88700fb375a29f08e5f3de', NULL);
+INSERT INTO stored_queue.limit_spend OVERRIDING SYSTEM VALUE VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1750000005000000, 1, 50, '\x01977420ef88700fa76769e6e66e97b0', NULL);
+INSERT INTO stored_queue.limit_spend OVERRIDING SYSTEM VALUE VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1750000005000000, 2, 70, '\x01977420ef88700fa76769e6e66e97b0', NULL);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000c3a9', 1750000005000000, 0);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da0000000000000000000000000000000061', 1750000005000000, 0);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da0000000000000000000000000000000062', 1750000005000000, 0);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000c3a9', 1750000005000000, 1);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da0000000000000000000000000000000061', 1750000005000000, 1);
 INSERT INTO stored_queue.limit_total VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1749999975000000, 120);
-INSERT INTO stored_queue.link VALUES ('\x01977420dc0070048ecee331526b47c2', '\x01977420dc007005b90e919ec4bdcdf4');
-INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700cb7a4e0e9c3690ae6', '\x01977420ef88700082916b3336fc55d7');
-INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700cb7a4e0e9c3690ae6', '\x01977420ef8870019c4e6f06013c0c67');
-INSERT INTO stored_queue.meta VALUES (true, 1750001267364979, 1000000, '{"\\x63c3b3706961","\\x63c3b370696100","\\x656d626564","\\x656d62656400","\\x6f72646572","\\x6f72646572ff","\\x73656e64","\\x73656e6400","\\x73796e633a","\\x73796e633aff"}', true);
-INSERT INTO stored_queue.migration VALUES (1, '2026-12-30 12:46:11.321789+00');
-INSERT INTO stored_queue.migration VALUES (2, '2026-12-30 12:46:11.321789+00');
-INSERT INTO stored_queue.parked_job VALUES ('\x01977420ef88700eb050d18c24e46fd6', -3899740874793273263, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', NULL, 201);
+INSERT INTO stored_queue.link VALUES ('\x01977420dc007004aa992cc9d8ab76a7', '\x01977420dc0070059554ae43dec34124');
+INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700caca9f93b8a52e879', '\x01977420ef887000b148449bb80111ad');
+INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700caca9f93b8a52e879', '\x01977420ef887001b22493d7a8f21927');
+INSERT INTO stored_queue.meta VALUES (true, 1750001961737262, 1000000, '{"\\x63c3b3706961","\\x63c3b370696100","\\x656d626564","\\x656d62656400","\\x6f72646572","\\x6f72646572ff","\\x73656e64","\\x73656e6400","\\x73796e633a","\\x73796e633aff"}', true);
+INSERT INTO stored_queue.migration VALUES (1, '2026-12-30 22:11:25.287708+00');
+INSERT INTO stored_queue.migration VALUES (2, '2026-12-30 22:11:25.287708+00');
+INSERT INTO stored_queue.parked_job VALUES ('\x01977420ef88700e9e61c0ff985bc177', 7090585482245888113, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', NULL, 201);
 INSERT INTO stored_queue.pause VALUES ('\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x', 1750000002000000, '\x6f70657261746f72');
 INSERT INTO stored_queue.pause VALUES ('\x', '\x6d61696c', 1750000002000000, '\x');
 INSERT INTO stored_queue.pause VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706f7274', 1750000002000000, '\x');
 INSERT INTO stored_queue.pause VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', 1750000005000000, '\x6f70657261746f72');
 INSERT INTO stored_queue.pause_end VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', 1750000005000000, 1750000050000000);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97030f4f3af2649be4b6fc739148ed894', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970311ebe24c829de122961a970e0611f', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97031ab2389aa0d0087e0c2d8efde0b1f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97031c8aa931dcc00e54b51cf4f7bf2dc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97031cdce1ed30000cfbb7bf1851cc276', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97031da32258a3be1e823afcf76f9c4d8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97031e2e2f7191ecba8247e3987c61875', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97031eefb03511a573881a9bdbd904888', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97031f1853949e32cefb6539319fc5d3d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97031f37474206d4d1d9a44574e12ca9c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032023340521d28963767e9b34b14cc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703204d17e24f866575056caa6f3aaee', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970320684418b6a5a75a450429a793b6f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703207b8df8d89eaf4ca7757f762a509', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703209a1e37691f511fc8efe053fe518', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970320ab768f6ec221998cfa68a21ed12', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970320bca22c8e5edc2f0fa5e10372fba', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032124886c15bd81effe2f85a719c5c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970321369cd25024a72107540dc8e052c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970321520c085f8019c8791bc3985eaa8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970321bf6bbec6cb73b9d886482c5977e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970321db9937fb18400207a6443a48708', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970321ecbcd9ec3109787ab4457ebb0bf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703232173ccd812806322cd0801fc1ce', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032339031dfaddbaa0eb7b220eb7ad2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032353889e1d88129c30e3327448c77', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970323661d1a630deb75c438645100778', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032378c02f7846086569d2c62a593e7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032390b298a7f0f4c7d075ab96a7c6a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970323a1e7b68dca5c40423d738e6cf1f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970323b291725a54fb90b7da169895be9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970323e280fb83226c3ff1da0f616e435', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032435a2e40c1485ae619db263cb12c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970325168b24a15d8786a2270a26b8d35', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703253276727ad2ffca4605a9bd0d6c6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032544c749dde1125f6f105af24a89d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032556251553e5c5124f40b5a999507', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032581d49cf5a04bba35c0e9ada069d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703259431f1d64aecd2b19dc57265f9b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970325af74ce7e48026fa671e7483e69f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970325c1c63fc9b7e48f7b6768cf8ea72', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703260aa6ea1b4e04dcc9b6a329561a9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703261c87fb8a571fae7c0ff8bfb817d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970326788f3222ddc93abf59b3b10aef5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703268b9e0806390fca0beb7e391186b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970326a07c1883aecc8fdb70edede40dc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970326b66c8e070aeb2f0346cc744e0bf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970326c85860d0535169a54cedeb3c55a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032734c258791ae6eb43139ae7a9f13', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970327595d1012d296ef02b60eea0bd9f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703276d30a0163ca1d730dec7508f167', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703277ef8ce7a4a85f2c870ac639fd3f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703278fd0198ce2aca8d14d5b641ed23', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970327a2139045910aab730948b96fdb6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032821cb315399f3d568048cadb49f8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032833f3e38052686fa9a01244b1f60', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703284541471afd18db33fb7cfa262af', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703287adafcbf92493d9f0150e27fc9f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703288c885ecd48be3954c6538e353e9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970328e294f2d5f7429530ee06a060947', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032914d123ed2058332383c0cb825f5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703292d6fd6971522355d43fc18ec866', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970329466ee8fc924c509e2e097a27918', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970329e26169fad5608a0cac8757d25ee', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032a09b2d98c894a680041d38a8e7ea', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032a39c851c45db3e91e9db30f00953', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032a538e7f7a387c1e468672495248c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032a65d2f17fa6fcaebbe856e4ab93f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032a7ee2fff01cf480f8ec840b5c5bf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032a98d4b7142c6c35b8167ba749165', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032adec0aeac77bb2da2a1d4359e1ed', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032af8b1335abc77598b3a07b8c4df2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032b43f8d6143bc577eb760c9b7a567', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032b822570fbad56b2573807bd6c23f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032b9d3784461ae3b1399349cc2d75a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032cd3027286ad769aba75490bc7603', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032d16619c6eba6049af78d4cc75aa0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032d2f6abd08306eb400e3cd44a9d3a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032d46b8676e39c2552e1733757e1e7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032d5acb11ee824d709d41360d1089d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032d7037dfff336acc26e31325530f5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032d8453510dd78499c13516178a7cf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032d96cc59c91df777fa6fe9dc52c98', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032da853dc25ab23c55f10b4b940dac', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032dcb8ee0cb88a8bbe94cf328b3c67', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032ddf07538e5b946708cda9ffa1b60', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032df1b649b50e556ac106905526ee2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032e11270745fe63cc4c4a1441e8d0d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032e3becb4411a90e78c2394d8b94d0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032e51348e0ad5b72672af853d33f94', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032e6357eb15d541c9da7b9f13e8c21', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032ebc2027adbf699b44a81d24f6f6b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032ed95e5c7552a04111a243412eb14', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032f00e95370cc2944eebe30a586f65', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032f20bb051ef9ba421cbbd4bcd8219', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032f35812217f5d1700d3f6cb68915d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032f7da7f9ddb5cf427c3d33031fa71', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032f9969573cac0cb59aa7623a9a956', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97032fb9b18e147a38cf5cbc6ef060c94', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703306dbdb1b4df90a4aeba809ad7ee2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970330858997851010f625144e7039a43', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033098fd7333dbbf27f787194a2a624', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970330b07513f52b7eaf28ed89d28af53', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970330c37193ffe73488a05caed87d5cf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033109a390a0651e6dc923d82f2462f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703311c5e780b6526c1bdbccfad5a8a6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033139206bd394afd3bb936bdba924d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703314bc3607468ef9e6c848bd65e126', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703316b34a907a80ca7b73ce392b0ea4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703319b3612bb83bb92db50843fe96c5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970331d4f35157195a0f92a97fbdc43c5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970331f104092a6f0fb59e8a8640d320c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033204210d94e9343a64c504132a21e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970332deb92c18da1809e2787c089ecd3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703330a65ceab956f02ddc5359a8c559', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703331ff202cc4e0087e5227d8f75ecd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033332e1de709ecfad22b4663a50736', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970333453f45cf4ce9d49b4a926a4d6f4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033357f11cc5b56eb52b41d39c6bc97', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703336a7453ea4f9a8f6e2c124d4b66c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703337be92218900001a26e32ebf38b1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033396bbbf3869ab2d98a4c0ca0ad81', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970333ad5db86233c702055f2793ecde3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970333bf8f0a8a0f6c892967aa01cbbe6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970333da506e224568aea70e00855917a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970333ec24fd62dc967e28adfbdda3921', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970333fda78a89074c253d7d8642ab29a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703341451d0b8912bb70a5c32e523206', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033426af23b7a5d3cfa4159af252d0c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970334387503b1bac668463cb51297b11', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703344a665d87ad3f854a2a8ae8124ce', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703345d9a0c20177338b8e5b6aa79ab1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703346ec5601f4fa47ae34ecb93d12d5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703348016f283959457c1f5992bd5755', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703349286b1eab60cbd80c9b244b113c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970334a6eed15ce06047a342c3951851c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970335068ba14dd3edb8b5d27b3421962', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703351bc9dbe4201dad47ceec175e1b4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033535868e6522c14ba3b27079dddb2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033588be1533b87eaa141267dd51ba2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970335a6b07ad50246e8b36f210e019dd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970335ed5faef3f0069ea761d6c1acbeb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703360b6cce4279fac9526acec852fd3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033625aef4b161026db0f8ab04f48a9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033639069b314d884cc18f040ecf578', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033653791e938272ae4eb212f6ba40f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703369465fc246174269db25ae6fc27e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970336ae74fc38adf30db7e776796c270', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970336c2313c1f40e08099c6822163461', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970336db17cc9027fd20b5ed7413a6117', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033706ea7579d178c7721e1f40d8f4c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970337310a8a98003ac7797c47a1e988c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703374b3b551c86aa0f6ffaf70f031e8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703375d239624250d8a7f73e33029841', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703377530af8d04efe671092b0ff2559', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703378a64e3ab19c258fd286ed95784e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703379c568a3cf6bb9c64d65e2f1576d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970337bc31885d96203fac7b8d7142a74', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970337e9931c1ac5d4a3784e2f0fd418d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033817b1e757dc7640d458df9efcbac', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033831f0dd30dadc468bc5510883f28', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703384cf56de40464f0f1ab68f05bcc4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703385f7f22f19ee03898a797e4dddca', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033878cfa4d6375696f76fa3ef35837', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703388c5837b9a19dbf19b0c474aa4ad', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703389e05408015ebbc04382e36387f8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970338aff56999ea3be677bc89b72387d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970338c2cb5fdef338b3dde378ed99597', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970338d46cefdbaa2364b84936e914a79', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970338e811b3fd5381df4f166760162c9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970338fb1ced10135921dde7b5d600b64', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033911c3d24f01d0ede1b01ad8be790', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970339243dec6663763f9f4ff0f917f47', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033937040a55b626d134add4010a2cc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033948e14273aa5435b928a860c4024', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703395b2d8a95d880b289b0b083affd6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033971a627a314cb0dd694b9f8bf4ff', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703399e8003b8afc165e635f6eda6172', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970339bf20500b2abd6c402b0cc5107a4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033a488038bc7d46d1882926442e01d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033a5c837a4a78817a3cf64909e1247', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033a7bf86f30a7a1cff91b2ad586a42', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033ac958e128f23baf6b01f5d0137db', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033af30be84b95f87161fc2f82cdd44', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033b06422f0413da824c5ffe88ce82f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033b208a7214492425217f36b9127c7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033b5cafcf6058e360258107df2a392', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033b8687f3846390a65e991a73ffc14', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033b9bea9d44625227d9693c3fb4041', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033c02f92a156a55b53dfbecb01d2bc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033c17c724b8fbc359623de6e56d092', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033c2d1fc7d5333387abb6837031437', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033c4fbb849e0566a526e42805cf12b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033c6d5e53d79e40a8a3d78abd2b4c0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033c88f7c6bca62736a4dd542491538', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033cd78b8863a26f55fcd042155068a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033cec9c74dd54d1c8bb457078be4bc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033d15a3b30fee7d2c1fd115200c524', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033d30ab28a2f21009dcdc0a99e99fb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033e3fb0a1ff63ab623eb2e10f0517f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033e614e0797269b3202d9edea93d78', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033e774891caccebfb16484042e6881', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033e8b503cd8039eba875beb55d3ebd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033e9fd0fea2d39eafc13440e6e28eb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033eb2b2bb3da94ee69212aa1b169d8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033ec50ac80ab7696fe64de9ffb21a2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033eedeb3ff9aa7477042f49cd2d7de', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033f009898028e17196a1f8ac4efb1a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033f14775d33b87c05a077f5b77da6c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033f385f5e8fc37606cf08f2e953526', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033f5e4fc7db2931e274dce3a943a5f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033f7a9fc1d15737825a0979b6e4be7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033f9df4b90fea7cf322a86c1f9cf07', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97033fddd3824983f2e746a89806549e9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970340106a6535b09cc806be276fe8984', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703403a7cc824e35539a8580cc1690c5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97034051e71a18379167546450d5a8bbe', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97034086f2a88b74189192ebc53fcc935', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970340a110020f14e9557cef38dfd4265', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970340e039a35819bfa444d0149fe46bb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970341071962ba47070177833492ef5b8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97034135b47bf46fed4f8c575b600d80d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703414ccad7cf00bf814916fb87f48d4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703415fe4911970e15ff472a7e8f1149', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97034172641853a1970a343a6d286d10d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97034185e2661ee1d2d7f769c84d1dc19', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703419eb2f3ef61635cbbaf2aafd18b2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970341d8facad61bc71f4f0a7a5914a12', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970341ee5a9be156061cf05398d2c5815', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703420290f8735c5808a7bca66618520', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97034215c0d382ea595e71c78204c6928', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97034228081b39221bd30956596f2af64', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703423f24d2944a0cb5965eb51fbe442', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97034254d7319201228adfb98ec20454b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970342700b880d73cbfc444ca822bf0af', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703429c511e4982d7b32d7933eb8f590', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970342b7a9c55c3ac8db628bc4c4359ff', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970342caf8bbcca7f96642db77d86ddc3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970342e48b4f57dff3fd18dadc5940fb1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970342f89296ef79a679cdde3f45ae187', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97034327c61860de27a751aa3c9977eb3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97034341f0a2749500a270a299ca6e852', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970343582f2348244b8c45037973b1c4d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97034381ebaacb2cb0baca23a669bc1ca', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703439ceae9c11c8fd97f2e1d298421a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970343b8dd2e705491ed7dbb2ad542985', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970343d2af3b6a3d030807d8bd45f55fb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970343fb0ce51bdf56e14be37b40e0d85', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97034414c4533a70183df398bd68a672d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703443d3f16f9c3da2dccaf38d9302f6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703445138ee58c23e8cdea2d784b277c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97034463b32c6c748150b74ac7bc86f92', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97034478ed6f00a82deab97f4fb8ee794', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97034493978e6bd8550566cca6671eba7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970344b4303c73366a9d3e8edcb8ec2d9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970344c99eb54111a68d9b39f93c0fa40', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970344de17b8143289e0b628736100556', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970344f41fc40bce1fd01e6201776d9c3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97034506cdc5cf62630e96fa56b5ed756', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970345191e601760bd6e9f213894712c2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703452cd7a9acbe14d87ffed3c5ffffd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703454301747da7d218946075ab9f19c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97034555ddffeb03fd0310e6634c45526', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703457bd959c257db5956a70354f2a95', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970345b9bec8855e76c5223a253129148', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970346fede1f1a4f42c98cfa8a02e4ab0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703477c5809e0c036bd21208d84b15d8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970347f6c7e9cab8c3b3a396c9416cb02', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703488a642ad026b07380d0520c2fb51', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970348a77ea87e3d327ebda1bb55532e4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970348cad23644a4713f96a6d5b0e1c96', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970348f0ea801caafdb943a3f9dadd140', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97034906de449c015cc56ded5f8232153', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703492e4aed335783faa71b51d8a838f', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970349fb708fa98bb2053bf0879275383', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97034ac38a989f14e5c7cfd02bc1562a4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97034ba7f732a0eab62dc7427cf9f154a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97034be436c85350c6d55927215049cc4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97034c45405ae5a3bed4ccabc6c262d29', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97034c60bfe652091c5a4fed90516e97a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97034c78ea304c1a40d510612427fba1d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97034c8d38507b8beaa881060fbdef201', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97034cb367f99480ab5fe0842cfe9a6c9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97034cc6ea654725941f9f5e2bd52a890', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97034d7b79b3997fae3e35252f444394d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97034e58e5a9f3fac6fc0cf4a6bb011a0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970351666e54fcf363d37faf4fea60de1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970351c398809e1912a92a74c6063fd7a', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970352517895e4b438f4a56fe7c515fe5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970352c859d9585e8caf9e6da7388ee66', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970352fb140befa9d2ae535519c9f47de', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703531a6dc97b2ad8b3550eccff4632a', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970353460a8652c1139665754ac150b83', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970353754a022ebec9d9aa7102382abbb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703542e2b4a1ad6be5740ad6cdc13134', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970354927479cbce52c8d02e74548d1d4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970354d26dc6a5fc4dd5c2c942a354a0c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703550fac6a89894eb741a130cecbe32', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703555d87f00af0814d15bf6ae8bce62', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970355af3e02acc9dcafc13dc25e2b6dc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970355cd23285dc77882fa02789b4c4f7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97035618c63c108d6e5b9cae6ca0821b8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97035631476c6e59dda29a933f8eb1151', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970356ad381889d70f99cacdb8c63bd38', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703586f673a10a235bbfaedcd7fbe3e0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970358a76a4efe78ce8ee6edfd13d4a81', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970358de28d3afd056060952d62f1a7d3', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97035a0996020c38b63c3de9e104f6a15', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97035a564a895e1f55ffd9c53e29b02d2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97035a7362767034702d7fa5dfdf8e4ff', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97035aa1a63edf2a5d0c9e8f59e537d50', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97035ac486d9f049201327e9778b82a9c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97035adb4aaff615ef6871d8c8603ca0d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97035aef3c6311fdaa86a44bfe9ce87a0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97035b0301e1cdadfe36f8d158d5ef59d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97035b15b15d25f090567275302cd63fe', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97035b441c70f1eb0de30e3e20586a04f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97035b7aab90cabefa3abf3cd27e9f06b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970360bbaf501f73303c860ed3c4fa7b3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970361f2695b6dc3dd146aa3e508c2d77', 5);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97036919e5e287a6bea8beea14cbe3738', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970369c918b173e99209d92b507bb4b00', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97036a2327dd3b294a59f575dd553b3e3', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97036bd648e9ea8f193f632c98bf37ab7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97036c03f5e84225a37bee227f6675e96', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97036c4dbe83669bc8e31c79e7aa50097', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97036d5954c802c38b07cfd3496e60b71', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97036fef2a946786d485192c2e1080e71', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703704f38553dfc4f099e398bcceba2c', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970372eeb7bd94a42f80506484764085b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97037323ff80953185b911c731a81b2fb', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970373c2dbfc5c1725f6953df87f73901', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97037431e8e3c99314f9b84ec00e6047a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97037561f2b85a09133ebfb3347b61b8c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970375cc24da9ade90e6e85a614a343a6', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d97037629b51d0e149ea0764f66390bc5e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d9703765408cf858134fc985e934b2e53c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663d970376a00e77e22ddd3f21cbd1e3375fa', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559e341b3017873a6c226ad6a6bc2dc0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559e52c77a600cd536ee9dcbd422cee9', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559efcee520fa515bfb5478423f5bf7e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f1799e54debe2f0bf489e61bccdfa', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f1cc6a17eb5d6e133d5771dd5699a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f1efa7bdb88680c8af3d91ce85c3e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f2c688fb3d79d0130fa6a0a74aab4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f2edcb5ba6457e1e575427f14aab9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f30e281dd76012752f8b3a6eaa6de', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f32a90b721eb9e1d9b8c0676616d0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f3479e14a279f35f1699cfc0e4ecb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f3617b4e37bbed9e6b3645b4aeca5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f37c361194d4b8257f946583851a5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f39604aa01a9acbf4392ec8dccdaf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f3ae786cbbec38a359d512f3c3e64', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f4be683ecad959af7d8d2d1bc871c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f4eb04db3864526cb1da8614f1c61', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f509203b2d3c22947a95215079242', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f52661f835519db3f7a58ac7ad2e9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f542c40447c00dfd703cbbad3eafb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f55d06192f877e654c444fe1b8643', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f578a00538201876bd993f72c2fc6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f5963c7ec82bd1a963b43e93bb13d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f5b3f25ab32a315ff968a417c6cf5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f5cca706d3f81eef278b6a5bb56ac', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f5e6d57bf24190b3d5fa646de574e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f60171a2a1b27c7b6092b4ed7ae0c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f6ab859e2bdc0da63a4fa0cc50b12', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f6cd6b64b0b89bf86c56c4f86c672', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f6e9d56927b296d79302e2cfdced8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f7048fbdc9b0a53742420a173329c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f720f7f686a86ef1a5596a75b8b07', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f73af30e867abc551a2fd579c71e5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f75479cd4a232b1736f895942ec5a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f76f844870181039a2f620b4db1d4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f8a69f8f582bae98aad6cad351071', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f8cfc90578f8fd2fa544a48a0aae1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f8ef90d95bb084ac9a2de770904ee', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f90dd9dc31ffc616edbbaa55557a7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f929e71134dc2e767f4692ef385cf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f94394910c41e9c277e8deb89d715', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f95f0a971d4f236d05b1f6db81f15', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f97936ae133904268f8ee7dd348ca', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f9962f53d865324d8056354474f72', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f9b1ae1fd4e6bf72e15917ace33b8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f9cdccc9ca07b6a7a69896ec43a06', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559f9e8e4a63bd1276a97c603549c7df', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559fa06060117acd4410196300732b8f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559fa222734ab7f1eac670a7ef81c695', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559fa3c331afbe1a368d92837b1ec52d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559fa57fe9d07232c552febb8769309e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559fb9186737930a76b71957393c0289', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559fbbdbd5bb59a031720d44402cbe3c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559fbdc7c3875b57f93675e83edc60a6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559fbf98f31a15e3663b4995c40e75d6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559fc15daab201a3f05a912387947eee', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559fc2f99da07ff9b7c55b1078466272', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559fc4a30b6e849627a76502216b1d7b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559fc636fe1ece156152e0a0307ff869', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559fc7ec9cc55dc27b5516b08643e8b6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559fc9a128cc65df0ec2698c135e3af0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559fcb4a7a68350f48b09a5f1a9dfdd1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559fcd0929d88515864540bb3a721270', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559fce9d73a02ebfe96826ce62cbef0b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559fd05a6fd5bf2215aefcff4426c836', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559fd1f79b53f95e935e466204a6960b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559fd3a6754b3a225bc1643eb0fe2484', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559fd54b52233e69214533ba341c8762', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559fd6e309587b018648bdb145eee290', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559fe7d96f2efc4f2d38965827ff758d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559fea31b03e7d552e5dacf0053beabd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559fec0f10614f77a2aa7e67acf4c155', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559fedb669014035bab96dbb2e05bf5c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559fef7c12ac519d9059fdebb78d9f9b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559ff124479f185a9650fbf08fd9a0d2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559ff2dddcc014d15303f45f66e52b82', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559ff4893634a6af2491f226f8e72010', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559ff63701661e45b7376ded84e1527e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559ff81dd36f1a6ae48fb9b7d8074f3f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559ff9be5e4e5ad6e7650803bd4ed746', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559ffb78980b7d1330ed727310513d71', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559ffd1a7caa20b76ac03fea41a01679', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e1559ffed4af550f8026cb9ccfeb2d99e6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a006ece863746d324d6eca08dd8731', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a008e8d1239ef91267488caf9a16d7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a00ad26a05377c84e8ce0e62cf4a5c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a00c841ccf82f7f041d3025ebdd506', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a00e5abb167fe1fcfeb86ca4eb94c8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a011223ca5f2885c5aaccd506b6d4c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a012f545b8b7121766333e3c5a4707', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a014a0cbc9d24b001c78475a94f356', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a02695b93489c8ea7fc02ad59bb24a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0297e136cec96bdcf98f4ec4e58be', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a02b6ac5d1160fd1d8e60964a09f06', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a02d71138007b72479c81a717cb873', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a02f32407b52296a19269aa71384cd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a030ec0db68359087406a43420926b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a032b153dd99ef7c818a12fcfec2d7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a03443302098ce1770152a116760d9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a036059aee34637affb964672a0f52', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a037b6ed732aecc65c80e7e8036afd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0395dfe91ad6491556206759fd31b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a03afaf17396ae3d19fb4810cb57cc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a03c7ed8bf7f2540f8af00c74de7f0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a03e1fbb54119bba37537fb091ef1f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a03fab44e1c201c94807440614f768', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a041497c06e64bb26dc292124b23aa', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a042d5d8142078813d1de492b022ea', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0555357872cd4ab7bb0f1fbc02eaa', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a057f4bc7d99d5b1c17ff6a3fed019', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a059e815a280472626d8b600bea283', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a05b9ef62aebb6d924858271c84864', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a05d6bfa8f21649069cf8ced09f12a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a05f1fd0091808b8fa10511cbc66d1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a060e29066b203042fa019e9e62def', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a062957b09240fd954f86b36fbab72', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0645fdd93835e3721734685fa3c08', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0662cadd09e2805ad21096085b15a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a067f360420462b4fd76aabf93a3f2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a069b26770358769f8cbdd3e37feac', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a06b5df7dd62c5780ba5c0a81e21f0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a06d1c159ac477ed39ad2d76ac16de', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a06ec73cabcc0ccc2a3bb42b4ae6f2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0708c55bb43df0bb2616b7da22839', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a08433ba12c5579d4b59ffe2b1aa4f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a086cc3626344d0532458083d9596d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a088bbf5bc82595afcaf0ff83e0f6d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a08a6d3bcb58bca7286053e1e434c9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a08c396e61c0ad7e121b79a360632b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a08de63cb5418ae8f3620d84714754', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a08fd8576fa3f19ab96995b80603ac', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a09189cf7f1e65d70c5c425d04c8c0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a09356103c1d215e647c0de81a58c7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a09515123ec41f85ed43ab1d1afd4e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a096d4f6cd2417c371daf00fc6b9e3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0988b7650007a659aca88cf16c798', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a09a37ecefa062f36de744a7606a27', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a09bf7cf0dae78ded58a1f836f9530', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a09d9c1c5956a941412e94c37374e8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a09f4f29cec56e2a35049554a799f2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0a0ecf87c39328b0eaa106e421f22', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0a2b605f694d6839b932cabfd4d9e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0a4753aeacb6106d264ad7b41411e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0b2f7fe3969bbfe5a2c1811d677e3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0b55df81e8bc9c4858cce212f8193', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0b74fbda25257fd6f6bb3b620adb0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0b909334b2e404c18893a47239e02', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0bae1040c8ba4eaa29decf6c09409', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0bc9c8c5ae180ae46290691c351d3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0be66f7af70f514f5516acbe7b29d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0c01ca3e68b55173cc208c03db167', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0c1ef4bb2692ecc3e6e652e44d905', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0c3b7f1362f60fcb4cc91748e3f3b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0c567bf79e0e7b2d3492cf52192e5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0c73efbf1c999d881ef99b1dc9a04', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0c8ef15ce816404e37b0d25e39d86', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0cabbc62c3b656581839d72905456', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0cda141f359682cc1d08b363092ad', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0cf6be573690f9dc05496887f4d73', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0d125cb1101de37a7ef4a32f48369', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0e22ae2dc52fbef7e0992dfe22cac', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0e4d2a3e9a50fc935a6365e980405', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0e6dab6857a20bbaf2101e3b87bb1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0e8c0bae698a4654cd0125b3b979a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0eacff0913753099e831ab6125654', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0ececbd3315fd07d1de9f32df4b66', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0eec58d50ab70928e6ee9b66a454b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0f0b65f886d4d5450efd9f885aed8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0f294b6392a2cba9d414beddb43c2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0f4761a0e21f006194fb76abf5f11', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0f64b9673559a6ec7722757e2665f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0f816d50eceb5e3c20471b593be35', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0f9f6cefa4481e5cbda1ded9e7aaa', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0fbc2cae87f35788804513e9b908d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0fd9ed3884971a2900a349dec1d8f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a0ff668c242d616b04e4d5693fb510', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a101dde1c1e546c274a991f444042f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a112576487964510819df58b851f94', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1148fcb29361b813e8497a2728b5b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a11674f9fdce904a901d6972f3e627', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1186b8b210613e23d8499350bf278', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a11a402dd827d278ebfe202e35f825', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a11c20f7e364f0832255df8a5189c4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a11df3918eeae40d14e349cfa58755', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a11fe65e74b778621939395f0dcf7f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a121c16a3739fa4eda6a1dd2e04ae9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a123a6af9f1dbcb5cabfb0315712a8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1257b412e2fceabb077ab47a02c7d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1275ec02dc622c0a6e75f099327d9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a12935df9e7e78fc4322c285bdaa56', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a12b0163d86ac773375eafcf88927e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a12ceb411c8304350aea94067ecefc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a12eb9d915a86c727b77425f3a79fd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a130bc95879c5ead6e2dbe357a1486', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1329058dc11e075183f949c9a1272', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a13473305fb2802a95b3379e835c9c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1364aaa2b1439f602944597186258', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a138310a029d12b3e01afcc4b9ad34', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a139fc8db29c9fa19a819ff43176ec', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a13be30089114da8a865be843ba63c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a13db469815cb42374393cf75bfcd4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a13fbce3a476baf19cd50c0c8b0279', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a150ebd50983aa1b4ec8957bdc20e0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1533d10f50db34efe4498d8824799', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a15555281e5fc74c108b9590ad64e8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1575436b5b3a9815edce97ebcde44', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1592c74a7f51263a8b859f4c5183d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a15b15cf5f2dc60e0d5eff887acaee', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a15ce775bd4689ba66e2f3ab3f182f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a15ef3ea9c7a04bd4c53fd59d1559e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a160c5743b4c01739da44ea6725429', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a162ad13ccbbd6d05e629e09689353', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1648159288aff8b6af6c1d8bfe4d1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1666912e5dd11288cac04e9ed88c2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1683ea9f905e3074c2b8e634e3036', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a16a4aa26a668101096d1894a301d2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a16c222041632fadbcda32383e1cf2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a16e19a80c30a6380fa345146253cb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a16ff899144b97cbe2013096fe06b0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a171e28f84c9f7c3cf1f2366ce5e0d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a173b8ef93f3bd90d5fe95b1278c16', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a175990e606d281e7cfa0ad292d734', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1777505446ff1140ef33e9fcccf62', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a179606d562c3d9505c0170f2f4f75', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a17b39ca124d4fc025b450a5962e42', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a17d07dd6ea40f186b97929f28cd2f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a17f10d51313570bba50b4a6783b6a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a181b8ec9500b86dcf99eea29bb661', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1839c014593608c11d9ec62e613a4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a18581ad7078cb57e4f4e1641db9fa', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a18756a7866dda394194d731f09801', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1893a372b88a57745e77f8b356dd2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a18b121cb8b0813d2f37966e56c3f0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a18d075e71390beeb6d23bf3f45fd0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a18ee5ce0af3a65424801ebfa50fbe', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a190cf60eb4cdb4a4adcb40b23df2f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a192a80645a46701fb1962fe0c400f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1947e5f1a131ed224326d62c98c7d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1966af01be7fa9d80dfff5b1118c5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1983f916bf24a4eba9e8d3229cfe9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a19a2a5d31beda9dabb060d7a46aac', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a19bfd4542f18fa8a6a1613c8a1d87', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a19dff01e5e5d87264978de24950df', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a19fd4dc4b32c01881accc9eaa464a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1a1bac5d5289050d83f81fa219914', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1a3916ba2aceef1e5f4afc607ba10', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1a5785c793e61539412f3c2487716', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1a74dd7eb64d44fb9a98ab3aad867', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1a931557f81fb1c3c9e7a7eb4662d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1ab026cef258975f7e653118f0d21', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1ad211dbcf3dd73a2ea4aaebb009b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1af3f368bb2e3dcbf7186d879bdc8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1b15f8830513e491da5b5e54ca29a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1b335f36e086954ce5ffb3d1d7ddb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1b527a10f9ec0d405471b137ea8a3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1b6ffad61a04be6209de6b839335e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1b8ec086e4232fd45ee510361cd0d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1bac64eee9cd2d4de0f651495a8c7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1bccc56ceb3c1325c043d613afd8e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1bea7df03e34fb5ea73147e9b4beb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1c0b3b2546d2a36b5cd58fb538b0b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1c3da0ead2d2af07c70117fd0682c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1c6e07c2cc8fbc432593fe4e79007', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1ebea593a55d008f29aafa3b3b92d', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a217bebb9a02effa7f854c3c357d08', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a21e9ad507678833454203ac317aeb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a22c82e749fabc0f711b39e4db2bd5', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a23063329153ebd11cbe4ce17b0169', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a232bf3214e363532c0013e7d65082', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a2356c6eeb0cf7106de7ccd74c70a2', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a238a50c0ce6bd377730c28298e805', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a23b2c92c99b1c8a1efa2d69fc4b7b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a24b2dedbcde0cab5ad9bb3b9fe153', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a25697688d715dbdbc3413b9064475', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a269fdd51b4e36d6c85ff7afd19fe6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a27b15c6ce6cb1ee6c5b37a5aed16e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a2809e4230e0a96ab1fb4fed558179', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a28d7ada11f2c5a3fc9176f837a880', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a29051217150adf6ce0d31f5f49697', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a293d64ef86aae93dfed830e80f30f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a298118c03dde058757d599c0000ff', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a29b7d8368c195a96c1f9a8f99e985', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a2a80208f522410b2b5c8c94eba777', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a2b560cbafe3b10212ef7c0d61f96b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a2c9f68314e4071e62b9906980ff96', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a32c42aea7568417c3aad8cd6c20cf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a331b76fe16a74d74245f39a4864d6', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a336e197c7ff0bb87236bb20bd0b51', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a33b787245d859f8d4db3f8b0ae9e0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a33db95f4afbba409d07771c87f23a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a33f86407b0f83def2f3ab76b68c48', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a342785d38ccb14aec56e7bfcc2046', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a3467369296dd05693aa2cde63ef78', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a350b7f0142a12b727dd469c591d80', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a35717cae20e183bfb8aa0cb28130d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a35930e1e595e7c264d944b45c7802', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a35e38ec9caf39cf20dcf2b02ae2ff', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a3627f227992181ff4e704db53789c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a367075a3bcade8707861847b4be92', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a3698b7fc17ba10cff7109e26a8177', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a36d522c896d35c23fd6268a1e8fa0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a36f79c01f3ee0fdb6c08e528246bc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a37725f7f277ff2193eee0aebe8f55', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a390ef7ebb9627635dbbe1ded7c6d5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a39455314af018638dcac22c278015', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a3967c9f92159a19c588efbc99f202', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a3ae629b4cbe78ecd72f65609c62bd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a3b2f319c001a52c90c3f5f1206d75', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a3b4f7243956cd84d77558e4c6356f', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a3b92bf7181b7c71d58592c83b1afb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a3bb093e4a729bcbcb35d8a5c44864', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a1ca9b4c425f266ca73c76061b4e22', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a3bcd4fecac87cde1db420a9f4a176', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a3bee5c14d580c4678d9b4fbe1dcdb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a3c0ebb7b76a2917591fcf79b42fbd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a3c2b28a74155ec06ae12f33357eef', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a3c71aac6c740dd5b9e2c543ec0004', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a3cc2844fb56b3d66d4ba0168e4aca', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a42dc7df46ac7d1125e039eba42ee0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a442e3abfba12cf6bf93b2e0a847ed', 5);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a4cbbc4bc0678792a8509b1f3ddc6c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a4d0d919bf678ffee47afb5ade86a5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a4d634702814dfab51fde4bb90cf14', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a50a9def335c4e665ef5299c5d0c7f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a50e23a1ef5c41ebb25be93a96960a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a51379feaad9d65fb3d0f041196ccb', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a524b4fb11a175e022bb42712b09af', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a54bcf2753da41a75cfa4e5e6abb23', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a5538ff88ad34391c7546624f1d20d', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a5918fd6b9450abd934d01532ca0d8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a594be9d01f7c11a0013747827a0d0', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a5a2f53bdbac79180f69ade6b5d54a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a5ac9d5e05994ddd3b1d4bd3cabae5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a5bf20aabc0472f6efe9cbc4aef0e2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a5c46d1874b766b5ae1bbbe31a0974', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a5c96c828d3d609649e78d5a156dcb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a5cc3526805cd1cc256b7bf60c2fba', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663e155a5cefc5ddf05f709b57a51148d0dcf', 1);
 INSERT INTO stored_queue.scope VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x61636d65');
 INSERT INTO stored_queue.scope VALUES ('\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564');
 INSERT INTO stored_queue.scope VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6c696d69746564');
 INSERT INTO stored_queue.scope VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x6d657465726564');
-INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700a86c935c112120368', NULL);
-INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef8870089ce432667990a9c8', NULL);
-INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4701977420ef8870079d6562c7ffd5f5fc', NULL);
-INSERT INTO stored_queue.scope_head VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4e01977420ef88700eb050d18c24e46fd6', NULL);
-INSERT INTO stored_queue.setting_request VALUES ('\x617263686976655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798634831619421);
-INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f73656373', '\x4a44dc15364204a80fe80e9039455cc1608281820fe2b24f1e5233ade6af1dd5', '\x3130', 1798634831619421);
-INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f736563735f62795f6b696e64', '\x44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a', '\x7b7d', 1798634831619421);
-INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f6361705f73656373', '\x8b34042b7a96b3ba94b27ad723ca8f57787eefbab2083b3098173c444aefbfdf', '\x33363030', 1798634831619421);
-INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f666163746f72', '\x4b227777d4dd1fc61c6f884f48641d02b4d121d3fd328cb08b5531fcacdabf8a', '\x34', 1798634831619421);
-INSERT INTO stored_queue.setting_request VALUES ('\x666169726e657373', '\x360c05205088fe390b52b275662ac6ba2fe1be3f77a7a17abf7299c23309fb3a', '\x227072696f7269747922', 1798634831619421);
-INSERT INTO stored_queue.setting_request VALUES ('\x6964656d706f74656e63795f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798634831619421);
-INSERT INTO stored_queue.setting_request VALUES ('\x6c656173655f67726163655f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798635538619421);
-INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f617474656d707473', '\xef2d127de37b942baad06145e54b0c619a1f22327b2ebbcfbec78f5564afe39d', '\x35', 1798635538619421);
-INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f63726173686573', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798635538619421);
-INSERT INTO stored_queue.setting_request VALUES ('\x70757267655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798634831619421);
+INSERT INTO stored_queue.scope_head_v2 VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700abd6801fc7e16e320', NULL, 0);
+INSERT INTO stored_queue.scope_head_v2 VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef887008b5adf86fb1613ea6', NULL, 0);
+INSERT INTO stored_queue.scope_head_v2 VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4701977420ef887007804f203a4ac77398', NULL, 0);
+INSERT INTO stored_queue.scope_head_v2 VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4f01977420ef88700fa76769e6e66e97b0', NULL, 0);
+INSERT INTO stored_queue.setting_request VALUES ('\x617263686976655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798668745537051);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f73656373', '\x4a44dc15364204a80fe80e9039455cc1608281820fe2b24f1e5233ade6af1dd5', '\x3130', 1798668745537051);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f736563735f62795f6b696e64', '\x44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a', '\x7b7d', 1798668745537051);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f6361705f73656373', '\x8b34042b7a96b3ba94b27ad723ca8f57787eefbab2083b3098173c444aefbfdf', '\x33363030', 1798668745537051);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f666163746f72', '\x4b227777d4dd1fc61c6f884f48641d02b4d121d3fd328cb08b5531fcacdabf8a', '\x34', 1798668745537051);
+INSERT INTO stored_queue.setting_request VALUES ('\x666169726e657373', '\x360c05205088fe390b52b275662ac6ba2fe1be3f77a7a17abf7299c23309fb3a', '\x227072696f7269747922', 1798668745537051);
+INSERT INTO stored_queue.setting_request VALUES ('\x6964656d706f74656e63795f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798668745537051);
+INSERT INTO stored_queue.setting_request VALUES ('\x6c656173655f67726163655f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798669452537051);
+INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f617474656d707473', '\xef2d127de37b942baad06145e54b0c619a1f22327b2ebbcfbec78f5564afe39d', '\x35', 1798669452537051);
+INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f63726173686573', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798669452537051);
+INSERT INTO stored_queue.setting_request VALUES ('\x70757267655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798668745537051);
 INSERT INTO stored_queue.weight VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', 300);
 INSERT INTO stored_queue.worker VALUES ('\x776f726b6572', 1750000000000000, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', 1750000005000000, '\x7b2273636f7065223a205b2230386130343763323564623135313136613533303138306630643836393939653030303030303030303030303030303030303030303030303030303030303030222c202261636d65225d2c20226b696e6473223a205b5b2272656c61745c753030663372696f222c20747275655d2c205b2273796e633a222c2066616c73655d5d2c2022636f6e63757272656e6379223a20342c202272756e6e696e67223a20312c20227363686564756c6573223a205b5b2272656c61745c753030663372696f222c205b2230386130343763323564623135313136613533303138306630643836393939653030303030303030303030303030303030303030303030303030303030303030222c202261636d65225d2c2022302033202a202a202a20555443222c205b313735303030303030303030303030305d5d5d7d');
 SELECT pg_catalog.setval('stored_queue.arrival_number_seq', 36, true);
 SELECT pg_catalog.setval('stored_queue.change_arrival_seq', 5, true);
-SELECT pg_catalog.setval('stored_queue.freed_slot_number_seq', 1, false);
+SELECT pg_catalog.setval('stored_queue.lane_update_v2_number_seq', 15, true);
 SELECT pg_catalog.setval('stored_queue.limit_spend_number_seq', 2, true);
 SELECT pg_catalog.setval('stored_queue.sweep_counter', 9, true);
 ALTER TABLE ONLY stored_queue.access_tokens
@@ -5098,10 +5250,6 @@ ALTER TABLE ONLY stored_queue.data
     ADD CONSTRAINT data_pkey PRIMARY KEY (key);
 ALTER TABLE ONLY stored_queue.feed
     ADD CONSTRAINT feed_pkey PRIMARY KEY (is_only_row);
-ALTER TABLE ONLY stored_queue.freed_slot
-    ADD CONSTRAINT freed_slot_pkey PRIMARY KEY (xid, number);
-ALTER TABLE ONLY stored_queue.freed_watermark
-    ADD CONSTRAINT freed_watermark_pkey PRIMARY KEY (number);
 ALTER TABLE ONLY stored_queue.job_cost
     ADD CONSTRAINT job_cost_pkey PRIMARY KEY (id);
 ALTER TABLE ONLY stored_queue.job_key
@@ -5112,8 +5260,16 @@ ALTER TABLE ONLY stored_queue.job
     ADD CONSTRAINT job_pkey PRIMARY KEY (id);
 ALTER TABLE ONLY stored_queue.key_setting
     ADD CONSTRAINT key_setting_pkey PRIMARY KEY (name, key);
+ALTER TABLE ONLY stored_queue.lane_epoch
+    ADD CONSTRAINT lane_epoch_pkey PRIMARY KEY (number);
 ALTER TABLE ONLY stored_queue.lane
     ADD CONSTRAINT lane_pkey PRIMARY KEY (scope, job_group, kind);
+ALTER TABLE ONLY stored_queue.lane_update_v2
+    ADD CONSTRAINT lane_update_v2_pkey PRIMARY KEY (xid, number);
+ALTER TABLE ONLY stored_queue.lane_v2
+    ADD CONSTRAINT lane_v2_pkey PRIMARY KEY (scope, epoch, job_group, kind, priority);
+ALTER TABLE ONLY stored_queue.lane_watermark
+    ADD CONSTRAINT lane_watermark_pkey PRIMARY KEY (number);
 ALTER TABLE ONLY stored_queue.lease_list
     ADD CONSTRAINT lease_list_pkey PRIMARY KEY (name, key, number);
 ALTER TABLE ONLY stored_queue.limit_budget
@@ -5142,6 +5298,8 @@ ALTER TABLE ONLY stored_queue.reserved_slot
     ADD CONSTRAINT reserved_slot_pkey PRIMARY KEY (id, generation);
 ALTER TABLE ONLY stored_queue.scope_head
     ADD CONSTRAINT scope_head_pkey PRIMARY KEY (scope, kind);
+ALTER TABLE ONLY stored_queue.scope_head_v2
+    ADD CONSTRAINT scope_head_v2_pkey PRIMARY KEY (scope, epoch, kind);
 ALTER TABLE ONLY stored_queue.scope
     ADD CONSTRAINT scope_pkey PRIMARY KEY (scope);
 ALTER TABLE ONLY stored_queue.setting
@@ -5173,6 +5331,11 @@ CREATE INDEX key_setting_cooling ON stored_queue.key_setting USING btree (cooldo
 CREATE INDEX lane_closed ON stored_queue.lane USING btree (closed_until) WHERE (closed_until IS NOT NULL);
 CREATE INDEX lane_open ON stored_queue.lane USING btree (scope, kind, place) WHERE (closed_until IS NULL);
 CREATE INDEX lane_update_live ON stored_queue.lane_update USING btree (scope);
+CREATE INDEX lane_update_v2_in_scope ON stored_queue.lane_update_v2 USING btree (scope, xid, kind) WHERE (job_group >= '\x'::bytea);
+CREATE INDEX lane_v2_closed ON stored_queue.lane_v2 USING btree (epoch, closed_until) WHERE (closed_until IS NOT NULL);
+CREATE INDEX lane_v2_in_kind ON stored_queue.lane_v2 USING btree (epoch, kind, place) WHERE (priority >= '\x'::bytea);
+CREATE INDEX lane_v2_in_scope ON stored_queue.lane_v2 USING btree (scope, epoch, kind, place) WHERE (job_group >= '\x'::bytea);
+CREATE INDEX lane_v2_open ON stored_queue.lane_v2 USING btree (scope, epoch, kind, place) WHERE (closed_until IS NULL);
 CREATE INDEX limit_spend_by_age ON stored_queue.limit_spend USING btree (name, at);
 CREATE INDEX limit_spend_of_job ON stored_queue.limit_spend USING btree (id);
 CREATE INDEX limit_start_by_age ON stored_queue.limit_start USING btree (name, at);
@@ -5183,6 +5346,9 @@ CREATE INDEX reserved_slot_of_key ON stored_queue.reserved_slot USING btree (((s
 CREATE INDEX scope_head_closed ON stored_queue.scope_head USING btree (closed_until) WHERE (closed_until IS NOT NULL);
 CREATE INDEX scope_head_in_turn ON stored_queue.scope_head USING btree (kind, scope, place) WHERE (closed_until IS NULL);
 CREATE INDEX scope_head_open ON stored_queue.scope_head USING btree (kind, place) WHERE (closed_until IS NULL);
+CREATE INDEX scope_head_v2_closed ON stored_queue.scope_head_v2 USING btree (epoch, closed_until) WHERE (closed_until IS NOT NULL);
+CREATE INDEX scope_head_v2_in_turn ON stored_queue.scope_head_v2 USING btree (epoch, kind, scope, place) WHERE (closed_until IS NULL);
+CREATE INDEX scope_head_v2_open ON stored_queue.scope_head_v2 USING btree (epoch, kind, place) WHERE (closed_until IS NULL);
 CREATE TRIGGER pause_again BEFORE INSERT ON stored_queue.pause FOR EACH ROW EXECUTE FUNCTION stored_queue.pause_again_v1();
 CREATE TRIGGER pause_changed AFTER INSERT OR DELETE ON stored_queue.pause FOR EACH ROW EXECUTE FUNCTION stored_queue.pause_changed_v1();
 CREATE TRIGGER refill AFTER DELETE OR TRUNCATE ON stored_queue.access_tokens FOR EACH STATEMENT EXECUTE FUNCTION stored_queue.refill_v1();
