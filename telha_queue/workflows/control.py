@@ -26,7 +26,7 @@ from telha_queue.workflows.clean_up import BARRIER_HEADER, record_stop, run_barr
 from telha_queue.workflows.control_calls import find_job, make_due
 from telha_queue.workflows.retention import sweep
 from telha_queue.workflows.rows import MAX_NAME_BYTES, Rows
-from telha_queue.workflows.signal_keys import encode_receipt, has_receipt, key_of
+from telha_queue.workflows.signal_keys import encode_receipt, has_imported_receipt, has_receipt, key_of
 from telha_queue.workflows.steps import Step, decode_step, encode_step, last_retry, read_open_step
 
 RECHECK_SECS = 86_400
@@ -53,7 +53,7 @@ def deliver(job: Job, job_id: str, name: str, value: Any) -> None:
     if (sender_key := key_of(job.record, _parse_id(job_id))) is not None:
         written[rows.receipt(sender_key)] = encode_receipt(job.record, job.queue.config)
     if not is_stored:
-        if sender_key is not None and _repeats_signal(job, rows, sender_key):
+        if sender_key is not None and _repeats_signal(job, _parse_id(job_id), rows, sender_key):
             return
         with job.queue.transaction() as tx:
             tx.checkpoint(job.record, b"stored", durable=True)
@@ -171,13 +171,16 @@ def _settle_wait(job: Job, workflow: JobRecord, rows: Rows) -> bool:
     return is_late or (step.type in ("gather", "first") and job.kind == WAKE_KIND) or bool(oldest_signal(rows, step))
 
 
-def _repeats_signal(job: Job, rows: Rows, key: str) -> bool:
+def _repeats_signal(job: Job, workflow_id: UUID, rows: Rows, key: str) -> bool:
     """Whether the enqueue has missed a duplicate, because release 0.2.0 sent this one, or the first is purged."""
     first = None if key == job.record.idempotency_key else job.queue.get_by_idempotency_key(job.scope, key)
     if first is not None and owns_idempotency_key(first, job.queue.config, job.record.created_at):
         return True
     try:
-        return has_receipt(rows, key, job.record, job.record.created_at)
+        if has_receipt(rows, key, job.record, job.record.created_at):
+            return True
+        workflow = find_job(job, workflow_id)
+        return workflow is not None and has_imported_receipt(rows, workflow, key, job.record, job.record.created_at)
     except IdempotencyConflict as conflict:
         raise Permanent(f"the signal was not received, because {conflict}") from None
 

@@ -12,7 +12,7 @@ from uuid import UUID
 from telha_queue.config import MAX_IDEMPOTENCY_KEY_BYTES, SIGNAL_KIND, QueueConfig
 from telha_queue.errors import IdempotencyConflict
 from telha_queue.job import JobRecord, JobSpec
-from telha_queue.membership import workflow_id_of
+from telha_queue.membership import IMPORTED_HEADER, workflow_id_of
 from telha_queue.workflows.inputs import child_digest
 from telha_queue.workflows.rows import Rows
 
@@ -66,3 +66,12 @@ def has_receipt(rows: Rows, key: str, signal: JobRecord | JobSpec, sent_at_us: i
     if digest != child_digest(signal):
         raise IdempotencyConflict(UUID(bytes=job_id))
     return True
+
+
+def has_imported_receipt(rows: Rows, copy: JobRecord, key: str, signal: JobRecord | JobSpec, sent_at_us: int) -> bool:
+    """Like `has_receipt`, for a delivery before an import, whose key and payload named the original workflow."""
+    if IMPORTED_HEADER not in copy.headers:
+        return False
+    new, old = str(copy.job_id), copy.headers[IMPORTED_HEADER]
+    original = JobSpec(SIGNAL_KIND, signal.payload.replace(new.encode(), old.encode(), 1))
+    return has_receipt(rows, key.replace(new, old, 1), original, sent_at_us)

@@ -29,7 +29,7 @@ from telha_queue.workflows.control import deliver
 from telha_queue.workflows.older_releases import sent_by_0_2
 from telha_queue.workflows.ordered_sets import sort_key
 from telha_queue.workflows.rows import MAX_NAME_BYTES, Rows
-from telha_queue.workflows.signal_keys import has_receipt, signal_key
+from telha_queue.workflows.signal_keys import has_imported_receipt, has_receipt, signal_key
 from telha_queue.workflows.values import fields_of
 
 if TYPE_CHECKING:
@@ -71,8 +71,12 @@ def send_signal(
             queue.get_by_idempotency_key(scope, key) is not None
             or has_receipt(Rows(queue, scope, job_id), key, spec, queue.now_us())
         )
-        if not is_repeated and queue.get(scope, job_id).state is JobState.COMPLETED:
-            raise InvalidTransition(job_id, verb="signal", state=JobState.COMPLETED)
+        if not is_repeated:
+            workflow = queue.get(scope, job_id)
+            if key is not None:
+                is_repeated = has_imported_receipt(Rows(queue, scope, job_id), workflow, key, spec, queue.now_us())
+            if not is_repeated and workflow.state is JobState.COMPLETED:
+                raise InvalidTransition(job_id, verb="signal", state=JobState.COMPLETED)
     return queue.enqueue(scope, **spec._replace(idempotency_key=key)._asdict())
 
 

@@ -9,6 +9,7 @@ from click.testing import CliRunner
 
 from telha_queue import App, Item, JobState, Queue, Reset
 from telha_queue.cli.app import telha
+from telha_queue.errors import IdempotencyConflict
 from telha_queue.testing import START_US, ManualClock, run_due
 from telha_queue.worker.leasing.stop_reports import report_stop
 from telha_queue.workflows import send_signal
@@ -98,14 +99,21 @@ def test_clean_up_waits_only_for_the_stored_handler_that_has_not_stopped(tmp_pat
         assert not queue.fsck().findings
 
 
-def test_stored_export_resumes(tmp_path, request, caplog):
+@pytest.mark.parametrize("repeats_early", [True, False])
+def test_stored_export_resumes(tmp_path, request, caplog, repeats_early):
     request.addfinalizer(lambda: end_owners(tmp_path))
     with closing(App(tmp_path / "queue", scope=ACME, config=CONFIG)) as app:
         options = "--jsonl", str(stored_export.RECORDING), "--path", str(tmp_path / "queue"), "--create"
         result = CliRunner().invoke(telha, ["jobs", "enqueue", *options], catch_exceptions=False)
         assert result.exit_code == 0, result.output
         outer = stored_export.declare(app, effects := []).handle(app.queue.list(ACME, kinds="outer")[0].job_id)
+        with pytest.raises(IdempotencyConflict):
+            outer.signal("note", "other", idempotency_key="note 1")  # the export has this key
+        if repeats_early:
+            outer.signal("note", "stored", idempotency_key="note 1")
         outer.signal("note", "new")
+        run_due(app.queue, app.tasks)
+        outer.signal("note", "stored", idempotency_key="note 1")
         run_due(app.queue, app.tasks)
         assert (outer.result(0), effects) == (["A", "B", "CD", "stored", "new"], ["d", "close"])
         assert not app.queue.fsck().findings
