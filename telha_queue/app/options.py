@@ -55,7 +55,10 @@ class WorkflowOptions(HandlerOptions, total=False):
     - A number annotated as `float` arrives as the nearest float, a tuple annotated as `list`, `Sequence` or `Any` as a
       list, and a named time zone as its UTC offset.
     - An `Iterable` is read once, and arrives as a list that can be read repeatedly; a `Generator` arrives as an
-      iterator. If a union of its items has the same data as a dict and as a model, a model may arrive as the dict.
+      iterator. If a union of its items has the same data as a dict and as a model, either may arrive as the other.
+      Data in an item that is unannotated or `Any` arrives in its JSON form, such as a UUID as a string.
+    - In `Model | dict`, a dict with some of the model's fields may arrive as the model, which ignores the other keys.
+      To keep such a dict whole, give the model `extra="forbid"`.
 
     The worker applies pydantic's usual conversions, such as "3" to 3, and the handler's defaults. A mismatch, an
     unknown argument or an unknown dataclass field makes the job dead with BadPayload. A pydantic model follows its own

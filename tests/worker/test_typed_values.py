@@ -15,7 +15,7 @@ import numpy as np
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from pydantic import BaseModel, BeforeValidator, Field, PlainSerializer, PlainValidator, create_model
+from pydantic import BaseModel, BeforeValidator, Field, PlainSerializer, PlainValidator, SecretStr, create_model
 from pydantic_core import SchemaValidator
 from typing_extensions import TypedDict
 
@@ -104,7 +104,29 @@ def test_received_model_can_be_dumped_repeatedly():
 
 
 def test_block_of_a_response_is_accepted_in_the_next_request():
-    assert deliver(User, {"role": "user", "content": [TextBlock(**PARTS[0])]})["content"] == PARTS[:1]
+    block = TextBlock(**PARTS[0])
+    assert deliver(User, {"role": "user", "content": [block, *PARTS]})["content"] == [block, *PARTS]
+    parsed = create_model("Parsed", __base__=TextBlock, output=(Any, None))
+    assert deliver(User, {"role": "user", "content": [parsed(**PARTS[0])]})["content"] == PARTS[:1]
+
+
+@pytest.mark.parametrize("field", [Iterable[int], Generator[int, None, None]])
+def test_generated_model_may_serialize_its_own_iterable(field):
+    model = create_model("Numbers", numbers=(Annotated[field, PlainSerializer(lambda numbers: [*numbers])], ...))
+    [received] = deliver(Iterable[model], iter([model(numbers=[1, 2])]))
+    assert [*received.numbers] == [1, 2]
+
+
+def test_generator_of_floats_keeps_a_large_integer():
+    assert [*deliver(Generator[float, None, None], iter([0.5, 2**53 + 1]))] == [0.5, 2**53 + 1]
+
+
+@pytest.mark.parametrize("other", [dict, dict[str, int], Any])
+def test_unrelated_dict_does_not_become_an_empty_model(other):
+    options = create_model("Options", limit=(int | None, Field(None, alias="max")))
+    assert deliver(list[options | other], [{"a": 1}, options(max=1)]) == [{"a": 1}, options(max=1)]
+    assert deliver(options | dict, {"max": 1}) == options(max=1)
+    assert codec_of(options | other).decode_result(b'{"max":1,"removed":2}') == options(max=1)
 
 
 def test_model_among_dicts_keeps_its_defaults():
@@ -138,6 +160,11 @@ def test_receiver_may_use_an_iterator():
         (Iterable[str] | dict[str, int], {"a": 1}, {"a": 1}),
         (Iterable[int] | Iterable[str], iter("ab"), ["a", "b"]),
         (Iterable[int], iter(np.arange(2)), [0, 1]),
+        (Iterable, [UUID(int=1), Decimal(1).as_tuple()], [str(UUID(int=1)), [0, [1], 0]]),
+        (Iterable[Any], [iter([1]), {1: b"a"}], [[1], {"1": "YQ=="}]),
+        (Iterable[Any], [TextBlock(**PARTS[0])], [{"citations": None, **PARTS[0]}]),
+        (Iterable[dict], [{"due": date(2026, 1, 2)}], [{"due": "2026-01-02"}]),
+        (Iterable[TextBlock | Text], PARTS[:1], [TextBlock(**PARTS[0])]),
         (list[int], (1, 2), [1, 2]),
         (list[int], range(2), [0, 1]),
         (Sequence[int], deque([1]), [1]),
@@ -168,8 +195,10 @@ def test_lossless_conversion_is_accepted(annotation, value, expected):
 @pytest.mark.parametrize(
     ("annotation", "value"),
     [
-        (Iterable[Any], [date(2026, 1, 2)]),
-        (Iterable[Any], [TextBlock(**PARTS[0])]),
+        (Iterable[Any], [{"key": SecretStr("a")}]),
+        (Iterable[Any], [{1: "a", "1": "b"}]),
+        (Iterable[Any], [{"\ud800": 1}]),
+        (Iterable[dict], [{"a": iter([SecretStr("a")])}]),
         (Iterable[int], iter([1, "a", 2])),
         (Iterable[int], HTTPStatus.OK),
         (Iterable[int] | Iterable[str], failing()),

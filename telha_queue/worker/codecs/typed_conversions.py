@@ -4,18 +4,19 @@ from __future__ import annotations
 
 from array import array
 from collections import deque
-from collections.abc import Callable, Iterator, Mapping, MappingView
+from collections.abc import Callable, Generator, Iterator, Mapping, MappingView
 from copy import copy
 from functools import partial
 from operator import is_
-from typing import Any
+from types import GeneratorType
+from typing import Any, get_args, get_origin
 
 from pydantic import BaseModel
 
 from telha_queue.worker.codecs.numpy_values import from_numpy
-from telha_queue.worker.codecs.typed_equality import SCALARS, fields_of
-from telha_queue.worker.codecs.typed_items import Items, UnionItems, ValidatorIterator, items_of, was_read
-from telha_queue.worker.codecs.typed_schemas import names_generator
+from telha_queue.worker.codecs.signatures import resolve_alias
+from telha_queue.worker.codecs.typed_equality import SCALARS, fields_of, is_plain
+from telha_queue.worker.codecs.typed_items import Items, UnionItems, ValidatorIterator, generate, items_of, was_read
 
 _COLLECTIONS = (list, tuple, set, frozenset, deque)
 
@@ -38,11 +39,33 @@ def to_built_in(value: Any, *, arrays: bool) -> Any:
     return _map_members(partial(to_built_in, arrays=arrays), value)
 
 
+def names_generator(hint: Any, outer: tuple[Any, ...] = ()) -> bool:
+    """Whether an annotation asks for a `Generator`, whose schema is the same as that of an `Iterable`."""
+    if hint in outer:  # a recursive alias
+        return False
+    resolved = resolve_alias(hint)
+    is_generator = (get_origin(resolved) or resolved) is Generator
+    return is_generator or any(names_generator(each, (*outer, hint)) for each in get_args(resolved))
+
+
+def read_iterators(value: Any) -> Any:
+    """Replace the iterators in unannotated data with lists, because pydantic's serializer would consume them."""
+    if is_plain(value):
+        return value
+    if hasattr(type(value), "__pydantic_fields__"):
+        return read_model_iterators(value)
+    if isinstance(value, Iterator) and not isinstance(value, list):
+        value = items_of(value)
+    return _map_members(read_iterators, value)
+
+
 def read_model_iterators(value: Any) -> Any:
     """Replace the single-use iterators that models have made of their iterables.
 
     Models are changed in place. Otherwise encoding would leave the caller's model empty for its next use.
     """
+    if is_plain(value):
+        return value
     if type(value) is ValidatorIterator:
         value = UnionItems(items_of(value))
     if (declared := getattr(type(value), "__pydantic_fields__", None)) is None:
@@ -52,7 +75,10 @@ def read_model_iterators(value: Any) -> Any:
         return value
     for name, member in (fields_of(value) or {}).items():
         is_single_use = name in declared and names_generator(declared[name].annotation)
-        if not is_single_use and (read := read_model_iterators(member)) is not member:
+        if is_single_use and type(member) in (ValidatorIterator, GeneratorType) and not was_read(member):
+            # A custom serializer would consume it before its items are known.
+            object.__setattr__(value, name, generate(read_model_iterators(items_of(member))))
+        elif not is_single_use and (read := read_model_iterators(member)) is not member:
             object.__setattr__(value, name, read)
     return value
 

@@ -5,14 +5,16 @@ from __future__ import annotations
 import dataclasses
 import math
 from collections import deque
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import suppress
 from datetime import datetime
 from decimal import Decimal
 from enum import Enum
 from types import GeneratorType
-from typing import Any
+from typing import Any, NamedTuple
 
 from pydantic import BaseModel, Secret, SecretBytes, SecretStr
+from pydantic_core import from_json, to_json
 
 from telha_queue.worker.codecs.numpy_values import from_numpy
 from telha_queue.worker.codecs.typed_items import Items, UnionItems, ValidatorIterator, items_of, was_read
@@ -39,22 +41,34 @@ class Difference:
     """Whether it concerns state outside the annotated class's fields: a subclass or a private attribute."""
 
 
-def find_difference(sent: Any, received: Any) -> Difference | None:
+class Tolerance(NamedTuple):
+    """The changes of type that are accepted within an iterable, whose items release 0.3.0 did not compare."""
+
+    json_forms: bool = False
+    """Whether a value may arrive as its JSON, such as a UUID as a string. Entering an iterable sets it."""
+    partial_dicts: bool = False
+    """Whether a model in a union may arrive as a dict that lacks unset fields. This is the last resort."""
+
+
+EXACT = Tolerance()
+
+
+def find_difference(sent: Any, received: Any, tolerance: Tolerance = EXACT) -> Difference | None:
     """Compare like ==, except that a tuple may become a list, a time zone an offset, and NaN equals itself."""
     if sent is received or (type(sent) is type(received) and type(sent) in SCALARS and sent == received):
         return None
     if type(received) in _ITERABLES and (was_read(sent) or isinstance(sent, (list, tuple))):
-        return _in_iterable(items_of(sent), received)
+        return _in_iterable(items_of(sent), received, tolerance)
     if (fields := fields_of(sent)) is not None:
         if _class_of(sent) is not _class_of(received):
             return _describe(sent, received)
-        return _in_object(sent, received, fields)
+        return _in_object(sent, received, fields, tolerance)
     if isinstance(sent, (list, tuple)) and isinstance(received, (list, tuple)):
-        return _in_sequence(sent, received)
+        return _in_sequence(sent, received, tolerance)
     if isinstance(sent, deque) and isinstance(received, deque):
-        return _in_sequence(sent, received)
+        return _in_sequence(sent, received, tolerance)
     if isinstance(sent, dict) and isinstance(received, dict):
-        return _in_mapping(sent, received)
+        return _in_mapping(sent, received, tolerance)
     if (built_in := from_numpy(sent)) is not sent:  # NumPy's == rounds its operands, and returns no bool
         return find_difference(built_in, from_numpy(received))
     if _is_equal(sent, received):
@@ -75,14 +89,22 @@ def fields_of(value: Any) -> dict[str, Any] | None:
     return value._asdict() if isinstance(value, tuple) and hasattr(value, "_asdict") else None
 
 
+def is_plain(value: Any) -> bool:
+    """Whether a value consists only of built-in scalars, lists, tuples and dicts. Keys are not examined."""
+    if type(value) not in (list, tuple, dict):
+        return type(value) in SCALARS
+    members = value.values() if type(value) is dict else value
+    return SCALARS.issuperset(map(type, members)) or all(map(is_plain, members))
+
+
 def _class_of(value: Any) -> type:
     """Ignore the type arguments of a generic model, as its == does."""
     origin = value.__pydantic_generic_metadata__["origin"] if isinstance(value, BaseModel) else None
     return origin or type(value)
 
 
-def _in_object(sent: Any, received: Any, fields: dict[str, Any]) -> Difference | None:
-    if found := _in_mapping(fields, fields_of(received) or {}):
+def _in_object(sent: Any, received: Any, fields: dict[str, Any], tolerance: Tolerance) -> Difference | None:
+    if found := _in_mapping(fields, fields_of(received) or {}, tolerance):
         field = getattr(type(sent), "__pydantic_fields__", {}).get(found.path[0])
         is_excluded = field is not None and (
             field.exclude or (field.exclude_if and field.exclude_if(fields[found.path[0]]))
@@ -90,18 +112,50 @@ def _in_object(sent: Any, received: Any, fields: dict[str, Any]) -> Difference |
         return Difference(EXCLUDED, found.path[:1]) if is_excluded else found
     if not isinstance(sent, BaseModel):
         return None
-    if found := _in_mapping(sent.model_extra or {}, received.model_extra or {}):
+    if found := _in_mapping(sent.model_extra or {}, received.model_extra or {}, tolerance):
         return found
-    found = _in_mapping(sent.__pydantic_private__ or {}, received.__pydantic_private__ or {})
+    found = _in_mapping(sent.__pydantic_private__ or {}, received.__pydantic_private__ or {}, tolerance)
     if found and (type(sent).__eq__ is BaseModel.__eq__ or sent != received):
         return Difference(_PRIVATE, found.path[:1], is_hidden_state=True)
     return None
 
 
-def _in_iterable(sent: list[Any], received: Any) -> Difference | None:
-    if type(received) is UnionItems:
+def _in_iterable(sent: list[Any], received: Any, tolerance: Tolerance) -> Difference | None:
+    items = items_of(received)
+    if is_plain(sent) and is_plain(items) and sent == items:
+        return None
+    if tolerance.partial_dicts and type(received) is UnionItems:
         sent = _as_dicts(sent, received)
-    return _in_sequence(sent, items_of(received))
+    return _in_sequence(sent, items, tolerance._replace(json_forms=True))
+
+
+def _has_same_data(sent: Any, received: Any) -> bool:
+    """Whether a value has arrived as its complete JSON, or a dict as a model that has all its members."""
+    if type(sent) is dict and isinstance(received, BaseModel):
+        members = received.model_dump(by_alias=True, exclude_unset=True, round_trip=True, warnings=False)
+        return find_difference(sent, members) is None
+    if type(received) not in (*_BUILT_IN, set, frozenset) or _loses_data(sent):
+        return False
+    for bytes_mode in "base64", "utf8":  # the second applies within a model
+        with suppress(ValueError, TypeError):
+            data = from_json(to_json(sent, round_trip=True, bytes_mode=bytes_mode, inf_nan_mode="strings"))
+            if received == (set(data) if isinstance(received, (set, frozenset)) else data):
+                return True
+    return False
+
+
+def _loses_data(value: Any) -> bool:
+    """Whether a value has a secret, a set field that is excluded, a consumed iterator, or keys that JSON changes."""
+    if isinstance(value, BaseModel):
+        excluded = {name for name, field in type(value).model_fields.items() if field.exclude}
+        return bool(excluded & value.model_fields_set) or _loses_data(dict(BaseModel.__iter__(value)))
+    if isinstance(value := fields_of(value) or value, dict):
+        keys = from_json(to_json(dict.fromkeys(value), bytes_mode="base64", serialize_unknown=True))
+        keeps_keys = len(keys) == len(value) and all(key in keys for key in value if type(key) is str)
+        return not keeps_keys or _loses_data([*value.items()])
+    if isinstance(value, (list, tuple, set, frozenset, deque)):
+        return any(map(_loses_data, value))
+    return isinstance(value, (*SECRETS, Iterator))
 
 
 def _as_dicts(sent: Any, received: Any) -> Any:
@@ -124,15 +178,15 @@ def _as_dicts(sent: Any, received: Any) -> Any:
     }
 
 
-def _in_sequence(sent: Any, received: Any) -> Difference | None:
+def _in_sequence(sent: Any, received: Any, tolerance: Tolerance) -> Difference | None:
     if len(sent) != len(received):
         return Difference(_ALTERED)
-    return _in_items(zip(range(len(sent)), sent, received, strict=True))
+    return _in_items(zip(range(len(sent)), sent, received, strict=True), tolerance)
 
 
-def _in_mapping(sent: Mapping[Any, Any], received: Mapping[Any, Any]) -> Difference | None:
+def _in_mapping(sent: Mapping[Any, Any], received: Mapping[Any, Any], tolerance: Tolerance) -> Difference | None:
     if sent.keys() == received.keys():
-        return _in_items((key, item, received[key]) for key, item in sent.items())
+        return _in_items(((key, item, received[key]) for key, item in sent.items()), tolerance)
     lost, added = ([key for key in one if key not in other] for one, other in ((sent, received), (received, sent)))
     if not (lost and added):
         return Difference(_ALTERED, ((lost or added)[0],))
@@ -141,9 +195,10 @@ def _in_mapping(sent: Mapping[Any, Any], received: Mapping[Any, Any]) -> Differe
     return Difference(f"in a key, {_in_lost_member(lost, added).reason}", (lost[0],))
 
 
-def _in_items(items: Iterable[tuple[object, Any, Any]]) -> Difference | None:
+def _in_items(items: Iterable[tuple[object, Any, Any]], tolerance: Tolerance) -> Difference | None:
     for key, sent, received in items:
-        if found := find_difference(sent, received):
+        found = find_difference(sent, received, tolerance)
+        if found and not (tolerance.json_forms and _has_same_data(sent, received)):
             found.path = (key, *found.path)
             return found
     return None

@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections import deque
 from collections.abc import Mapping
 from operator import is_
+from types import GeneratorType
 from typing import Any
 
 from telha_queue.worker.codecs.numpy_values import from_numpy
-from telha_queue.worker.codecs.typed_items import items_of, was_read
+from telha_queue.worker.codecs.typed_items import generate, items_of, was_read
 
 _SHAPES = bytes.maketrans(b"123456789+[:- ", b"0000000000,,,,")
 _LONG_INTEGER = b"," + b"0" * len(str(2**53))
@@ -47,6 +48,8 @@ def unrounded(given: Any, valid: Any) -> Any:
         members = [given[key] for key in valid] if given.keys() == valid.keys() else [*given.values()]
         old = [*valid.values()]
         return valid if (new := unrounded(members, old)) is old else dict(zip(valid, new, strict=True))
+    if type(valid) is GeneratorType and type(given) is list:
+        return generate(unrounded(given, items_of(valid)))
     are_collections = isinstance(given, _COLLECTIONS) and isinstance(valid, _COLLECTIONS)
     if not are_collections or _UNCHANGED.issuperset(map(type, given)):
         return valid

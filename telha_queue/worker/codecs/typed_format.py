@@ -15,7 +15,7 @@ from typing_extensions import TypeAliasType, TypedDict
 
 from telha_queue._internal._typed import PlainFormat, Shape
 from telha_queue.worker.codecs.typed_conversions import read_model_iterators, to_built_in
-from telha_queue.worker.codecs.typed_equality import SECRETS, Difference, find_difference
+from telha_queue.worker.codecs.typed_equality import EXACT, SECRETS, Difference, Tolerance, find_difference
 from telha_queue.worker.codecs.typed_floats import may_have_large_number, may_have_long_integer, unrounded
 from telha_queue.worker.codecs.typed_items import reading_once
 from telha_queue.worker.codecs.typed_models import encode_models, find_withheld
@@ -24,6 +24,7 @@ from telha_queue.worker.codecs.typed_schemas import (
     EagerSchema,
     build_validator,
     ignoring_unknown_fields,
+    keeping_unrelated_dicts,
     schema_nodes,
     without_checks,
 )
@@ -82,6 +83,8 @@ class TypedFormat:
         if self.has_iterables:
             eager = EagerSchema(self._schema, annotation, "validator")
             self._schema, self._has_lazy_models = eager.schema, eager.has_lazy_models
+        self._schema = keeping_unrelated_dicts(self._schema)
+        if self._schema is not adapter.core_schema:
             validator = build_validator(self._schema, _CORE_CONFIG)
         self._decode = self._decoder_of(validator.validate_json)
         self._validate = validator.validate_python
@@ -227,6 +230,9 @@ class TypedFormat:
             if self._has_models:
                 with suppress(ValueError):
                     return self._encode_verified(valid, self._dump_text_bytes)
+            if self._has_models and self.has_iterables:
+                with suppress(ValueError):
+                    return self._encode_verified(valid, self._dump, Tolerance(partial_dicts=True))
             raise
 
     @reading_once()
@@ -244,14 +250,15 @@ class TypedFormat:
         """Pydantic applies the outermost `ser_json_bytes` to what a serializer returns, as for `Base64Bytes`."""
         return self._dumper_of(TypeAdapter(self._alias, config=_CONFIG | ConfigDict(ser_json_bytes="utf8")), "utf8")
 
-    def _encode_verified(self, valid: Any, dump: Callable[..., bytes]) -> bytes:
+    def _encode_verified(self, valid: Any, dump: Callable[..., bytes], tolerance: Tolerance = EXACT) -> bytes:
         encoded = dump(valid, by_alias=True, round_trip=True, warnings=False)  # _verify reports mismatches
         if self._has_models:
-            return encode_models(valid, encoded, partial(self._verify, valid), writes_tags=self._has_unions)
+            verify = partial(self._verify, valid, tolerance=tolerance)
+            return encode_models(valid, encoded, verify, writes_tags=self._has_unions)
         self._verify(valid, encoded)
         return encoded
 
-    def _verify(self, value: Any, encoded: bytes) -> None:
+    def _verify(self, value: Any, encoded: bytes, tolerance: Tolerance = EXACT) -> None:
         try:
             received = self._decode(encoded)
         except Exception as error:  # noqa: BLE001  # validators are user code
@@ -262,7 +269,7 @@ class TypedFormat:
             raise Changed(Difference(f"{reason}; its validators must accept what its serializers write")) from None
         if self._plain_names and _is_intact(encoded):
             received |= {name: value[name] for name in self._plain_names if name in value}
-        if difference := find_difference(value, received):
+        if difference := find_difference(value, received, tolerance):
             raise Changed(difference)
 
 

@@ -99,3 +99,10 @@ def items_of(iterable: Iterable[Any]) -> list[Any]:
 def was_read(value: object) -> bool:
     """Whether `items_of` remembers this value."""
     return id(value) in _read.get(())
+
+
+def generate(items: list[Any]) -> Iterator[Any]:
+    """Return a generator whose items `items_of` knows within `reading_once`, even after it is consumed."""
+    generator = (each for each in items)
+    _read.get({})[id(generator)] = generator, items
+    return generator

@@ -7,15 +7,15 @@ items, and the serializer of one member consumes them before the next is tried. 
 from __future__ import annotations
 
 from abc import ABCMeta
-from collections.abc import Callable, Generator, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
-from typing import Any, Literal, get_args, get_origin, get_type_hints
+from typing import Any, Literal, get_type_hints
 
 from pydantic import BaseModel
 from pydantic_core import CoreConfig, SchemaValidator, core_schema
 
-from telha_queue.worker.codecs.signatures import resolve_alias
-from telha_queue.worker.codecs.typed_items import Items, UnionItems, is_iterable, items_of
+from telha_queue.worker.codecs.typed_conversions import names_generator, read_iterators, read_model_iterators
+from telha_queue.worker.codecs.typed_items import Items, UnionItems, generate, is_iterable, items_of
 
 UNIONS = ("union", "tagged-union")
 _STRINGS = {"str", "bytes", "literal"}
@@ -39,19 +39,75 @@ def schema_nodes(node: Any, seen: set[int], definitions: Mapping[str, Any] | Non
             yield from schema_nodes(child, seen, definitions)
 
 
-def names_generator(hint: Any, outer: tuple[Any, ...] = ()) -> bool:
-    """Whether an annotation asks for a `Generator`, whose schema is the same as that of an `Iterable`."""
-    if hint in outer:  # a recursive alias
-        return False
-    resolved = resolve_alias(hint)
-    is_generator = (get_origin(resolved) or resolved) is Generator
-    return is_generator or any(names_generator(each, (*outer, hint)) for each in get_args(resolved))
-
-
 def ignoring_unknown_fields(schema: Any) -> Any:
     """Copy a schema, so that it ignores the fields that it would forbid. Those that it allows are still kept."""
     keys = "extra_behavior", "extra_fields_behavior"
     return _rewritten(schema, lambda node: {key: "ignore" for key in keys if node.get(key) == "forbid"})
+
+
+def keeping_unrelated_dicts(schema: Any) -> Any:
+    """Copy a schema, so that no union turns a dict into a model that ignores all its keys. Return it if none would.
+
+    A dict that has some of the fields stays a model, because it may be a stored one from which a field was removed.
+    """
+    definitions = {each["ref"]: each for each in schema.get("definitions", ())}
+
+    def changes(node: dict[Any, Any]) -> dict[str, Any]:
+        first = _unrelated_dicts(node, definitions) if node.get("type") == "union" else []
+        return {"choices": _rewritten([*first, *node["choices"]], changes)} if first else {}
+
+    return _rewritten(schema, changes) if any(map(changes, schema_nodes(schema, set()))) else schema
+
+
+def _unrelated_dicts(union: dict[str, Any], definitions: Mapping[str, Any]) -> list[Any]:
+    """Return the dicts that follow a model without required fields, restricted to keys that no member declares."""
+    declared: set[object] = set()
+
+    def check_key(key: object) -> object:
+        if key in declared:
+            raise ValueError("another member of the union has this field")
+        return key
+
+    dicts, follows_model = [], False
+    for choice in union.get("choices", ()):
+        layers = [*_layers(choice[0] if isinstance(choice, tuple) else choice, definitions)]
+        if any(map(_may_use_any_key, layers)):
+            return []
+        member, fields = layers[0], layers[-1].get("fields", {})
+        declared.update(_field_keys(fields))
+        if layers[-1]["type"] == "model-fields":
+            follows_model |= all(field["schema"]["type"] == "default" for field in fields.values())
+        elif follows_model and member["type"] in ("dict", "any"):
+            if any(each is union for each in schema_nodes(member, set(), definitions)):
+                return []  # a second member would double the work at each level of the recursion
+            keys = core_schema.no_info_after_validator_function(check_key, member.get("keys_schema", {"type": "any"}))
+            restricted = {"min_length": 1, **member, "type": "dict", "keys_schema": keys}
+            restricted.pop("ref", None)
+            dicts.append((restricted, "dict"))
+    return dicts
+
+
+def _layers(node: Any, definitions: Mapping[str, Any]) -> Iterator[Any]:
+    """Yield a schema and those that it wraps."""
+    while node is not None:
+        node = definitions.get(node.get("schema_ref"), node)
+        yield node
+        node = None if node.get("root_model") else node.get("schema")
+
+
+def _may_use_any_key(node: Any) -> bool:
+    is_opaque = node["type"] in (*UNIONS, "function-before", "function-wrap", "function-plain")
+    allows_extra = node.get("config", {}).get("extra_fields_behavior") == "allow"
+    return bool(is_opaque or allows_extra or node.get("custom_init") or node.get("root_model"))
+
+
+def _field_keys(fields: Any) -> Iterator[object]:
+    """Yield the names and aliases of the fields of a model, a TypedDict or a dataclass."""
+    for name, field in fields.items() if isinstance(fields, dict) else ((each["name"], each) for each in fields):
+        yield name
+        alias = field.get("validation_alias", [])
+        for path in alias if isinstance(alias, list) else [alias]:
+            yield path[0] if isinstance(path, list) else path
 
 
 def without_checks(node: Any, *, reverses_unions: bool = False) -> Any:
@@ -176,7 +232,15 @@ class EagerSchema:
         items = core_schema.list_schema(item, min_length=node.get("min_length"), max_length=node.get("max_length"))
 
         def read(value: Any) -> Any:
-            return items_of(value) if not isinstance(value, kept) and is_iterable(value) else value
+            if isinstance(value, kept) or not is_iterable(value):
+                return value
+            members = items_of(value)
+            with suppress(RecursionError):  # the serializer reports a circular reference
+                if item["type"] == "any" and self._purpose == "validator":
+                    return read_iterators(members)
+                if self.has_lazy_models:
+                    return read_model_iterators(members)
+            return members
 
         if self._purpose == "serializer":
             as_list = core_schema.plain_serializer_function_ser_schema(read, return_schema=items)
@@ -184,7 +248,7 @@ class EagerSchema:
         container = UnionItems if self._resolve(item)["type"] in UNIONS else Items
         after = core_schema.no_info_after_validator_function
         return core_schema.json_or_python_schema(
-            json_schema=after(_generate if names_generator(hint) else container, items),
+            json_schema=after(generate if names_generator(hint) else container, items),
             python_schema=after(container, core_schema.no_info_before_validator_function(read, items)),
             ref=node.get("ref"),
         )
@@ -206,7 +270,3 @@ class EagerSchema:
 
 def _field_hint(hint: Any, name: Any) -> Any:
     return hint.get(name) if isinstance(hint, dict) else hint
-
-
-def _generate(items: list[Any]) -> Iterator[Any]:
-    yield from items
