@@ -333,3 +333,17 @@ def test_fair_lease_takes_no_later_job_of_a_refused_group(postgres_url, clock):
         for group, cost in ("a", 5), ("a", 8), ("b", 1), ("a", 2):
             add(queue, cost, group=group)
         assert [costs_of(lease(queue, 1, None)) for _ in range(3)] == [[5], [1], []]
+
+
+def test_the_priorities_of_one_group_do_not_hide_when_another_fits(postgres_url, clock):
+    with connect(postgres_url, clock=clock) as queue:
+        queue.set_limit("one", by="group", running=1)
+        queue.set_limit("tokens", cost_rate=(10, 60))
+        add(queue, 10, group="full")
+        lease(queue, 1)
+        queue.enqueue_many(ACME, [JobSpec("llm", group="full", priority=n) for n in range(20)])
+        queue.enqueue(ACME, "llm", group="other")
+        database = queue._engine.database
+        database.write("SELECT {schema}.update_lanes_v1(0)")
+        opening = database.read("SELECT {schema}.next_opening_v1(NULL, '{a,z}', $1)", (clock(),))
+        assert opening == [(clock() + 60_000_000,)]

@@ -39,6 +39,7 @@ def fill(queue):
     queue.enqueue(SCOPE, "sync")
     queue.enqueue(SCOPE, "report", depends_on=[first.job_id])
     assert queue.lease_next(SCOPE, worker_id="w", lease_ttl_secs=600).job_id == first.job_id
+    assert queue.lease_next(SCOPE, worker_id="w") is None
     Tokens(queue).create("reader", [SCOPE], [Permission.READ])
     return cursor
 
@@ -147,6 +148,19 @@ def test_restored_queue_works(postgres, postgres_schema, cursor, target, restore
         migrate(url)
         restore("--clean" if method == "clean" else "--data-only")
     with connect(url, create=False) as queue:
+        drain(queue, cursor)
+
+
+@pytest.mark.matrix
+def test_data_is_restored_into_a_queue_that_once_had_limits(postgres_schema, cursor, target, restore):
+    url = target.url(schema=postgres_schema)
+    with connect(url) as queue:
+        queue.set_limit("earlier", running=1)
+        target.execute(f"SELECT {postgres_schema}.count_dead_reads_v1(10000)")  # starts a new epoch
+        queue.remove_limit("earlier")
+    restore("--data-only")
+    with connect(url, create=False) as queue:
+        assert not queue.fsck().findings
         drain(queue, cursor)
 
 

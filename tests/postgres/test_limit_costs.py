@@ -20,6 +20,7 @@ SELECT sum(pg_stat_get_xact_tuples_returned(oid))::bigint FROM pg_class WHERE re
 """
 UPDATE_ENTRIES = ENTRIES + "AND relname ~ '^lane_(update|watermark)'"
 LANE_ENTRIES = ENTRIES + "AND relname ~ '^(lane|scope_head|limit_total|job_in_group|job_ready)'"
+LANE_WRITES = "SELECT n_tup_upd FROM pg_stat_xact_user_tables WHERE schemaname = $1 AND relname = 'lane_v2'"
 
 
 @pytest.fixture
@@ -204,10 +205,12 @@ def test_a_fair_lease_does_not_read_earlier_turns(postgres_url, old_snapshot):
         assert rows_read(queue._engine, lambda: lease(queue, 1, None), ENTRIES + "AND relname = 'turn_pkey'") == 1
 
 
-def test_an_ordered_key_that_is_freed_during_a_lease_keeps_its_order(postgres, queue, old_snapshot):
+@pytest.mark.parametrize("full", ["group", "scope"])
+def test_an_ordered_key_that_is_freed_during_a_lease_keeps_its_order(postgres, queue, old_snapshot, full):
     queue.set_limit("one", by="group", running=1, ordered=True)
     queue.set_limit("rate", kinds="slow", rate=(100, 60))
-    _, second = add(queue, "aa")
+    queue.set_limit("other", kinds=["mail", "crm"], by=full, running=1)
+    _, second = add(queue, "aa" if full == "group" else "ca")
     [running] = lease(queue)
     between = add(queue, "b", "slow")
     add(queue, "a", "crm")
@@ -288,3 +291,33 @@ def test_a_lease_that_spans_the_upgrade_is_counted(postgres, postgres_url, schem
             wait_until_blocked(postgres)
             schema_3(queue)
         assert len(leased.result() + lease(queue)) == 3
+
+
+def test_a_full_group_does_not_rewrite_every_priority(queue):
+    queue.set_limit("one", by="group", running=1)
+    jobs = queue.enqueue_many(ACME, [JobSpec("mail", group="a", priority=n) for n in range(100)])
+    leased = lease(queue)
+    for _ in range(3):
+        queue.complete(leased[-1])
+        assert rows_read(queue._engine, lambda: leased.extend(lease(queue)), LANE_WRITES) < 10
+    assert ids_of(leased) == ids_of(jobs[:4])
+
+
+def test_a_lease_passes_a_locked_job_for_a_later_priority(postgres, queue):
+    queue.set_limit("one", by="group", running=1)
+    *_, last = queue.enqueue_many(ACME, [JobSpec("mail", group="a", priority=n) for n in range(3)])
+    queue.complete_many(lease(queue))
+    with postgres.connect(autocommit=False) as connection:
+        connection.execute(
+            queue._engine.database.sql("SELECT FROM {schema}.job WHERE get_byte(place, 0) = 1 FOR UPDATE")
+        )
+        assert ids_of(lease(queue)) == ids_of([last])
+
+
+def test_a_budget_does_not_visit_the_kinds_of_finished_jobs(queue):
+    for name, rule in ("earlier", {"running": 1, "ordered": True}), ("later", {"cost_rate": (1000, 60)}):
+        queue.set_limit(name, **rule)
+        for number in range(10):
+            add(queue, "a", f"{name}{number}")
+            queue.complete_many(lease(queue, 1))
+    assert rows_in(queue, "lane") == 1

@@ -80,7 +80,8 @@ _LOST_LANES_V2 = """
             UNION ALL SELECT *, false FROM {schema}.pending_updates_v1(NULL) WHERE place IS NOT NULL
             UNION ALL SELECT scope, kind, job_group, l.place, false
             FROM {schema}.lane_v2 l LEFT JOIN {schema}.scope_head_v2 h USING (scope, epoch, kind)
-            WHERE epoch = (SELECT {schema}.lane_epoch_v1()) AND (l.closed_until IS NOT NULL OR l.place >= h.place)
+            WHERE epoch = coalesce((SELECT epoch FROM {schema}.lane_epoch ORDER BY number DESC LIMIT 1), 0)
+                AND (l.closed_until IS NOT NULL OR l.place >= h.place)
         ) places GROUP BY scope, kind, job_group, {schema}.priority_of_v1(place)
         HAVING min(ARRAY[place]) IS DISTINCT FROM min(ARRAY[place]) FILTER (WHERE NOT is_job)
     ) lost HAVING count(*) > 0"""

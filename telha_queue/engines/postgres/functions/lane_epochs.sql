@@ -1,6 +1,7 @@
 -- Leases rewrite lanes and scope heads, and an old snapshot keeps every version. All their indexes therefore include
 -- an epoch, and a search reads only the current one. Moving the live rows to the next epoch leaves the dead behind.
 
+-- Requires the settings of claim_v2, because a session keeps the plan of its first call.
 CREATE OR REPLACE FUNCTION {schema}.lane_epoch_v1() RETURNS bigint LANGUAGE plpgsql STABLE AS $$
 BEGIN
     RETURN coalesce((SELECT epoch FROM {schema}.lane_epoch ORDER BY number DESC LIMIT 1), 0);

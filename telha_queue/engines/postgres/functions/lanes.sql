@@ -2,7 +2,9 @@
 -- and invariants, see migrations/0001_initial/27_lanes.sql and migrations/0004_throughput/70_lanes.sql.
 --
 -- A lane has one row for each priority, because dead entries collect at the start of each priority in the indexes of
--- `job`. Its rows are closed and opened together. See also lane_updates.sql and lane_epochs.sql.
+-- `job`. Its first row says whether it is open. Closing it closes every row, but a later row may then stay closed until
+-- it is the first, so that a key that keeps filling up rewrites only one.
+-- See also lane_updates.sql and lane_epochs.sql.
 
 -- Held until commit. Its holder never waits for a job's row, so it may be taken after those.
 CREATE OR REPLACE FUNCTION {schema}.lock_scheduler_v1() RETURNS void LANGUAGE plpgsql AS $$
@@ -21,10 +23,29 @@ $$;
 CREATE OR REPLACE FUNCTION {schema}.close_lane_v1(
     p_epoch bigint, p_scope bytea, p_kind bytea, p_group bytea, p_until bigint
 ) RETURNS boolean LANGUAGE plpgsql AS $$
+DECLARE
+    v_never CONSTANT bigint := 9223372036854775807;
+    v_first CONSTANT bytea := {schema}.next_lane_place_v1(p_scope, p_kind, p_group, '');
 BEGIN
-    UPDATE {schema}.lane_v2 SET closed_until = p_until
+    UPDATE {schema}.lane_v2 SET closed_until = CASE WHEN place = v_first THEN p_until ELSE v_never END
     WHERE (scope, epoch, job_group, kind) = (p_scope, p_epoch, p_group, p_kind) AND (closed_until IS NULL) IS TRUE;
     RETURN FOUND;
+END $$;
+
+-- Deletes an open row that has no ready job, and opens the next one of its lane. Requires the scheduler lock.
+CREATE OR REPLACE FUNCTION {schema}.delete_lane_row_v1(p_row tid) RETURNS void LANGUAGE plpgsql AS $$
+DECLARE
+    v_row {schema}.lane_v2;
+    v_next record;
+BEGIN
+    DELETE FROM {schema}.lane_v2 WHERE ctid = p_row RETURNING * INTO v_row;
+    SELECT ctid, closed_until INTO v_next FROM {schema}.lane_v2
+    WHERE (scope, epoch, job_group, kind) = (v_row.scope, v_row.epoch, v_row.job_group, v_row.kind)
+        AND priority > v_row.priority
+    ORDER BY priority LIMIT 1;
+    IF v_next.closed_until IS NOT NULL THEN
+        UPDATE {schema}.lane_v2 SET closed_until = NULL WHERE ctid = v_next.ctid;
+    END IF;
 END $$;
 
 -- Returns the last kind before p_before that has a lane in a group, in a scope, or in the queue.
@@ -95,7 +116,9 @@ BEGIN
         RETURNING (scope, kind, job_group, NULL)::{schema}.lane_update AS u
     )
     SELECT v_updates || array_agg(u) INTO v_updates FROM ended;
-    IF cardinality(v_updates) >= v_many THEN  -- a lease would correct these lanes one at a time
+    -- A lease would correct many lanes one at a time. Under a budget, it would keep visiting the kinds of empty ones.
+    IF cardinality(v_updates) >= v_many OR (cardinality(v_updates) > 0 AND EXISTS (SELECT FROM {schema}.limit_budget))
+    THEN
         WITH touched AS MATERIALIZED (
             SELECT l.*,
                 (SELECT place FROM {schema}.row_jobs_v1(u.scope, u.kind, u.job_group, l.place, 0) LIMIT 1) AS first
@@ -119,8 +142,8 @@ BEGIN
             )
             UNION ALL
             SELECT l.* FROM (SELECT DISTINCT scope, job_group FROM unnest(v_updates)) u, LATERAL (
-                SELECT * FROM {schema}.lane_v2
-                WHERE scope = u.scope AND epoch = v_epoch AND job_group = u.job_group OFFSET 0
+                SELECT DISTINCT ON (kind) * FROM {schema}.lane_v2
+                WHERE scope = u.scope AND epoch = v_epoch AND job_group = u.job_group ORDER BY kind, priority
             ) l WHERE l.closed_until IS NOT NULL
         ) closed
         UNION ALL SELECT u FROM unnest(v_updates) u WHERE place IS NOT NULL
@@ -150,4 +173,19 @@ BEGIN
         UPDATE {schema}.scope_head_v2 SET closed_until = NULL WHERE ctid = ANY (v_heads);
     END IF;
     RETURN coalesce(cardinality(v_updates), 0) < v_batch AND cardinality(v_opened) < v_batch;
+END $$;
+
+-- Deletes the lanes of the kinds that have no limit or no ready job. Requires the scheduler lock.
+CREATE OR REPLACE FUNCTION {schema}.prune_lanes_v1(p_limited bytea[]) RETURNS void LANGUAGE plpgsql
+SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_bitmapscan = off SET enable_sort = off
+SET jit = off AS $$
+BEGIN
+    DELETE FROM {schema}.lane_update WHERE coalesce(width_bucket(kind, p_limited), 0) % 2 = 0;
+    DELETE FROM {schema}.lane WHERE coalesce(width_bucket(kind, p_limited), 0) % 2 = 0
+        OR kind NOT IN (SELECT unnest({schema}.ready_kinds_v1(NULL, '')));  -- a new budget would keep visiting these
+    DELETE FROM {schema}.scope_head WHERE coalesce(width_bucket(kind, p_limited), 0) % 2 = 0;
+    IF p_limited IS NULL THEN  -- these rows would hide the lanes of a data-only restore
+        DELETE FROM {schema}.lane_epoch;
+        DELETE FROM {schema}.lane_watermark;
+    END IF;
 END $$;

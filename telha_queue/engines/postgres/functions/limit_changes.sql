@@ -134,9 +134,7 @@ BEGIN
         PERFORM {schema}.drop_spends_v1(v_name);
     END LOOP;
     UPDATE {schema}.meta SET limited_kinds = v_kinds, bounds_backlog = v_bounds_backlog;
-    DELETE FROM {schema}.lane_update WHERE coalesce(width_bucket(kind, v_kinds), 0) % 2 = 0;
-    DELETE FROM {schema}.lane WHERE coalesce(width_bucket(kind, v_kinds), 0) % 2 = 0;
-    DELETE FROM {schema}.scope_head WHERE coalesce(width_bucket(kind, v_kinds), 0) % 2 = 0;
+    PERFORM {schema}.prune_lanes_v1(v_kinds);
 END $$;
 
 -- Rebuilds everything that is derived from the jobs, the limits, the times of starts and the costs of leases.

@@ -164,6 +164,7 @@ BEGIN
         SELECT l.* FROM heads h, LATERAL (
             SELECT scope, job_group, place FROM {schema}.lane_v2
             WHERE closed_until IS NULL AND scope = h.scope AND epoch = v_epoch AND kind = p_kind
+                AND (p_n IS NULL OR place = {schema}.next_lane_place_v1(scope, kind, job_group, ''))  -- each lane once
             ORDER BY place LIMIT p_n
         ) l
         UNION ALL (

@@ -46,7 +46,8 @@ END $$;
 -- A pause of a kind changes which job a budget keeps room for, and so when the other kinds in the same groups and
 -- scopes open. A pause of a whole scope does not, since no key that spans scopes closes a row.
 CREATE OR REPLACE FUNCTION {schema}.pause_changed_v1() RETURNS trigger LANGUAGE plpgsql SET lock_timeout = '3s'
-SET enable_seqscan = off SET jit = off AS $$
+SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_bitmapscan = off SET enable_sort = off
+SET jit = off AS $$
 DECLARE
     p {schema}.pause := coalesce(NEW, OLD);
     v_last bytea := coalesce(nullif(p.scope, ''), decode(repeat('ff', 33), 'hex'));

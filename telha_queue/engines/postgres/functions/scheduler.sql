@@ -119,7 +119,7 @@ BEGIN
         SELECT * INTO v_job FROM {schema}.row_jobs_v1(p_head.scope, p_head.kind, v_lane.job_group, v_after, s.now)
         LIMIT 1;
         IF NOT FOUND THEN
-            DELETE FROM {schema}.lane_v2 WHERE ctid = v_lane.ctid;
+            PERFORM {schema}.delete_lane_row_v1(v_lane.ctid);
             v_corrected := v_corrected + 1;
             CONTINUE;
         ELSIF v_job.place > v_after THEN
@@ -137,7 +137,7 @@ BEGIN
         END IF;
         v_first_open := coalesce(v_first_open, v_after);
         IF v_check.is_open AND (NOT v_job.is_due OR v_job.place = ANY (s.skipped_places)) THEN
-            SELECT * INTO v_job FROM {schema}.row_jobs_v1(p_head.scope, p_head.kind, v_lane.job_group, v_after, s.now)
+            SELECT * INTO v_job FROM {schema}.lane_jobs_v1(p_head.scope, p_head.kind, v_lane.job_group, v_after, s.now)
             WHERE is_due AND place <> ALL (s.skipped_places) LIMIT 1;
         END IF;
         v_best := least(v_best, CASE WHEN v_check.is_open THEN v_job.place ELSE v_check.only_place END);
@@ -308,6 +308,49 @@ BEGIN
     RETURN false;
 END $$;
 
+-- Whether the search has passed an earlier job of the same ordered group or scope, of one of p_kinds, for a `running`
+-- limit that has since been freed. It checks each kind separately, so it can find a key full for only some of them.
+CREATE OR REPLACE FUNCTION {schema}.has_passed_kind_v1(s {schema}.search_v1, p_place bytea, p_kinds bytea[])
+RETURNS boolean LANGUAGE plpgsql STABLE AS $$
+DECLARE
+    l {schema}.job_limit;
+    x {schema}.candidate_v1;
+    v_group bytea;
+    v_kind bytea;
+    v_earlier bytea;
+BEGIN
+    IF cardinality(p_kinds) < 2 OR cardinality(s.limits) < 2 THEN
+        RETURN false;
+    END IF;
+    FOREACH l IN ARRAY s.limits LOOP
+        CONTINUE WHEN NOT l.ordered OR l.per NOT IN ('group', 'scope');
+        EXIT WHEN NOT EXISTS (SELECT FROM {schema}.pending_updates_v1(NULL));
+        SELECT * INTO x FROM {schema}.candidate_at_v1(p_place);
+        CONTINUE WHEN NOT {schema}.limit_matches_v1(l, x.scope, x.kind, x.job_group <> '');
+        v_group := CASE WHEN l.per = 'group' THEN x.job_group END;
+        v_kind := decode('ff', 'hex');
+        LOOP
+            v_kind := {schema}.previous_lane_kind_v1(x.scope, v_group, v_kind);
+            EXIT WHEN v_kind IS NULL;
+            CONTINUE WHEN v_kind = x.kind OR v_kind <> ALL (p_kinds)
+                OR NOT {schema}.limit_matches_v1(l, x.scope, v_kind, true);
+            v_earlier := {schema}.first_waiting_v1(x.scope, v_kind, v_group, NULL, p_place, s.now, '{}');
+            CONTINUE WHEN v_earlier IS NULL;
+            PERFORM FROM {schema}.job j WHERE id = substr(v_earlier, 10) AND {schema}.is_eligible_v1(s, j) AND EXISTS (
+                SELECT FROM {schema}.pending_updates_v1(NULL) u, unnest(s.limits) freed
+                WHERE freed.running IS NOT NULL AND {schema}.limit_matches_v1(freed, j.scope, j.kind, j.grouped)
+                    AND {schema}.limit_matches_v1(freed, u.scope, u.kind, u.job_group <> '')
+                    AND {schema}.limit_key_v1(freed.per, u.scope, u.kind, u.job_group)
+                        = {schema}.limit_key_v1(freed.per, j.scope, j.kind, j.job_group)
+            );
+            IF FOUND THEN
+                RETURN true;
+            END IF;
+        END LOOP;
+    END LOOP;
+    RETURN false;
+END $$;
+
 -- Leases jobs one at a time, so that each counts against the next, and returns them in that order. See claim_v2.
 -- p_filter is NULL unless the lease is fair.
 CREATE OR REPLACE FUNCTION {schema}.schedule_v2(
@@ -429,7 +472,9 @@ BEGIN
             AND CASE WHEN ready AND place = v_place THEN {schema}.is_due_v1(not_before, expires_at, moved_at, p_now) END
             AND (version <> v_verdict.version) IS NOT TRUE  -- a write may have changed its cost
         FOR NO KEY UPDATE SKIP LOCKED;
-        IF NOT FOUND OR {schema}.would_overtake_v1(s, v_job.scope, v_job.kind, v_job.job_group, v_place) THEN
+        IF NOT FOUND OR {schema}.would_overtake_v1(s, v_job.scope, v_job.kind, v_job.job_group, v_place)
+            OR {schema}.has_passed_kind_v1(s, v_place, v_limited)
+        THEN
             s.skipped_places := s.skipped_places || v_place;
             s.skipped_keys := s.skipped_keys || ARRAY(
                 SELECT sha256(spec.name) || {schema}.limit_key_v1(spec.per, j.scope, j.kind, j.job_group)
