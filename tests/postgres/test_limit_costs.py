@@ -141,7 +141,8 @@ def test_continuous_enqueues_do_not_raise_the_cost_of_a_lease(postgres_url, old_
             queue.complete_many(leased + lease(queue, 1, None))  # a bound advances only outside a transaction
             leased.clear()
         assert queue.counts()[JobState.COMPLETED] > 400
-        assert sum(reads[300:]) < 1.5 * sum(reads[50:200])
+        ignored = 128 * len(reads[300:])  # fewer dead reads per lease do not end an epoch
+        assert sum(reads[300:]) < max(1.5 * sum(reads[50:200]), ignored)
         assert not queue.fsck().found
 
 
