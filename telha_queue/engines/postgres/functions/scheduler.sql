@@ -154,7 +154,7 @@ END $$;
 -- Returns the place of the first job that may be leased, among kinds with and without limits.
 CREATE OR REPLACE FUNCTION {schema}.first_eligible_v2(
     s {schema}.search_v1, p_scope bytea, p_limited bytea[], p_free bytea[], p_bound {schema}.scan_bound_v2,
-    p_epoch bigint
+    p_epoch bigint, p_are_open boolean = false  -- whether the caller has just found all of p_limited open at level 0
 ) RETURNS bytea LANGUAGE plpgsql AS $$
 DECLARE
     v_best bytea;
@@ -172,9 +172,11 @@ BEGIN
         v_after := v_best;
     END LOOP;
     FOREACH v_kind IN ARRAY p_limited LOOP
-        v_check := {schema}.check_limits_v1(s, 0, p_scope, v_kind, '');
-        v_best := least(v_best, v_check.only_place);
-        CONTINUE WHEN NOT v_check.is_open;
+        IF NOT p_are_open THEN
+            v_check := {schema}.check_limits_v1(s, 0, p_scope, v_kind, '');
+            v_best := least(v_best, v_check.only_place);
+            CONTINUE WHEN NOT v_check.is_open;
+        END IF;
         v_after := '';
         LOOP
             IF p_scope IS NULL THEN
@@ -231,6 +233,7 @@ CREATE OR REPLACE FUNCTION {schema}.first_in_turn_v2(
     p_epoch bigint
 ) RETURNS bytea LANGUAGE plpgsql AS $$
 DECLARE
+    v_are_open boolean := true;
     v_scope bytea;
     v_place bytea;
     v_kind bytea;
@@ -240,6 +243,7 @@ BEGIN
         v_scope := NULL;
         FOREACH v_kind IN ARRAY p_limited LOOP
             v_check := {schema}.check_limits_v1(s, 0, NULL, v_kind, '');
+            v_are_open := v_are_open AND v_check.is_open;
             IF v_check.is_open THEN
                 v_scope := least(v_scope, (
                     SELECT scope FROM {schema}.scope_head_v2
@@ -259,7 +263,7 @@ BEGIN
             );
         END IF;
         EXIT WHEN v_scope IS NULL;
-        v_place := {schema}.first_eligible_v2(s, v_scope, p_limited, p_free, p_bound, p_epoch);
+        v_place := {schema}.first_eligible_v2(s, v_scope, p_limited, p_free, p_bound, p_epoch, v_are_open);
         EXIT WHEN v_place IS NOT NULL;
         p_from := v_scope || decode('00', 'hex');
     END LOOP;
