@@ -117,6 +117,13 @@ def test_generated_model_may_serialize_its_own_iterable(field):
     assert [*received.numbers] == [1, 2]
 
 
+def test_nested_iterators_in_a_union_of_a_dataclass_are_converted():
+    table = make_dataclass("Table", [("rows", str | Iterable[Iterable[int]])])
+    assert deliver(table, table([iter([np.int64(1)]), iter([2])])).rows == [[1], [2]]
+    with pytest.raises(InvalidType, match="unreadable"):
+        deliver(table, table([failing()]))
+
+
 def test_generator_of_floats_keeps_a_large_integer():
     assert [*deliver(Generator[float, None, None], iter([0.5, 2**53 + 1]))] == [0.5, 2**53 + 1]
 

@@ -49,12 +49,12 @@ def names_generator(hint: Any, outer: tuple[Any, ...] = ()) -> bool:
 
 
 def read_iterators(value: Any) -> Any:
-    """Replace the iterators in unannotated data with lists, because pydantic's serializer would consume them."""
+    """Replace the iterators in unvalidated data with lists, because pydantic's serializer would consume them."""
     if is_plain(value):
         return value
     if hasattr(type(value), "__pydantic_fields__"):
         return read_model_iterators(value)
-    if isinstance(value, Iterator) and not isinstance(value, list):
+    if isinstance(value, Iterator) and not isinstance(value, list) and fields_of(value) is None:
         value = items_of(value)
     return _map_members(read_iterators, value)
 

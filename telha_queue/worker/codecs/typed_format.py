@@ -14,7 +14,7 @@ from pydantic_core import CoreConfig, SchemaSerializer, from_json, to_json
 from typing_extensions import TypeAliasType, TypedDict
 
 from telha_queue._internal._typed import PlainFormat, Shape
-from telha_queue.worker.codecs.typed_conversions import read_model_iterators, to_built_in
+from telha_queue.worker.codecs.typed_conversions import read_iterators, read_model_iterators, to_built_in
 from telha_queue.worker.codecs.typed_equality import EXACT, SECRETS, Difference, Tolerance, find_difference
 from telha_queue.worker.codecs.typed_floats import may_have_large_number, may_have_long_integer, unrounded
 from telha_queue.worker.codecs.typed_items import reading_once
@@ -94,9 +94,11 @@ class TypedFormat:
         """The arguments that always survive, and so are not compared when others are."""
         self._has_models = any(hasattr(node.get("cls"), "__pydantic_fields__") for node in nodes)
         self._has_unions = any(node.get("type") in UNIONS for node in nodes)
+        self._has_dataclasses = any(node.get("type") == "dataclass" for node in nodes)
         self._has_float_unions = any(_is_float_union(node) for node in nodes)
         self._copies_models = any("revalidate_instances" in node or "generic_origin" in node for node in nodes)
-        self.calls_functions = any(_calls_function(node) for node in nodes)
+        self._has_hooks = any(_calls_function(node) for node in nodes)
+        self.calls_functions = self._has_hooks or self.has_iterables
         """Whether encoding or decoding may run the application's code, which may block."""
         self.has_sets = any(node.get("type") in ("set", "frozenset") for node in nodes)
         self.is_never_storable = annotation in SECRETS or _is_never_storable(adapter.core_schema)
@@ -178,6 +180,11 @@ class TypedFormat:
         if not self.has_iterables:
             return self._encode_or_convert(value)
         with reading_once():
+            # Validation does not enter a dataclass, and a union that cannot serialize a value consumes its iterators.
+            # The application's own serializer may need an iterator as it is, such as an open file.
+            if self._has_dataclasses and self._has_unions and not self._has_hooks:
+                with suppress(RecursionError):  # the serializer reports a circular reference
+                    value = read_iterators(value)
             return self._encode_or_convert(read_model_iterators(value) if self._has_lazy_models else value)
 
     def _encode_or_convert(self, value: Any) -> bytes:
@@ -341,7 +348,7 @@ def _shape_of(annotation: Any) -> Shape | None:
 
 def _calls_function(node: dict[Any, Any]) -> bool:
     hooks = "function", "post_init", "custom_init", "computed_fields"
-    return node.get("type") == "generator" or any(map(node.get, hooks))
+    return any(map(node.get, hooks))
 
 
 def _is_never_storable(schema: Mapping[str, Any]) -> bool:
