@@ -136,6 +136,13 @@ def test_unrelated_dict_does_not_become_an_empty_model(other):
     assert codec_of(options | other).decode_result(b'{"max":1,"removed":2}') == options(max=1)
 
 
+def test_default_that_resembles_a_schema_is_data():
+    data = {"type": "union", "choices": ["a", "b"]}
+    form = create_model("Form", default=(dict, Field(data, examples=[data])))
+    assert deliver(form, form()) == form()
+    assert deliver(list[form | dict], [form(), {"a": 1}]) == [form(), {"a": 1}]
+
+
 def test_model_among_dicts_keeps_its_defaults():
     photo = create_model("Photo", url=(str, ...), detail=(str, "low"))
     assert deliver(Iterable[Image | photo], [photo(url="a")]) == [photo(url="a")]

@@ -35,8 +35,14 @@ def schema_nodes(node: Any, seen: set[int], definitions: Mapping[str, Any] | Non
             yield node
             if definitions and node.get("type") == "definition-ref":
                 yield from schema_nodes(definitions.get(node["schema_ref"]), seen, definitions)
-        for child in node.values() if isinstance(node, dict) else node:
-            yield from schema_nodes(child, seen, definitions)
+        for key, child in node.items() if isinstance(node, dict) else enumerate(node):
+            if not _holds_data(node, key):
+                yield from schema_nodes(child, seen, definitions)
+
+
+def _holds_data(node: Any, key: object) -> bool:
+    """Whether an entry is a default or an example, which may resemble a schema. A field can have the same name."""
+    return key in ("default", "metadata") and isinstance(node.get("type"), str)
 
 
 def ignoring_unknown_fields(schema: Any) -> Any:
@@ -167,7 +173,8 @@ def _rewritten(node: Any, changes: Callable[[dict[Any, Any]], dict[str, Any]]) -
         return type(node)(_rewritten(each, changes) for each in node)
     if type(node) is not dict:
         return node
-    return {key: _rewritten(each, changes) for key, each in node.items()} | changes(node)
+    copied = {key: each if _holds_data(node, key) else _rewritten(each, changes) for key, each in node.items()}
+    return copied | changes(node)
 
 
 def _hide_validator(node: dict[Any, Any]) -> dict[str, Any]:
