@@ -117,11 +117,13 @@ def test_generated_model_may_serialize_its_own_iterable(field):
     assert [*received.numbers] == [1, 2]
 
 
-def test_nested_iterators_in_a_union_of_a_dataclass_are_converted():
+def test_nested_iterators_of_a_dataclass_are_converted():
     table = make_dataclass("Table", [("rows", str | Iterable[Iterable[int]])])
     assert deliver(table, table([iter([np.int64(1)]), iter([2])])).rows == [[1], [2]]
     with pytest.raises(InvalidType, match="unreadable"):
         deliver(table, table([failing()]))
+    book = make_dataclass("Book", [("pages", Iterable[Iterable[Sequence[int]]])])
+    assert deliver(book, book([iter([[np.int64(1)]]), iter([])])).pages == [[[1]], []]
 
 
 def test_generator_of_floats_keeps_a_large_integer():

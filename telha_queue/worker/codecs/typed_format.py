@@ -97,8 +97,8 @@ class TypedFormat:
         self._has_dataclasses = any(node.get("type") == "dataclass" for node in nodes)
         self._has_float_unions = any(_is_float_union(node) for node in nodes)
         self._copies_models = any("revalidate_instances" in node or "generic_origin" in node for node in nodes)
-        self._has_hooks = any(_calls_function(node) for node in nodes)
-        self.calls_functions = self._has_hooks or self.has_iterables
+        self._has_application_functions = any(map(_has_application_function, nodes))
+        self.calls_functions = any(_calls_function(node) for node in nodes)
         """Whether encoding or decoding may run the application's code, which may block."""
         self.has_sets = any(node.get("type") in ("set", "frozenset") for node in nodes)
         self.is_never_storable = annotation in SECRETS or _is_never_storable(adapter.core_schema)
@@ -180,9 +180,9 @@ class TypedFormat:
         if not self.has_iterables:
             return self._encode_or_convert(value)
         with reading_once():
-            # Validation does not enter a dataclass, and a union that cannot serialize a value consumes its iterators.
-            # The application's own serializer may need an iterator as it is, such as an open file.
-            if self._has_dataclasses and self._has_unions and not self._has_hooks:
+            # Validation does not enter a dataclass, and a serializer that fails may consume its iterators.
+            # The application's own function may need an iterator as it is, such as an open file.
+            if self._has_dataclasses and not self._has_application_functions:
                 with suppress(RecursionError):  # the serializer reports a circular reference
                     value = read_iterators(value)
             return self._encode_or_convert(read_model_iterators(value) if self._has_lazy_models else value)
@@ -348,7 +348,13 @@ def _shape_of(annotation: Any) -> Shape | None:
 
 def _calls_function(node: dict[Any, Any]) -> bool:
     hooks = "function", "post_init", "custom_init", "computed_fields"
-    return any(map(node.get, hooks))
+    return node.get("type") == "generator" or any(map(node.get, hooks))
+
+
+def _has_application_function(node: dict[Any, Any]) -> bool:
+    """Whether a node holds a validator or serializer other than pydantic's own, such as that of a `Sequence`."""
+    function = node.get("function")
+    return callable(function) and not str(getattr(function, "__module__", "")).startswith("pydantic.")
 
 
 def _is_never_storable(schema: Mapping[str, Any]) -> bool:
