@@ -8,7 +8,7 @@ ARG BASE=python:3.13-slim-bookworm
 # Replaced by --build-context. Without it, the image has only the `telha` command.
 FROM scratch AS app
 
-# The slow stage. It is cached until the base image or one of these three files changes.
+# The slow stage. It is cached until the base image or one of these files changes.
 FROM ${BASE} AS rocksdb
 WORKDIR /src
 COPY scripts/common.sh scripts/system-packages.sh scripts/build-rocksdb.sh scripts/rocksdb.cmake scripts/
