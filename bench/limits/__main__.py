@@ -34,7 +34,7 @@ def _run(names: list[str], engine: str, new_location: Callable[[], str], options
     )
     for case in budgets.CASES if "budgets" in names else ():
         scaled = case._replace(groups=case.groups // options.size(1, 20))
-        yield from budgets.compare(scaled, new_location(), new_location(), secs if options.quick else 4 * secs)
+        yield from budgets.compare(scaled, engine, new_location(), new_location(), secs if options.quick else 4 * secs)
 
 
 def _run_scenarios(

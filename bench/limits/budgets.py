@@ -16,7 +16,8 @@ from bench.peers.protocol import expect
 from telha_queue import JobSpec, Queue
 from telha_queue.limits import MAX_RATE_COUNT
 
-MAX_RATIO = 1.2
+MAX_RATIOS = {"rocks": 1.2, "postgres": 2}
+"""On PostgreSQL, a lease under a budget updates the lanes, which one under a plain rate usually skips."""
 BACKLOG_JOBS = 1000
 WINDOW_SECS = 0.1
 """Short, so that leases leave the window as fast as they enter it."""
@@ -67,7 +68,7 @@ CASES = (
 )
 
 
-def compare(case: Case, metered: str, plain: str, secs: float) -> Iterator[Measurement]:
+def compare(case: Case, engine: str, metered: str, plain: str, secs: float) -> Iterator[Measurement]:
     """Time each size of lease in two new queues for `secs`."""
     with open_queue(metered, CONFIG) as subject, open_queue(plain, CONFIG) as base:
         leases = case.timer(subject, is_metered=True), case.timer(base, is_metered=False)
@@ -81,7 +82,7 @@ def compare(case: Case, metered: str, plain: str, secs: float) -> Iterator[Measu
                 f"ratio of medians {median(ours) / median(theirs):.2f}"
             )
             label = f"{case.label.format(case.groups)}: lease of {jobs} vs a plain rate"
-            yield Measurement(label, mean(ours) / mean(theirs), MAX_RATIO, detail=detail)
+            yield Measurement(label, mean(ours) / mean(theirs), MAX_RATIOS[engine], detail=detail)
 
 
 def _group(number: int) -> str:
