@@ -25,11 +25,20 @@ CREATE OR REPLACE FUNCTION {schema}.close_lane_v1(
 ) RETURNS boolean LANGUAGE plpgsql AS $$
 DECLARE
     v_never CONSTANT bigint := 9223372036854775807;
-    v_first CONSTANT bytea := {schema}.next_lane_place_v1(p_scope, p_kind, p_group, '');
+    v_row record;
+    v_was_open boolean := false;
 BEGIN
-    UPDATE {schema}.lane_v2 SET closed_until = CASE WHEN place = v_first THEN p_until ELSE v_never END
-    WHERE (scope, epoch, job_group, kind) = (p_scope, p_epoch, p_group, p_kind) AND (closed_until IS NULL) IS TRUE;
-    RETURN FOUND;
+    FOR v_row IN
+        SELECT ctid, closed_until FROM {schema}.lane_v2
+        WHERE (scope, epoch, job_group, kind) = (p_scope, p_epoch, p_group, p_kind) ORDER BY priority
+    LOOP
+        IF v_row.closed_until IS NULL THEN
+            UPDATE {schema}.lane_v2 SET closed_until = p_until WHERE ctid = v_row.ctid;
+            v_was_open := true;
+        END IF;
+        p_until := v_never;  -- only the first row opens with time
+    END LOOP;
+    RETURN v_was_open;
 END $$;
 
 -- Deletes an open row that has no ready job, and opens the next one of its lane. Requires the scheduler lock.

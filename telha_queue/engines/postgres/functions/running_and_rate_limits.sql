@@ -59,7 +59,10 @@ BEGIN
                 AND NOT {schema}.is_control_v1(kind)
                 AND (ends_at > p_now) IS TRUE  -- hidden from the index on ends_at
         ) reserved LEFT JOIN {schema}.list_end_v1(l.name, p_key) ON true;
-        IF v_leased IS NULL OR v_leased + v_reserved >= l.running THEN  -- a shorter list proves that there is room
+        IF v_first_number IS NULL THEN  -- the constant removes the list from the plan
+            SELECT count(*) INTO v_leased
+            FROM (SELECT FROM {schema}.key_leases_v1(l, p_key, NULL) LIMIT l.running) leased;
+        ELSIF v_leased + v_reserved >= l.running THEN  -- a shorter list proves that there is room
             SELECT count(*) INTO v_leased
             FROM (SELECT FROM {schema}.key_leases_v1(l, p_key, v_first_number) LIMIT l.running) leased;
         END IF;
