@@ -126,6 +126,28 @@ def test_nested_iterators_of_a_dataclass_are_converted():
     assert deliver(book, book([iter([[np.int64(1)]]), iter([])])).pages == [[[1]], []]
 
 
+def test_dataclass_may_create_its_own_iterator():
+    @dataclass
+    class Lines:
+        lines: Iterable[str]
+
+        def __post_init__(self):
+            self.lines = map(str.strip, self.lines)
+
+    assert [*deliver(Lines, Lines([" a", "b "])).lines] == ["a", "b"]
+
+
+@pytest.mark.parametrize("exclusion", [{"exclude": True}, {"exclude_if": bool}])
+def test_excluded_iterator_of_a_dataclass_is_not_read(exclusion):
+    @dataclass
+    class Context:
+        ids: Annotated[Any, Field(default_factory=lambda: iter(range(3)), **exclusion)]
+
+    context = Context(iter(range(3)))
+    assert deliver(tuple[Context, Iterable[int]], (context, [1]))[1] == [1]
+    assert next(context.ids) == 0
+
+
 def test_generator_of_floats_keeps_a_large_integer():
     assert [*deliver(Generator[float, None, None], iter([0.5, 2**53 + 1]))] == [0.5, 2**53 + 1]
 

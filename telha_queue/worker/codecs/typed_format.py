@@ -97,7 +97,7 @@ class TypedFormat:
         self._has_dataclasses = any(node.get("type") == "dataclass" for node in nodes)
         self._has_float_unions = any(_is_float_union(node) for node in nodes)
         self._copies_models = any("revalidate_instances" in node or "generic_origin" in node for node in nodes)
-        self._has_application_functions = any(map(_has_application_function, nodes))
+        self._keeps_iterators = any(map(_may_need_unread_iterator, nodes))
         self.calls_functions = any(_calls_function(node) for node in nodes)
         """Whether encoding or decoding may run the application's code, which may block."""
         self.has_sets = any(node.get("type") in ("set", "frozenset") for node in nodes)
@@ -181,8 +181,7 @@ class TypedFormat:
             return self._encode_or_convert(value)
         with reading_once():
             # Validation does not enter a dataclass, and a serializer that fails may consume its iterators.
-            # The application's own function may need an iterator as it is, such as an open file.
-            if self._has_dataclasses and not self._has_application_functions:
+            if self._has_dataclasses and not self._keeps_iterators:
                 with suppress(RecursionError):  # the serializer reports a circular reference
                     value = read_iterators(value)
             return self._encode_or_convert(read_model_iterators(value) if self._has_lazy_models else value)
@@ -351,8 +350,14 @@ def _calls_function(node: dict[Any, Any]) -> bool:
     return node.get("type") == "generator" or any(map(node.get, hooks))
 
 
-def _has_application_function(node: dict[Any, Any]) -> bool:
-    """Whether a node holds a validator or serializer other than pydantic's own, such as that of a `Sequence`."""
+def _may_need_unread_iterator(node: dict[Any, Any]) -> bool:
+    """Whether replacing an iterator, such as an open file, with a list could be wrong for this node.
+
+    A `__post_init__` may create it again, an excluded field is not stored, and the application's validator or
+    serializer may expect it. Pydantic's own functions, such as those of a `Sequence`, accept the list.
+    """
+    if node.get("type") in ("dataclass", "dataclass-field"):
+        return any(map(node.get, ("post_init", "serialization_exclude", "serialization_exclude_if")))
     function = node.get("function")
     return callable(function) and not str(getattr(function, "__module__", "")).startswith("pydantic.")
 
