@@ -19,8 +19,10 @@ def file_changes(watchfiles: ModuleType, roots: list[str]) -> Iterator[set[tuple
     """Yield the changed files, or an empty set after a short time without any.
 
     watchfiles gives up at an unreadable folder, a name that is not UTF-8, or the system's limit on watches. The Python
-    files are then polled instead.
+    files are then polled instead. It may have dropped changes, so the first poll reports all of them since the start.
     """
+    code = watchfiles.PythonFilter()
+    known = _scan(roots, code)
     with suppress(OSError, RuntimeError):
         yield from watchfiles.watch(
             *roots,
@@ -30,8 +32,6 @@ def file_changes(watchfiles: ModuleType, roots: list[str]) -> Iterator[set[tuple
             yield_on_timeout=True,
             ignore_permission_denied=False,  # it would silently skip all later folders too
         )
-    code = watchfiles.PythonFilter()
-    known = _scan(roots, code)
     while True:
         started_at = time.monotonic()
         previous, known = known, _scan(roots, code)

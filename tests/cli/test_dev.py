@@ -120,3 +120,15 @@ def test_files_are_polled_if_they_cannot_be_watched(tmp_path, monkeypatch, error
     for change in module.touch, lambda: module.write_text("edited"), module.unlink:
         change()
         wait_until(lambda: [path for _, path in next(batches)] == [str(module)])
+
+
+def test_edit_is_reported_if_watching_fails_before_it_is_seen(tmp_path, monkeypatch):
+    def watch(*roots, **options):
+        yield set()
+        raise RuntimeError("a name is not UTF-8")
+
+    monkeypatch.setattr(watchfiles, "watch", watch)
+    batches, module = file_changes(watchfiles, [str(tmp_path)]), tmp_path / "prices.py"
+    assert next(batches) == set()
+    module.touch()
+    assert [path for _, path in next(batches)] == [str(module)]
