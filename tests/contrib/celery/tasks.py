@@ -7,6 +7,8 @@ import socket
 
 from celery import Celery, shared_task
 
+from tests.polling import wait_until
+
 app = Celery(set_as_current=False)
 app.conf.update(json.loads(os.environ.get("TEST_CELERY_SETTINGS", "{}")))
 
@@ -33,9 +35,12 @@ def fail(*_):
 
 @shared_task(name="flaky", bind=True)
 def flaky(self):
-    if self.request.retries < 2:
-        raise self.retry(countdown=0.05)
-    return self.request.retries
+    retries = self.request.retries
+    if retries:  # as on Redis, the previous attempt's late RETRY state could overwrite this one's result
+        wait_until(lambda: str(self.backend.get_result(self.request.id)) == f"attempt {retries - 1}")
+    if retries < 2:
+        raise self.retry(exc=ValueError(f"attempt {retries}"), countdown=0.05)
+    return retries
 
 
 @shared_task(name="recruit", bind=True)
