@@ -41,6 +41,8 @@ def read(queue: Queue, workflow: JobRecord) -> dict[str, Any] | None:
     if not (rows := dict(keys.scan(keys.steps))):
         return None
     rows.update(row for row_type in _ROW_TYPES[1:] for row in keys.scan(prefix + row_type))
+    if IMPORTED_HEADER in workflow.headers and any(key.startswith(keys.receipts) for key in rows):
+        rows[keys.earlier_ids + workflow.headers[IMPORTED_HEADER].encode()] = b""  # an import replaces the header
     jobs = _collect(queue, workflow, decode_step(rows[keys.open_step]), rows) if keys.open_step in rows else []
     for key, row in rows.items():
         if key.startswith(keys.steps) and key != keys.rewind:

@@ -32,6 +32,8 @@ class Rows:
         self.checkpoint = self._job + b"p"
         """Names the step that saved the job's durable checkpoint."""
         self.receipts = self._job + b"k"
+        self.earlier_ids = self.receipts + b"before an import:"
+        """The prefix of the ids that imported receipts may hash. It is longer than the key of a receipt."""
         self.deferred = self._job + b"c"
         """The prefix of the rows that hold the idempotency keys of deferred jobs. They outlive the steps."""
         self.stragglers = self._job + b"g"

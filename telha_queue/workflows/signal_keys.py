@@ -72,6 +72,10 @@ def has_imported_receipt(rows: Rows, copy: JobRecord, key: str, signal: JobRecor
     """Like `has_receipt`, for a delivery before an import, whose key and payload named the original workflow."""
     if IMPORTED_HEADER not in copy.headers:
         return False
-    new, old = str(copy.job_id), copy.headers[IMPORTED_HEADER]
-    original = JobSpec(SIGNAL_KIND, signal.payload.replace(new.encode(), old.encode(), 1))
-    return has_receipt(rows, key.replace(new, old, 1), original, sent_at_us)
+    new = str(copy.job_id)
+    earlier = (row_key.removeprefix(rows.earlier_ids) for row_key, _ in rows.scan(rows.earlier_ids))
+    for old in copy.headers[IMPORTED_HEADER], *(each.decode(errors="replace") for each in earlier):
+        original = JobSpec(SIGNAL_KIND, signal.payload.replace(new.encode(), old.encode(), 1))
+        if has_receipt(rows, key.replace(new, old, 1), original, sent_at_us):
+            return True
+    return False

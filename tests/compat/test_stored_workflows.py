@@ -118,3 +118,21 @@ def test_stored_export_resumes(tmp_path, request, caplog, repeats_early):
         assert (outer.result(0), effects) == (["A", "B", "CD", "stored", "new"], ["d", "close"])
         assert not app.queue.fsck().findings
     assert not caplog.records
+
+
+def test_signal_keys_survive_repeated_imports(tmp_path, request):
+    request.addfinalizer(lambda: end_owners(tmp_path))
+    export = stored_export.RECORDING
+    for name in "first", "second", "third":
+        options = "--path", str(tmp_path / name)
+        with closing(App(tmp_path / name, scope=ACME, config=CONFIG)) as app:
+            result = CliRunner().invoke(telha, ["jobs", "enqueue", "--jsonl", str(export), "--create", *options])
+            assert result.exit_code == 0, result.output
+            outer = stored_export.declare(app, []).handle(app.queue.list(ACME, kinds="outer")[0].job_id)
+            export = tmp_path / f"{name}.jsonl"
+            assert CliRunner().invoke(telha, ["jobs", "export", "--output", str(export), *options]).exit_code == 0
+            outer.signal("note", "stored", idempotency_key="note 1")
+            outer.signal("note", "new")
+            run_due(app.queue, app.tasks)
+            assert outer.result(0)[-2:] == ["stored", "new"], name
+            assert not app.queue.fsck().findings
