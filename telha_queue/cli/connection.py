@@ -69,6 +69,11 @@ def open_and_log(address: str, is_directory: bool, create: bool, opener: Callabl
     else:
         is_new = is_directory and _is_missing_or_empty(address)
         queue = opener(create)
+        if is_new:
+            from telha_queue.shared.engine import SharedEngine
+
+            if isinstance(queue._engine, SharedEngine):  # another process may have created it meanwhile
+                is_new = queue._engine.launcher.is_new_queue
     place = os.path.abspath(address) if is_directory else address
     logging.getLogger("telha_queue.cli").info("%s queue at %s", "created a new" if is_new else "using the", place)
     return queue

@@ -286,6 +286,12 @@ def stop_background_owner(file: ElectionFile, poller: Poller) -> None:
 
 def open_directory(path: str | os.PathLike[str], create: bool) -> DirectoryHandle:
     """Validate and create a queue directory as an exclusive open does, but leave the store closed."""
+    return open_or_create_directory(path, create)[0]
+
+
+def open_or_create_directory(path: str | os.PathLike[str], create: bool) -> tuple[DirectoryHandle, bool]:
+    """Like `open_directory`, but also return whether the queue is new. That is true for only one concurrent caller."""
+    is_new = False
     name = validate_path(path)
     reserve_standard_descriptors()
     prepare_directory(name, create)
@@ -293,9 +299,10 @@ def open_directory(path: str | os.PathLike[str], create: bool) -> DirectoryHandl
         directory = DirectoryHandle(name)
         with suppress(FileExistsError):  # a directory with other files but not this one would be rejected
             os.close(directory.open(LOCK_NAME, os.O_WRONLY | os.O_CREAT | os.O_EXCL))
+            is_new = True
         if not directory.has(FILE_NAME):
             sync(directory.join(""))
-    return directory
+    return directory, is_new
 
 
 def require_files(directory: DirectoryHandle) -> None:

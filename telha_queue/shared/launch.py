@@ -111,7 +111,7 @@ class Launcher:
         if stated is None and not passive:
             self._locks.append(Lock.SETTINGS)
         _reject_root_on_foreign_queue(validate_path(path))
-        self.directory = election.open_directory(path, create)
+        self.directory, self.is_new_queue = election.open_or_create_directory(path, create)
         self._creates = create
         self._recovers = recovers
         self._registration: ElectionFile | None = None  # holds `_locks`

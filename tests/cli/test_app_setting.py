@@ -14,6 +14,7 @@ from telha_queue.server import Server, ServerSettings
 from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
 from tests.cli.conftest import ACME
+from tests.owners import end_owners
 from tests.polling import TIMEOUT_SECS
 
 MODULE = "from telha_queue import App\nprint('noise')\napp = App({}, scope='acme')\napp.task('x')(lambda: 0)"
@@ -97,3 +98,19 @@ def test_worker_that_loses_the_race_does_not_claim_the_new_queue(postgres_url: s
     with caplog.at_level("INFO", "telha_queue.cli"):
         start_worker()
     assert [caplog.text.count(text) for text in ("created a new queue", "using the queue")] == [1, 1]
+
+
+@pytest.mark.parametrize("exists", [False, True])
+def test_one_worker_claims_a_new_directory(tmp_path: Path, request, caplog, exists: bool) -> None:
+    request.addfinalizer(lambda: end_owners(tmp_path))
+    path = tmp_path / "raced"
+    if exists:
+        path.mkdir()
+
+    def open_after_another_worker(create: bool) -> Queue:
+        with open_and_log(str(path), True, create, lambda _: Queue.open(path, shared=True)):
+            return Queue.open(path, shared=True)
+
+    with caplog.at_level("INFO", "telha_queue.cli"):
+        open_and_log(str(path), True, True, open_after_another_worker).close()
+    assert caplog.messages == [f"created a new queue at {path}", f"using the queue at {path}"]
