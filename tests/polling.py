@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import threading
 import time
 from collections.abc import Callable
@@ -21,3 +22,9 @@ def wait_until(condition: Callable[[], T], timeout_secs: float = TIMEOUT_SECS, p
             raise AssertionError(f"condition not met within {timeout_secs} s")
         threading.Event().wait(poll_secs)
     return value
+
+
+async def run_ready_tasks() -> None:
+    """Give the loop two turns. `asyncio.to_thread` would not do: on newer Pythons, it can return without a turn."""
+    for _ in range(2):
+        await asyncio.sleep(0)  # sleep: takes no time

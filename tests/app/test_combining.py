@@ -21,7 +21,7 @@ from telha_queue.facade import combining, shared_waits
 from telha_queue.server.grpc.dispatcher import internal_error
 from telha_queue.wire.messages import CALLS
 from telha_queue.worker import Worker
-from tests.polling import TIMEOUT_SECS, wait_until
+from tests.polling import TIMEOUT_SECS, run_ready_tasks, wait_until
 
 
 def echo(text: str) -> str:
@@ -56,9 +56,9 @@ def during_a_write(task, writes, calls, before_write=lambda started: None):
         first = asyncio.create_task(task.enqueue_async("first"))
         await asyncio.to_thread(wait_until, lambda: writes)
         started = [*map(asyncio.create_task, calls)]
-        await asyncio.to_thread(int)
+        await run_ready_tasks()
         before_write(started)
-        await asyncio.to_thread(int)
+        await run_ready_tasks()
         writes.may_start.set()
         return (await asyncio.gather(first, *started, return_exceptions=True))[1:]
 

@@ -13,7 +13,7 @@ from telha_queue.facade import combining
 from telha_queue.shared import pool
 from tests.conftest import FAST_CONFIG
 from tests.owners import end_owners, owner_pids, wait_exit
-from tests.polling import TIMEOUT_SECS, wait_until
+from tests.polling import TIMEOUT_SECS, run_ready_tasks, wait_until
 
 
 class Producer:
@@ -29,10 +29,10 @@ class Producer:
         """Start a call that the owner cannot answer before `resume`."""
         os.kill(self.owner, signal.SIGSTOP)
         call = asyncio.create_task(self.task.enqueue_async(text))
-        await asyncio.to_thread(int)
+        await run_ready_tasks()
         write = self.app._source.access().combiner._latest.begun
         while write.is_worth_polling:
-            await asyncio.to_thread(int)
+            await run_ready_tasks()
         return call
 
     def resume(self):
@@ -94,7 +94,7 @@ def test_an_error_reaches_the_caller(producer):
 def test_later_calls_do_not_overtake(producer):
     async def main():
         calls = [await producer.begin("a"), *(asyncio.create_task(producer.task.enqueue_async(each)) for each in "bc")]
-        await asyncio.to_thread(int)
+        await run_ready_tasks()
         producer.resume()
         await asyncio.gather(*calls)
 

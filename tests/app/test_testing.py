@@ -14,6 +14,7 @@ from telha_queue.errors import JobFailed, NotEnded, StoreClosed
 from telha_queue.schedules import set_schedule
 from telha_queue.testing import START_US, ManualClock, assert_enqueued
 from telha_queue.worker import Retry
+from tests.polling import run_ready_tasks
 
 
 def echo(number: int) -> int:
@@ -136,7 +137,7 @@ def test_job_outlives_the_cancelled_wait_that_runs_it(app: App) -> None:
         started.set()
         await abandoned.wait()
         for _ in range(10):
-            await asyncio.to_thread(int)
+            await run_ready_tasks()
 
     @app.task()
     async def parent() -> None:
@@ -241,7 +242,7 @@ def test_background_task_that_ends_with_the_block_does_not_reach_the_real_queue(
     @app.task()
     async def start() -> None:
         left.append(asyncio.create_task(linger()))
-        await asyncio.to_thread(int)
+        await run_ready_tasks()
 
     with app.testing():
         start.enqueue().result(0)
