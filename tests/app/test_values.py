@@ -8,6 +8,7 @@ import numpy as np
 import pytest
 
 from telha_queue import App, AsyncFlow, Flow, JobState
+from telha_queue.config import TRACE_HEADERS
 from telha_queue.errors import InvalidType
 from telha_queue.testing import run_due
 
@@ -42,7 +43,8 @@ def test_started_job_may_use_every_header(app):
 
     with app.testing():
         stored = child.handle(parent.enqueue().result(0)).record().headers
-    assert stored.items() >= headers.items()  # an earlier test may have enabled tracing, which adds one
+    # An earlier test may have enabled tracing.
+    assert {name: value for name, value in stored.items() if name not in TRACE_HEADERS} == headers
 
 
 def test_batch_returns_a_matrix(app):
