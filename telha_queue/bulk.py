@@ -10,6 +10,7 @@ import re
 from collections import Counter
 from collections.abc import Callable, Mapping
 from functools import partial
+from itertools import islice
 from typing import NamedTuple
 from uuid import UUID
 
@@ -34,6 +35,8 @@ MAX_GROUPS = 1000
 MAX_SAMPLE_JOBS = 10
 MAX_PER_SECOND = 1_000_000
 _PAGE_JOBS = 200
+_PREVIEWED_JOBS = 10_000
+"""A dry run remembers this many jobs as changed, so that it skips the same later jobs as the action would."""
 _KEY = re.compile(f"[0-9a-f]{{{2 * KEY_BYTES}}}", re.ASCII)
 _CURSOR = re.compile(r"(?:(?P<cutoff>[0-9]{1,19})\.)?(?P<place>.*)", re.DOTALL)
 """The first run's bound on `created_at`, and a job's key or position. The cursor of a search has no bound."""
@@ -44,7 +47,7 @@ class BulkReport(NamedTuple):
     """The result of a bulk action or a dry run."""
 
     matched: int
-    """Jobs that matched the filter."""
+    """Jobs that matched the filter. Those in `reasons` do not count against the limit, so this can exceed it."""
     done: int
     """Jobs that were changed; 0 in a dry run."""
     refused: int
@@ -139,6 +142,7 @@ class Bulk:
         self._steps = Data(STEPS_FAMILY, engine)
         self._refuse = _refusal_rule(action, which)
         self._reasons: Counter[str] = Counter()
+        self._previewed: set[bytes] = set()
 
     def run(self, told: str, dry_run: bool, limit: int | None, per_second: float | None) -> BulkReport:
         """Run the action. `told` is the detail to record in each job's event trail."""
@@ -147,25 +151,27 @@ class Bulk:
         batch_size = MAX_BATCH_JOBS if rate is None else max(1, min(MAX_BATCH_JOBS, int(rate)))
         matched = done = tried = 0
         due_us = 0
-        batch: JobRecords = []
         jobs = self._matching()
         is_whole = limit is None and self._after is None and self._through is None  # or it may not reach a workflow
-        while matched < max_jobs:
-            position, job = next(jobs, (b"", None))
-            if job is not None:
-                matched += 1
+        # A batch never exceeds the rest of the limit, because the rules assume that its workflows are changed too.
+        while size := min(batch_size, max_jobs - (matched - self._reasons.total())):
+            batch: JobRecords = []
+            for place, job in islice(jobs, size):
+                position = place
                 self._add_to_report(job)
                 batch.append(job)
-            if batch and (job is None or len(batch) == batch_size or matched == max_jobs):
-                if rate is not None and not dry_run:
-                    sleep_until(due_us, self._engine, self._now_us)
-                allowed, batch = self._without_refused(batch, is_whole), []
-                if allowed and not dry_run:
-                    now_us = self._now_us()
-                    due_us = now_us + round(len(allowed) / (rate or 1) * 1_000_000)
-                    done += len(self._action.apply(self._engine, allowed, told, now_us))
-                    tried += len(allowed)
-            if job is None:
+            matched += len(batch)
+            if batch and rate is not None and not dry_run:
+                sleep_until(due_us, self._engine, self._now_us)
+            allowed = self._without_refused(batch, is_whole)
+            if dry_run:
+                self._previewed.update(job.key for job in allowed[: _PREVIEWED_JOBS - len(self._previewed)])
+            elif allowed:
+                now_us = self._now_us()
+                due_us = now_us + round(len(allowed) / (rate or 1) * 1_000_000)
+                done += len(self._action.apply(self._engine, allowed, told, now_us))
+                tried += len(allowed)
+            if len(batch) < size:
                 return self._report(matched, done, tried, None)
         after = f"{self._selection.created_before_us}.{position.hex()}"
         return self._report(matched, done, tried, after)
@@ -177,7 +183,7 @@ class Bulk:
         keys = {job.key for job in batch}
 
         def is_included(workflow: JobRecord) -> bool:
-            return workflow.key in keys or (is_whole and self._includes(workflow))
+            return workflow.key in keys or workflow.key in self._previewed or (is_whole and self._includes(workflow))
 
         membership = Membership(self._find, self._steps, is_included)
         reasons = [self._refuse(membership, job) for job in batch]

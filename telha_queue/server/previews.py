@@ -23,7 +23,7 @@ from telha_queue.server.session import Session
 MAX_JOBS = 10_000
 """The number of jobs that one request changes at most."""
 _CURSOR = re.compile(r"(?P<as_of>[0-9]{1,19})~(?P<after>[0-9a-f.]*)")
-_PREVIEW = re.compile(_CURSOR.pattern + r"~(?P<through>[0-9a-f.]*)~(?P<jobs>[0-9]{1,5})")
+_PREVIEW = re.compile(_CURSOR.pattern + r"~(?P<through>[0-9a-f.]*)~(?P<jobs>[0-9]{1,5})(?:~(?P<extra>[0-9]{1,19}))?")
 
 
 class BatchResult(NamedTuple):
@@ -46,7 +46,9 @@ class Batch(NamedTuple):
     after: str | None = None
     through: str | None = None
     previewed: int | None = None
-    """The number of jobs that the preview showed, or None if there was no preview."""
+    """The number of jobs that the preview showed, up to its limit, or None if there was no preview."""
+    extra: int = 0
+    """The number that it showed beyond its limit, against which skipped jobs do not count."""
 
     def run(
         self,
@@ -62,23 +64,25 @@ class Batch(NamedTuple):
         """Preview or apply an action. `limit` applies only to a batch that has not been previewed."""
         end_us = max(self.as_of_us + 1, which.since or 0)  # implied by as_of, but lets an index skip the newer jobs
         which = which._replace(as_of=self.as_of_us, until=end_us if which.until is None else min(which.until, end_us))
+        if self.previewed is not None:
+            limit = max(self.previewed, 1)
         report = session.bulk(
             action,
             which,
             actor=actor,
             reason=reason,
             dry_run=dry_run or self.previewed == 0,
-            limit=limit if self.previewed is None else max(self.previewed, 1),
+            limit=limit,
             after=self.after,
             through=self.through,
         )
         expected, last = (report.matched, report.after) if self.previewed is None else (self.previewed, self.through)
         following = last and f"{self.as_of_us}~{last}"
         if dry_run:
-            return BatchResult(
-                report, report.refused, f"{self.as_of_us}~{self.after or ''}~{last or ''}~{report.matched}", following
-            )
-        return BatchResult(report, expected - report.done, None, following)
+            jobs = f"{limit}~{report.matched - limit}" if report.matched > limit else report.matched
+            token = f"{self.as_of_us}~{self.after or ''}~{last or ''}~{jobs}"
+            return BatchResult(report, report.refused, token, following)
+        return BatchResult(report, expected + self.extra - report.done, None, following)
 
     def run_on(
         self, session: Session, action: str, job_ids: Collection[UUID], *, dry_run: bool, actor: str, reason: str
@@ -112,7 +116,8 @@ def batch_of(session: Session, preview: str | None, cursor: str | None) -> Batch
         if not (match := _PREVIEW.fullmatch(preview)):
             raise InvalidArgument(f"preview must be the 'preview' value of a dry run, not {short_repr(preview)}")
         jobs = min(int(match["jobs"]), MAX_JOBS)
-        return Batch(min(int(match["as_of"]), now_us), match["after"] or None, match["through"] or None, jobs)
+        extra = int(match["extra"] or 0)
+        return Batch(min(int(match["as_of"]), now_us), match["after"] or None, match["through"] or None, jobs, extra)
     if cursor is None:
         return Batch(now_us)
     if not (match := _CURSOR.fullmatch(cursor)):

@@ -158,3 +158,18 @@ def test_losers_neither_hide_failures_nor_are_retried(client, queue, clock, make
     assert re.search("9 of these jobs will be skipped, because .* Retry 1 job", client.text_of("/bulk/retry"))
     result = client.post("/v1/bulk/retry", json={"all": True}).json()
     assert (result["done"], result["skipped"], [*result["reasons"].values()]) == (1, 9, [9])
+
+
+def test_preview_with_a_limit_reaches_past_the_losers(client, queue, clock):
+    run = Run(queue, lambda flow: flow.first("race", [JobSpec("quote")] * 10)[0])
+    run.run()
+    queue.complete(queue.lease_next(ACME, "quote", worker_id="w"))
+    run.result()
+    clock.advance(1)
+    for _ in range(3):
+        queue.cancel(ACME, queue.enqueue(ACME, "charge").job_id)
+    preview = client.post("/v1/bulk/retry", json={"all": True, "limit": 2, "dry_run": True}).json()
+    assert (preview["matched"], preview["skipped"]) == (11, 9)
+    for done in 2, 0:
+        result = client.post("/v1/bulk/retry", json={"all": True, "preview": preview["preview"]}).json()
+        assert (result["done"], result["skipped"]) == (done, 11 - done)

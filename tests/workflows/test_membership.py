@@ -113,3 +113,20 @@ def test_cancelling_part_of_a_tenant_spares_the_clean_up(queue, waiting_run, cal
     assert bulk(queue, "cancel", text="refund") == (0, {membership.CLEANS_UP: 1})
     waiting_run.run()
     assert calls == ["pay", "refund"]
+
+
+@pytest.mark.parametrize("limit", [1, 2, 3])
+def test_skipped_jobs_do_not_count_against_the_limit(queue, send, limit):
+    losers = [child(send.options(delay_secs=600), "call")] * 4
+    Run(queue, lambda flow: flow.first("race", [child(send, "sms"), *losers]), send).result()
+    for _ in range(limit + 1):
+        queue.cancel(ACME, send.enqueue(queue, ACME, "mail").job_id)
+    assert [bulk(queue, "retry", limit=limit)[0] for _ in range(3)] == [limit, 1, 0]
+
+
+@pytest.mark.parametrize("limit", [1, 2, 3, 4])
+def test_limited_dry_run_skips_the_same_jobs_as_the_action(queue, waiting_run, limit):
+    preview = queue.bulk("cancel", JobFilter(ACME), actor="operator", limit=limit, dry_run=True)
+    report = queue.bulk("cancel", JobFilter(ACME), actor="operator", limit=limit)
+    assert (report.matched, report.reasons) == (preview.matched, preview.reasons)
+    assert 0 < report.done == preview.matched - preview.refused <= limit

@@ -38,7 +38,9 @@ class _Run(NamedTuple):
     @property
     def has_more(self) -> bool:
         """Whether a preview of another batch follows. The smaller `count` of a cause's button ends the action."""
-        return self.result.next is not None and (self.batch.previewed or self.result.report.matched) == MAX_JOBS
+        report = self.result.report
+        counted = self.batch.previewed or report.matched - sum(report.reasons.values())
+        return self.result.next is not None and counted == MAX_JOBS
 
 
 def preview(ctx: PageContext) -> Page:
