@@ -20,7 +20,7 @@ from collections.abc import Callable, Iterator
 from datetime import datetime, timedelta
 
 from telha_queue._internal.clock import MAX_TIME_US, Clock
-from telha_queue._internal.times import to_epoch_us, to_secs
+from telha_queue._internal.times import time_text, to_epoch_us, to_secs
 from telha_queue.config import QueueConfig
 from telha_queue.engines.memory import MemoryEngine
 from telha_queue.errors import InvalidType
@@ -175,6 +175,8 @@ def _inventory(queue: Queue) -> str:
 
 def _validate_time(at_us: int | datetime) -> int:
     at_us = to_epoch_us("the time", at_us)
-    if type(at_us) is not int or not 0 <= at_us <= MAX_TIME_US:
+    if type(at_us) is int and at_us < 0:
+        raise ValueError(f"the time must be in 1970 or later, not {time_text(at_us)}")
+    if type(at_us) is not int or at_us > MAX_TIME_US:
         raise ValueError(f"a timestamp must be an int from 0 to {MAX_TIME_US}, not {at_us!r}")
     return at_us

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterable, Mapping, Sequence
+from datetime import date
 from functools import cache
 from itertools import islice
 from typing import TypeVar
@@ -17,7 +18,7 @@ from uuid import UUID
 from telha_queue._internal.clock import MAX_TIME_US, Clock
 from telha_queue._internal.named_tuples import field_names, field_values
 from telha_queue._internal.text import unprintable
-from telha_queue._internal.times import to_secs
+from telha_queue._internal.times import secs_text, time_text, to_secs
 from telha_queue.config import (
     HARD_PAYLOAD_BYTES,
     MAX_ATTEMPTS,
@@ -172,7 +173,14 @@ def _with_prefix(prefix: str, error: InvalidArgument) -> InvalidArgument:
 
 def timestamp_us(label: str, at_us: int, now_us: int) -> int:
     """Validate a timestamp that is at most ten years in the future."""
-    return integer(label, at_us, 0, min(now_us + MAX_US, MAX_TIME_US))
+    if type(at_us) is not int:
+        raise InvalidType(f"{label} must be an int, not {type(at_us).__name__}")
+    last_us = min(now_us + MAX_US, MAX_TIME_US)
+    if not 0 <= at_us <= last_us:
+        raise InvalidArgument(
+            f"{label} must be from 1970 to {time_text(last_us)} (ten years ahead), not {time_text(at_us)}"
+        )
+    return at_us
 
 
 def duration_us(label: str, secs: float) -> int:
@@ -180,7 +188,7 @@ def duration_us(label: str, secs: float) -> int:
     if type(secs) is not int and type(secs) is not float:
         raise InvalidType(f"{label} must be a number of seconds, not {type(secs).__name__}")
     if not 0 <= secs <= MAX_SECS:  # also rejects NaN
-        raise InvalidArgument(f"{label} must be from 0 to {MAX_SECS} seconds, not {short_repr(secs)}")
+        raise InvalidArgument(f"{label} must be from 0 to {secs_text(MAX_SECS)}, not {secs_text(secs)}")
     return round(secs * 1_000_000)
 
 
@@ -227,7 +235,11 @@ def _absolute_or_relative_us(
     label: str, at_us: int | None, secs_label: str, secs: float | None, now_us: int
 ) -> int | None:
     if at_us is None:
-        return None if secs is None else min(now_us + duration_us(secs_label, secs), MAX_TIME_US)
+        if secs is None:
+            return None
+        if isinstance(secs, date):
+            raise InvalidType(f"{secs_label} must be a duration, not {type(secs).__name__}; for a time, use {label}")
+        return min(now_us + duration_us(secs_label, secs), MAX_TIME_US)
     if secs is not None:
         raise InvalidArgument(f"specify {label} or {secs_label}, not both")
     if type(at_us) is not int:
@@ -238,7 +250,7 @@ def _absolute_or_relative_us(
     if 0 < at_us < _YEAR_1973_US and now_us > _YEAR_2001_US:
         raise InvalidArgument(
             f"{label} must be microseconds since the epoch, but {at_us} looks like seconds or milliseconds; "
-            f"convert it or use {secs_label}"
+            f"convert it or use {secs_label} (a datetime must be after March 1973)"
         )
     return timestamp_us(label, at_us, now_us)
 

@@ -5,7 +5,7 @@ from datetime import UTC, datetime, timedelta, timezone
 import pytest
 
 from telha_queue import App, Flow, Unique
-from telha_queue.errors import ConfigError, InvalidType, JobFailed, NotEnded
+from telha_queue.errors import ConfigError, InvalidArgument, InvalidType, JobFailed, NotEnded
 from telha_queue.schedules import edit_schedule, set_schedule
 from telha_queue.testing import ManualClock
 from telha_queue.worker import Released, Retry, Throttled, periodic
@@ -96,3 +96,21 @@ def test_delay_until_a_time(error):
     assert error(delay_secs=datetime.now(UTC) - HOUR).delay_secs == 0
     with pytest.raises(InvalidType, match="delay_secs must have a time zone"):
         error(delay_secs=datetime(2030, 1, 1))
+
+
+@pytest.mark.parametrize(
+    ("options", "message"),
+    [
+        ({"expires_at": datetime(2099, 1, 1, tzinfo=UTC)}, r"\(ten years ahead\), not 2099-01-01 00:00:00\+00:00"),
+        ({"not_before": datetime(1960, 1, 1, tzinfo=UTC)}, "from 1970 to .*, not 1960-01-01"),
+        ({"not_before": datetime(1971, 1, 1, tzinfo=UTC)}, "a datetime must be after March 1973"),
+        ({"not_before": 10**18}, "not 1000000000000000000 microseconds since the epoch"),
+        ({"not_before": START.date()}, "a datetime with a time zone, not the date 2030-01-01"),
+        ({"delay_secs": START}, "a duration, not datetime; for a time, use not_before"),
+        ({"delay_secs": -HOUR}, r"not -3600 seconds \(-1 hour\)"),
+        ({"expires_secs": timedelta(days=9000)}, r"\(3650 days\), not 777600000 seconds \(9000 days\)"),
+    ],
+)
+def test_errors_about_options_give_dates_and_durations(app: App, options, message):
+    with app.testing(), pytest.raises(InvalidArgument, match=message):
+        app.task(one).options(**options).enqueue()

@@ -17,7 +17,7 @@ ACME = Scope.named("acme")
 NOW = datetime.datetime(2025, 6, 15, tzinfo=datetime.UTC)
 UNITS = (
     "not_before must be microseconds since the epoch, but {} looks like seconds or milliseconds; "
-    "convert it or use delay_secs"
+    "convert it or use delay_secs (a datetime must be after March 1973)"
 )
 
 MESSAGES = {

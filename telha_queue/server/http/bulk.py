@@ -44,7 +44,9 @@ class BulkRequest(models.RequestBody):
         None, description="To confirm a dry run, pass the `preview` of its response. It replaces `limit` and `after`."
     )
     reason: str = Field("", max_length=1000, description="Recorded in each job's event trail, with the token's name.")
-    limit: int = Field(1000, ge=1, le=MAX_JOBS, description="Stop after this many matches, not counting those in `reasons`.")
+    limit: int = Field(
+        1000, ge=1, le=MAX_JOBS, description="Stop after this many matches, not counting those in `reasons`."
+    )
     after: str | None = Field(
         None,
         description="The previous response's `next`, with the same filter. It keeps the first request's time.",

@@ -11,6 +11,7 @@ from typing import Protocol
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
 from telha_queue._internal.extras import import_extra
+from telha_queue._internal.times import secs_text
 from telha_queue.errors import ConfigError
 from telha_queue.render.text import duration
 from telha_queue.scope import Scope
@@ -121,7 +122,7 @@ class Interval:
 
     def __init__(self, secs: float) -> None:
         if not 1 <= secs <= 366 * 86_400:
-            raise ConfigError(f"every_secs must be from 1 second to 366 days, not {secs!r}")
+            raise ConfigError(f"every_secs must be from 1 second to 366 days, not {secs_text(secs)}")
         self._interval_us = round(secs * 1_000_000)
         self.text = f"every {secs} s"
 
