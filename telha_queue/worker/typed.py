@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any
 from telha_queue._internal.extras import import_extra
 from telha_queue.errors import ConfigError, InvalidType, short_repr
 from telha_queue.worker.codecs.signatures import defining_function, evaluate, item_type
+from telha_queue.worker.codecs.typed_warnings import TypedWarnings
 
 if TYPE_CHECKING:
     from telha_queue.worker.codecs.typed_format import TypedFormat
@@ -41,6 +42,7 @@ class TypedCodec:
         self._is_batch = is_batch
         self._function = function
         self._parameters = parameters
+        self._warnings = TypedWarnings(self._label)
 
     def encode(self, arguments: dict[str, Any]) -> bytes:
         encode = self._arguments.encode
@@ -94,11 +96,11 @@ class TypedCodec:
 
         return self._build(TypedFormat.of_value, self._annotation("return"))
 
-    def _build(self, build: Callable[[Any], TypedFormat], annotation: Any) -> TypedFormat:
+    def _build(self, build: Callable[[Any, TypedWarnings], TypedFormat], annotation: Any) -> TypedFormat:
         from pydantic import PydanticUndefinedAnnotation, PydanticUserError
 
         try:
-            return build(annotation)
+            return build(annotation, self._warnings)
         except PydanticUndefinedAnnotation as error:
             raise ConfigError(
                 f"cannot evaluate the annotations of {self._label}: {error.message}; define it at module level"

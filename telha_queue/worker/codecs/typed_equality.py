@@ -47,10 +47,18 @@ class Tolerance(NamedTuple):
     json_forms: bool = False
     """Whether a value may arrive as its JSON, such as a UUID as a string. Entering an iterable sets it."""
     partial_dicts: bool = False
-    """Whether a model in a union may arrive as a dict that lacks unset fields. This is the last resort."""
+    """Whether a model in a union may arrive as a dict that lacks unset fields."""
+    declared_only: bool = False
+    """Whether an object may arrive without its subclass, its excluded fields and its private attributes."""
+
+    @property
+    def drops_undeclared(self) -> bool:
+        """Whether `declared_only` is in effect, which is only within an iterable."""
+        return self.declared_only and self.json_forms
 
 
 EXACT = Tolerance()
+DECLARED_ONLY = Tolerance(declared_only=True)
 
 
 def find_difference(sent: Any, received: Any, tolerance: Tolerance = EXACT) -> Difference | None:
@@ -60,6 +68,8 @@ def find_difference(sent: Any, received: Any, tolerance: Tolerance = EXACT) -> D
     if type(received) in _ITERABLES and (was_read(sent) or isinstance(sent, (list, tuple))):
         return _in_iterable(items_of(sent), received, tolerance)
     if (fields := fields_of(sent)) is not None:
+        if tolerance.drops_undeclared and isinstance(sent, _class_of(received)) and fields_of(received) is not None:
+            return _in_declared_fields(sent, received, fields, tolerance)
         if _class_of(sent) is not _class_of(received):
             return _describe(sent, received)
         return _in_object(sent, received, fields, tolerance)
@@ -105,10 +115,7 @@ def _class_of(value: Any) -> type:
 
 def _in_object(sent: Any, received: Any, fields: dict[str, Any], tolerance: Tolerance) -> Difference | None:
     if found := _in_mapping(fields, fields_of(received) or {}, tolerance):
-        field = getattr(type(sent), "__pydantic_fields__", {}).get(found.path[0])
-        is_excluded = field is not None and (
-            field.exclude or (field.exclude_if and field.exclude_if(fields[found.path[0]]))
-        )
+        is_excluded = _is_excluded(type(sent), found.path[0], fields[found.path[0]])
         return Difference(EXCLUDED, found.path[:1]) if is_excluded else found
     if not isinstance(sent, BaseModel):
         return None
@@ -120,6 +127,23 @@ def _in_object(sent: Any, received: Any, fields: dict[str, Any], tolerance: Tole
     return None
 
 
+def _in_declared_fields(sent: Any, received: Any, fields: dict[str, Any], tolerance: Tolerance) -> Difference | None:
+    """Compare only what the class of `received` serializes."""
+    members = [
+        (name, fields.get(name, _ABSENT), member)
+        for name, member in (fields_of(received) or {}).items()
+        if not _is_excluded(type(received), name, fields.get(name))
+    ]
+    if isinstance(received, BaseModel) and (extra := received.model_extra) is not None:
+        members += [(name, member, extra.get(name, _ABSENT)) for name, member in (sent.model_extra or {}).items()]
+    return _in_items(members, tolerance)
+
+
+def _is_excluded(cls: type, name: str, value: Any) -> bool:
+    field = getattr(cls, "__pydantic_fields__", {}).get(name)
+    return field is not None and bool(field.exclude or (field.exclude_if and field.exclude_if(value)))
+
+
 def _in_iterable(sent: list[Any], received: Any, tolerance: Tolerance) -> Difference | None:
     items = items_of(received)
     if is_plain(sent) and is_plain(items) and sent == items:
@@ -129,12 +153,12 @@ def _in_iterable(sent: list[Any], received: Any, tolerance: Tolerance) -> Differ
     return _in_sequence(sent, items, tolerance._replace(json_forms=True))
 
 
-def _has_same_data(sent: Any, received: Any) -> bool:
+def _has_same_data(sent: Any, received: Any, tolerance: Tolerance) -> bool:
     """Whether a value has arrived as its complete JSON, or a dict as a model that has all its members."""
     if type(sent) is dict and isinstance(received, BaseModel):
         members = received.model_dump(by_alias=True, exclude_unset=True, round_trip=True, warnings=False)
         return find_difference(sent, members) is None
-    if type(received) not in (*_BUILT_IN, set, frozenset) or _loses_data(sent):
+    if type(received) not in (*_BUILT_IN, set, frozenset) or _loses_data(sent, tolerance):
         return False
     for bytes_mode in "base64", "utf8":  # the second applies within a model
         with suppress(ValueError, TypeError):
@@ -144,17 +168,20 @@ def _has_same_data(sent: Any, received: Any) -> bool:
     return False
 
 
-def _loses_data(value: Any) -> bool:
+def _loses_data(value: Any, tolerance: Tolerance) -> bool:
     """Whether a value has a secret, a set field that is excluded, a consumed iterator, or keys that JSON changes."""
     if isinstance(value, BaseModel):
         excluded = {name for name, field in type(value).model_fields.items() if field.exclude}
-        return bool(excluded & value.model_fields_set) or _loses_data(dict(BaseModel.__iter__(value)))
+        members = dict(BaseModel.__iter__(value))
+        if tolerance.drops_undeclared:
+            return _loses_data({name: members[name] for name in members.keys() - excluded}, tolerance)
+        return bool(excluded & value.model_fields_set) or _loses_data(members, tolerance)
     if isinstance(value := fields_of(value) or value, dict):
         keys = from_json(to_json(dict.fromkeys(value), bytes_mode="base64", serialize_unknown=True))
         keeps_keys = len(keys) == len(value) and all(key in keys for key in value if type(key) is str)
-        return not keeps_keys or _loses_data([*value.items()])
+        return not keeps_keys or _loses_data([*value.items()], tolerance)
     if isinstance(value, (list, tuple, set, frozenset, deque)):
-        return any(map(_loses_data, value))
+        return any(_loses_data(each, tolerance) for each in value)
     return isinstance(value, (*SECRETS, Iterator))
 
 
@@ -198,7 +225,7 @@ def _in_mapping(sent: Mapping[Any, Any], received: Mapping[Any, Any], tolerance:
 def _in_items(items: Iterable[tuple[object, Any, Any]], tolerance: Tolerance) -> Difference | None:
     for key, sent, received in items:
         found = find_difference(sent, received, tolerance)
-        if found and not (tolerance.json_forms and _has_same_data(sent, received)):
+        if found and not (tolerance.json_forms and _has_same_data(sent, received, tolerance)):
             found.path = (key, *found.path)
             return found
     return None

@@ -15,24 +15,34 @@ from typing_extensions import TypeAliasType, TypedDict
 
 from telha_queue._internal._typed import PlainFormat, Shape
 from telha_queue.worker.codecs.typed_conversions import read_iterators, read_model_iterators, to_built_in
-from telha_queue.worker.codecs.typed_equality import EXACT, SECRETS, Difference, Tolerance, find_difference
+from telha_queue.worker.codecs.typed_equality import (
+    DECLARED_ONLY,
+    EXACT,
+    SECRETS,
+    Difference,
+    Tolerance,
+    find_difference,
+)
 from telha_queue.worker.codecs.typed_floats import may_have_large_number, may_have_long_integer, unrounded
-from telha_queue.worker.codecs.typed_items import reading_once
-from telha_queue.worker.codecs.typed_models import encode_models, find_withheld
+from telha_queue.worker.codecs.typed_items import decode_watched, reading_once
+from telha_queue.worker.codecs.typed_models import encode_models, find_dropped_keys, find_withheld
 from telha_queue.worker.codecs.typed_schemas import (
     UNIONS,
     EagerSchema,
     build_validator,
     ignoring_unknown_fields,
     keeping_unrelated_dicts,
+    models_in_unions,
     schema_nodes,
     without_checks,
 )
+from telha_queue.worker.codecs.typed_warnings import TypedWarnings
 
 _CONFIG = ConfigDict(extra="forbid", ser_json_bytes="base64", val_json_bytes="base64", ser_json_inf_nan="strings")
 _CORE_CONFIG = CoreConfig(val_json_bytes="base64", ser_json_inf_nan="strings")
 """The settings of `_CONFIG` that a rewritten schema does not carry."""
 _CONVERSION_ERRORS = (ValueError, TypeError, RecursionError)
+_INVALID = object()
 _MAX_REPORTED_ERRORS = 3
 _MASK = "**********"
 """What pydantic writes for a secret."""
@@ -68,7 +78,9 @@ class TypedFormat:
         always_survives: bool,
         shape: Shape | Mapping[str, Shape] | None,
         plain_names: Collection[str] = (),
+        warnings: TypedWarnings | None = None,
     ) -> None:
+        self._warnings = warnings or TypedWarnings("the value")
         # A class needs the alias, because its own adapter would accept no configuration.
         alias: Any = TypeAliasType("Value", annotation)
         self._alias = alias
@@ -94,6 +106,7 @@ class TypedFormat:
         """The arguments that always survive, and so are not compared when others are."""
         self._has_models = any(hasattr(node.get("cls"), "__pydantic_fields__") for node in nodes)
         self._has_unions = any(node.get("type") in UNIONS for node in nodes)
+        self._union_models = models_in_unions(adapter.core_schema) if self._has_unions else set()
         self._has_dataclasses = any(node.get("type") == "dataclass" for node in nodes)
         self._has_float_unions = any(_is_float_union(node) for node in nodes)
         self._copies_models = any("revalidate_instances" in node or "generic_origin" in node for node in nodes)
@@ -108,12 +121,14 @@ class TypedFormat:
         self.decode: Callable[[bytes], Any] = self._decode if plain is None else plain.decode
 
     @classmethod
-    def of_value(cls, annotation: Any) -> TypedFormat:
+    def of_value(cls, annotation: Any, warnings: TypedWarnings | None = None) -> TypedFormat:
         """Return the format of a single value."""
-        return cls(annotation, always_survives=_always_survives(annotation), shape=_shape_of(annotation))
+        return cls(
+            annotation, always_survives=_always_survives(annotation), shape=_shape_of(annotation), warnings=warnings
+        )
 
     @classmethod
-    def of_arguments(cls, annotations: Mapping[str, Any]) -> TypedFormat:
+    def of_arguments(cls, annotations: Mapping[str, Any], warnings: TypedWarnings | None = None) -> TypedFormat:
         """Return the format of a map of arguments. Missing ones are left to the handler, which knows their defaults."""
         arguments = TypedDict("Arguments", annotations, total=False)  # type: ignore[misc]
         plain_names = {name for name, annotation in annotations.items() if _always_survives(annotation)}
@@ -123,14 +138,15 @@ class TypedFormat:
             always_survives=len(plain_names) == len(annotations),
             shape=shapes if len(shapes) == len(annotations) else None,
             plain_names=plain_names,
+            warnings=warnings,
         )
 
     def _decoder_of(self, validate_json: Callable[..., Any]) -> Callable[..., Any]:
         if self._has_floats:
             validate_json = partial(_decode_unrounded, validate_json)
-        if not self._has_lazy_models:
-            return validate_json
-        return lambda encoded: read_model_iterators(validate_json(encoded))
+        if self._has_lazy_models:
+            validate_json = partial(_decode_lazy_models, validate_json)
+        return partial(decode_watched, self._warnings, validate_json) if self.has_iterables else validate_json
 
     def _dumper_of(self, adapter: TypeAdapter[Any], bytes_as: Literal["base64", "utf8"]) -> Callable[..., bytes]:
         if not self.has_iterables:
@@ -189,29 +205,51 @@ class TypedFormat:
     def _encode_or_convert(self, value: Any) -> bytes:
         if self._has_float_unions and "numpy" in sys.modules:  # the union would take a NumPy integer for a float
             with suppress(*_CONVERSION_ERRORS):
-                return self._encode_strict(to_built_in(value, arrays=False))
+                return self._encode_strict(to_built_in(value, arrays=False), EXACT)
+        valid = _INVALID
         try:
-            return self._encode_strict(value)
+            valid = self._validate(value, strict=True)
+            return self._encode_validated(value, valid, EXACT)
         except ValueError:
             with suppress(*_CONVERSION_ERRORS):  # the first error describes what the caller passed
-                return self._encode_converted(value)
+                return self._encode_converted(value, EXACT)
+            if self.has_iterables:
+                with suppress(*_CONVERSION_ERRORS):
+                    encoded = self._encode_declared(value, valid)
+                    self._warnings.undeclared_state()
+                    return encoded
             raise
 
-    def _encode_converted(self, value: Any) -> bytes:
+    def _encode_declared(self, value: Any, valid: Any) -> bytes:
+        """Store only the declared fields of the items of iterables, as release 0.3.0 did.
+
+        This is the last resort, so that a value that can arrive whole does. It reuses `valid`, because a validator may
+        have consumed an iterator in `value`.
+        """
+        if valid is not _INVALID:
+            with suppress(ValueError):
+                return self._encode_validated(value, valid, DECLARED_ONLY)
+        return self._encode_converted(value, DECLARED_ONLY)
+
+    def _encode_converted(self, value: Any, tolerance: Tolerance) -> bytes:
         """Encode a value that does not match the annotation, but equals one that does."""
         for arrays in False, True:  # the annotation may have its own serializer for an array
             if (converted := to_built_in(value, arrays=arrays)) is not value:
                 value = converted
                 with suppress(ValueError):
-                    return self._encode_strict(value)
+                    return self._encode_strict(value, tolerance)
         valid = self._validate(value)
         if difference := find_difference(value, valid):
             raise Changed(difference)
-        return self._encode_strict(valid)
+        return self._encode_strict(valid, tolerance)
 
-    def _encode_strict(self, value: Any) -> bytes:
-        valid = self._validate(value, strict=True)
-        encoded = self._encode_valid(value, valid)
+    def _encode_strict(self, value: Any, tolerance: Tolerance) -> bytes:
+        return self._encode_validated(value, self._validate(value, strict=True), tolerance)
+
+    def _encode_validated(self, value: Any, valid: Any, tolerance: Tolerance) -> bytes:
+        encoded = self._serialize(value, valid, tolerance)
+        if self._union_models:
+            self._warnings.dropped_keys(find_dropped_keys(value, valid, self._union_models))
         return self._unrounded(value, valid, encoded) if self._has_floats else encoded
 
     def _unrounded(self, value: Any, valid: Any, encoded: bytes) -> bytes:
@@ -225,20 +263,21 @@ class TypedFormat:
             return encoded
         return to_json(unrounded(exact, from_json(encoded)))
 
-    def _encode_valid(self, value: Any, valid: Any) -> bytes:
+    def _serialize(self, value: Any, valid: Any, tolerance: Tolerance) -> bytes:
         if self._always_survives and _is_intact(encoded := self._dump(valid)):
             return encoded
-        if self._copies_models and (difference := find_difference(value, valid)) and difference.is_hidden_state:
+        difference = find_difference(value, valid, tolerance) if self._copies_models else None
+        if difference and difference.is_hidden_state:
             raise Changed(difference)
         try:
-            return self._encode_verified(valid, self._dump)
+            return self._encode_verified(valid, self._dump, tolerance)
         except Changed:
             if self._has_models:
                 with suppress(ValueError):
-                    return self._encode_verified(valid, self._dump_text_bytes)
+                    return self._encode_verified(valid, self._dump_text_bytes, tolerance)
             if self._has_models and self.has_iterables:
                 with suppress(ValueError):
-                    return self._encode_verified(valid, self._dump, Tolerance(partial_dicts=True))
+                    return self._encode_verified(valid, self._dump, tolerance._replace(partial_dicts=True))
             raise
 
     @reading_once()
@@ -256,12 +295,12 @@ class TypedFormat:
         """Pydantic applies the outermost `ser_json_bytes` to what a serializer returns, as for `Base64Bytes`."""
         return self._dumper_of(TypeAdapter(self._alias, config=_CONFIG | ConfigDict(ser_json_bytes="utf8")), "utf8")
 
-    def _encode_verified(self, valid: Any, dump: Callable[..., bytes], tolerance: Tolerance = EXACT) -> bytes:
+    def _encode_verified(self, valid: Any, dump: Callable[..., bytes], tolerance: Tolerance) -> bytes:
         encoded = dump(valid, by_alias=True, round_trip=True, warnings=False)  # _verify reports mismatches
         if self._has_models:
             verify = partial(self._verify, valid, tolerance=tolerance)
             return encode_models(valid, encoded, verify, writes_tags=self._has_unions)
-        self._verify(valid, encoded)
+        self._verify(valid, encoded, tolerance)
         return encoded
 
     def _verify(self, value: Any, encoded: bytes, tolerance: Tolerance = EXACT) -> None:
@@ -295,6 +334,10 @@ def explain(error: ValueError, skipped_levels: int = 0) -> str:
 def _decode_unrounded(validate_json: Callable[..., Any], encoded: bytes) -> Any:
     valid = validate_json(encoded)
     return unrounded(from_json(encoded), valid) if may_have_long_integer(encoded) else valid
+
+
+def _decode_lazy_models(validate_json: Callable[..., Any], encoded: bytes) -> Any:
+    return read_model_iterators(validate_json(encoded))
 
 
 def _merged(given: Any, defaults: Any) -> Any:

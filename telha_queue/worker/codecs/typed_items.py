@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import weakref
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from itertools import chain
@@ -12,12 +12,17 @@ from typing import Any
 from pydantic_core import SchemaValidator, core_schema
 
 from telha_queue.worker.codecs.numpy_values import from_numpy
+from telha_queue.worker.codecs.typed_warnings import TypedWarnings
+
+_MAX_SILENT_STARTS = 100
 
 ValidatorIterator: type[Iterator[Any]] = type(SchemaValidator(core_schema.generator_schema()).validate_python(()))
 """The single-use iterator that pydantic makes of an iterable."""
 
 _read: ContextVar[dict[int, tuple[object, list[Any] | Exception]]] = ContextVar("telha_read_iterables")
 """By id, each iterable and the outcome of reading it. Holding the iterable keeps its id unique."""
+_decoding: ContextVar[TypedWarnings | None] = ContextVar("telha_decoding", default=None)
+"""The warnings of the task whose value is being decoded."""
 
 
 class _Loop(chain[Any]):
@@ -28,17 +33,27 @@ class Items(list[Any]):
     """A decoded iterable: a list that also supports `next`.
 
     Handlers written for release 0.3.0 may call `next`. From then on, the value is a single-use iterator, which
-    shares its position with a loop in progress.
+    shares its position with a loop in progress. They may also take chunks with `islice` until one is empty, which
+    never happens with a list. That cannot be told from an intended repetition, so many starts only cause a warning.
     """
 
     rewinds = False
     """Whether it is whole again once `next` reaches the end. A model's serializer reads it that way each time."""
     _iterator: Iterator[Any] | None = None
     _loop: weakref.ref[Iterator[Any]] | None = None
+    _starts = 0
+
+    def __init__(self, items: Iterable[Any] = ()) -> None:
+        super().__init__(items)
+        self._warnings = _decoding.get()
 
     def __iter__(self) -> Iterator[Any]:
         if self._iterator is not None:
             return self._iterator
+        if self._warnings and _read.get(None) is None:  # the reads of an encoder are not the handler's
+            self._starts += 1
+            if self._starts > _MAX_SILENT_STARTS:
+                self._warnings.repeated_starts(_MAX_SILENT_STARTS)
         loop = _Loop(super().__iter__())
         self._loop = weakref.ref(loop)
         return loop
@@ -60,6 +75,15 @@ class Items(list[Any]):
 
 class UnionItems(Items):
     """Items whose annotation may offer the same data both as a model and as a dict, as API clients do."""
+
+
+def decode_watched(warnings: TypedWarnings, decode: Callable[[bytes], Any], encoded: bytes) -> Any:
+    """Decode a value whose `Items` report to `warnings`, whichever thread later reads them."""
+    token = _decoding.set(warnings)
+    try:
+        return decode(encoded)
+    finally:
+        _decoding.reset(token)
 
 
 @contextmanager

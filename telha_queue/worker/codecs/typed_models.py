@@ -22,7 +22,8 @@ from telha_queue.worker.codecs.typed_items import items_of, was_read
 _Field = tuple[type, str]
 _Path = list[str | int]
 
-_COLLECTIONS = (list, tuple, set, frozenset, deque)
+_SEQUENCES = (list, tuple, deque)
+_COLLECTIONS = (*_SEQUENCES, set, frozenset)
 _CONSTANT_FACTORIES = (*_COLLECTIONS, dict, OrderedDict, str, bytes, int, float, bool)
 
 
@@ -72,6 +73,30 @@ def find_withheld(value: Any, path: tuple[object, ...] = ()) -> Iterator[Differe
         members = dict(enumerate(members))
     for key, member in members.items() if isinstance(members, dict) else ():
         yield from find_withheld(member, (*path, key))
+
+
+def find_dropped_keys(given: Any, valid: Any, models: Collection[type]) -> Iterator[tuple[type, object]]:
+    """Yield each key that validation has ignored in making one of `models` from a dict, after the model's class."""
+    if given is valid:
+        return
+    pairs: list[tuple[Any, Any]] = []
+    if isinstance(valid, RootModel):
+        pairs = [(given, valid.root)]
+    elif isinstance(given, Mapping) and isinstance(valid, BaseModel):
+        used: set[object] = {*(valid.model_extra or ())}
+        for name, field in _declared_fields(valid).items():
+            paths = [path for path in _validation_paths(valid, name, field) if path[0] in given]
+            used.update(path[0] for path in paths)
+            if paths and len(paths[0]) == 1:
+                pairs.append((given[paths[0][0]], vars(valid).get(name)))
+        if type(valid) in models:
+            yield from ((type(valid), key) for key in given if key not in used)
+    elif isinstance(given, Mapping) and isinstance(valid, Mapping):
+        pairs = [(given[key], member) for key, member in valid.items() if key in given]
+    elif isinstance(valid, _SEQUENCES) and (was_read(given) or isinstance(given, _SEQUENCES)):
+        pairs = [*zip(items_of(given), valid, strict=False)]
+    for pair in pairs:
+        yield from find_dropped_keys(*pair, models)
 
 
 class _Adjuster:
@@ -156,6 +181,16 @@ def _validation_path(value: Any, name: str, field: FieldInfo, key: str) -> _Path
     if key in choices:
         return [key]
     return choices[0].path if isinstance(choices[0], AliasPath) else [choices[0]]
+
+
+def _validation_paths(model: BaseModel, name: str, field: FieldInfo) -> list[_Path]:
+    """Return every place from which validation reads the field, in the order in which it tries them."""
+    alias = field.validation_alias
+    preferred = _validation_path(model, name, field, name)
+    if alias is None or model.model_config.get("validate_by_alias") is False:
+        return [preferred]
+    choices = alias if isinstance(alias, AliasChoices) else AliasChoices(alias)
+    return [*choices.convert_to_aliases(), preferred]
 
 
 def _insert(parent: Any, path: _Path, member: Any) -> Any:

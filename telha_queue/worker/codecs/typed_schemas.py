@@ -65,6 +65,13 @@ def keeping_unrelated_dicts(schema: Any) -> Any:
     return _rewritten(schema, changes) if any(map(changes, schema_nodes(schema, set()))) else schema
 
 
+def models_in_unions(schema: Any) -> set[type]:
+    """Return the model classes that occur, at any depth, in a member of a union."""
+    definitions = {each["ref"]: each for each in schema.get("definitions", ())}
+    unions = [node for node in schema_nodes(schema, set()) if node.get("type") == "union"]
+    return {node["cls"] for node in schema_nodes(unions, set(), definitions) if node.get("type") == "model"}
+
+
 def _unrelated_dicts(union: dict[str, Any], definitions: Mapping[str, Any]) -> list[Any]:
     """Return the dicts that follow a model without required fields, restricted to keys that no member declares."""
     declared: set[object] = set()
