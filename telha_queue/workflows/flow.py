@@ -276,7 +276,8 @@ class Flow(_BaseFlow):
 
         Each call consumes one signal, which may have been sent earlier. Raises BadPayload, and discards the signal, if
         its value is not a valid `value_type`. A signal that was sent in time counts even if no worker was running.
-        Unknown fields are ignored with a warning, because a deploy may have removed them.
+        Unknown fields are ignored with a warning, because a deploy may have removed them, unless the type itself has
+        `extra="forbid"`. A signal that a wait has accepted stays valid in either case.
         """
         received = self.wait_any(name, [name], value_type, timeout_secs=timeout_secs)
         return None if received is None else received[1]

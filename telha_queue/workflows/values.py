@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from contextlib import suppress
-from functools import cache, partial
+from functools import cache, lru_cache, partial
 from types import FunctionType, MethodType
 from typing import TYPE_CHECKING, Any, TypeVar, cast, get_args, get_origin
 from weakref import WeakKeyDictionary
@@ -76,6 +76,24 @@ def _given_types(function: Callable[..., Any], args: tuple[Any, ...], kwargs: Ma
             if get_origin(hint) is type:
                 given.update(dict.fromkeys(get_args(hint), value))
     return given
+
+
+def decode_signal(value_format: TypedFormat, encoded: bytes) -> Any:
+    """Decode a value, ignoring unknown fields unless its own classes forbid them. Raises ValueError."""
+    try:
+        return _envelope_of(value_format).decode(b'{"value":%b}' % encoded)["value"]
+    except ValueError as error:
+        raise ValueError(_typed_modules().typed_format.explain(error, skipped_levels=1)) from None
+
+
+@lru_cache(MAX_FORMATS)
+def _envelope_of(value_format: TypedFormat) -> TypedFormat:
+    """A class without a configuration inherits the nearest one, which is otherwise the codec's `extra="forbid"`."""
+    from typing_extensions import TypedDict  # installed with pydantic
+
+    Envelope = TypedDict("Envelope", {"value": value_format.annotation})  # type: ignore[name-defined]  # noqa: UP013
+    cast("Any", Envelope).__pydantic_config__ = _typed_modules().typed_format._CONFIG | {"extra": "ignore"}
+    return format_of(Envelope)
 
 
 def fields_of(value: object) -> dict[str, Any] | None:

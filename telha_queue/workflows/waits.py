@@ -21,6 +21,7 @@ from telha_queue.workflows.rows import MAX_NAME_BYTES
 from telha_queue.workflows.signal_keys import recipient
 from telha_queue.workflows.steps import Step
 from telha_queue.workflows.unset_fields import added_fields, unset
+from telha_queue.workflows.values import decode_signal
 
 if TYPE_CHECKING:
     from telha_queue.worker.codecs.typed_format import TypedFormat
@@ -88,7 +89,7 @@ def _with_defaults(replay: Replay, step: Step, value_format: TypedFormat) -> Ste
     try:
         value = value_format.decode(step.value)
     except ValueError as error:  # a deploy may have removed a field since the signal was stored
-        value = value_format.decode_stored(step.value)
+        value = decode_signal(value_format, step.value)
         log.warning("workflow %s ignores part of signal %r: %s", replay.job.job_id, step.received, explain(error))
     with suppress(Exception):  # serializers are user code
         encoded = value_format.with_defaults(step.value, value)

@@ -8,7 +8,8 @@ from datetime import date
 from uuid import UUID, uuid4
 
 import pytest
-from pydantic import BaseModel, Field, SecretStr
+from pydantic import BaseModel, Field, SecretStr, create_model, with_config
+from typing_extensions import TypedDict
 
 from telha_queue import JobState
 from telha_queue.config import SIGNAL_KIND, WAKE_KIND
@@ -355,3 +356,56 @@ def test_invalid_signal_is_not_discarded_on_the_event_loop(queue, monkeypatch):
     run.signal("review", 1)
     run.retry()
     assert (run.result(), {*loops}) == (1, {None})
+
+
+class Refund(BaseModel, extra="forbid"):
+    cents: int | None = None
+
+
+@with_config(extra="forbid")
+@dataclass
+class RefundClass:
+    cents: int | None = None
+
+
+@with_config(extra="forbid")
+class RefundDict(TypedDict, total=False):
+    cents: int
+
+
+@dataclass
+class Claim:
+    refund: Refund
+    receipt: bytes = b""
+
+
+@pytest.mark.parametrize(
+    ("value_type", "sent", "path"),
+    [
+        (Refund, {"cent": 5}, "cent"),
+        (RefundClass, {"cent": 5}, "cent"),
+        (RefundDict | None, {"cent": 5}, "cent"),
+        (Claim, {"removed": 1, "refund": {"cent": 5}}, "refund.cent"),
+    ],
+)
+def test_type_that_forbids_unknown_fields_rejects_a_new_signal(queue, value_type, sent, path):
+    run = Run(queue, lambda flow: repr(flow.wait("refund", value_type)))
+    run.signal("refund", sent)
+    assert f"signal 'refund' is invalid: {path}: " in run.run().last_error
+
+
+def test_unknown_field_beside_a_forbidding_model_is_ignored(queue, caplog):
+    run = Run(queue, lambda flow: repr(flow.wait("claim", Refund | Claim)))
+    run.signal("claim", {"refund": {"cents": 5}, "receipt": "YQ==", "cents": 1})
+    assert run.result() == repr(Claim(Refund(cents=5), b"a"))
+    assert "ignores part of signal 'claim'" in caplog.text
+
+
+def test_accepted_signal_outlives_a_field_of_a_forbidding_model(queue):
+    model = create_model("Earlier", __base__=Refund, reason=(str, ...))
+    run = Run(queue, lambda flow: [flow.wait("refund", model).cents for _ in range(2)])
+    run.signal("refund", {"cents": 5, "reason": "late"})
+    run.run()
+    model = Refund
+    run.signal("refund", {"cents": 6})
+    assert run.result() == [5, 6]
