@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import logging
 from hashlib import blake2b
 from typing import Self
 
+from telha_queue._internal.warn_once import WarnOnce
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import InvalidArgument
 from telha_queue.transaction import Transaction, checkpoint_hooks
@@ -14,6 +16,7 @@ from telha_queue.workflows.rows import Rows
 _DIGEST_BYTES = 8
 _DISCARDED = bytes(4)
 """An owner that no step equals."""
+_warnings = WarnOnce(logging.getLogger("telha_queue.worker"))
 
 
 class Checkpoints:
@@ -59,6 +62,17 @@ class Checkpoints:
             with self._job._fenced() as tx:
                 tx.put(STEPS_FAMILY, self._rows.checkpoint, row[:_DIGEST_BYTES] + _DISCARDED)
             self.is_hidden = True
+
+    def on_read(self) -> None:
+        """Warn once per kind if the handler asks for a hidden checkpoint, since it may then repeat work."""
+        if self.is_hidden and self._job.record.durable_continuation:
+            _warnings.warn(
+                self._job.kind,
+                "workflow %s (%s): job.durable_continuation is None, because the checkpoint belongs to an earlier "
+                "step; if the position must carry over, return it from that step and pass it to the next",
+                self._job.job_id,
+                self._job.kind,
+            )
 
     def before_step(self, number: int, name: str) -> None:
         """Record that a step begins to run."""

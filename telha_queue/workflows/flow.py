@@ -117,6 +117,7 @@ class Flow(_BaseFlow):
 
         A durable checkpoint belongs to the step that saves it. No other step finds it in `job.durable_continuation`,
         nor does this one after `retry(from_step=...)` or a restart. Every step finds one that was saved between steps.
+        The worker warns once per kind when a workflow asks for a checkpoint that is hidden from it.
 
         `Retry`, and an error that the worker's rules name as transient, is retried first, and raised only on the last
         attempt. After `Throttled`, the step runs again when the cooldown ends. Any other error is raised at once, even

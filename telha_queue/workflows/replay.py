@@ -10,6 +10,7 @@ from contextlib import AbstractContextManager, contextmanager, suppress
 from types import TracebackType
 from typing import TYPE_CHECKING, Any, NoReturn, TypeVar
 
+from telha_queue._internal.warn_once import WarnOnce
 from telha_queue.config import MAX_SECS
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import BacklogFull, InvalidArgument, JobError, LeaseConflict, PayloadTooLarge
@@ -101,7 +102,8 @@ class Replay:
         self._checkpoints = checkpoints
         self.defer_counts: Counter[tuple[str, str]] = Counter()
         """How often this run has called `defer`, by name and input."""
-        self._has_ordered_sets = self._has_stored = self._has_warned = False
+        self._has_ordered_sets = self._has_stored = False
+        self._warnings = WarnOnce(log)
         self._progress = Progress(job)
         self._output = output_of(job)
         self._check: ReplayCheck | None = getattr(self.queue, "_replay_check", None)
@@ -263,9 +265,8 @@ class Replay:
     def _report(self, difference: str) -> None:
         if self._check is not None:
             raise self._check.failure(self.job.job_id, difference)
-        if not self._has_warned:
-            self._has_warned = True
-            log.warning("workflow %s (%s): %s; %s", self.job.job_id, self.job.kind, difference, DETERMINISM_HINT)
+        job = self.job
+        self._warnings.warn("input", "workflow %s (%s): %s; %s", job.job_id, job.kind, difference, DETERMINISM_HINT)
 
     def _check_replay(self, action: str, digest: str = "") -> None:
         """In a test, compare the function's next action with that of the last run, and interrupt it after a step."""
@@ -313,7 +314,8 @@ class Replay:
 
     @property
     def hides_checkpoint(self) -> bool:
-        """See `Checkpoints`."""
+        """See `Checkpoints`. The job asks whenever the handler reads its checkpoint."""
+        self._checkpoints.on_read()
         return self._checkpoints.is_hidden
 
     def filter_progress(self, update: tuple[float, str | None]) -> bool:

@@ -1,12 +1,14 @@
 """A durable checkpoint belongs to the step that saves it."""
 
+import logging
 from contextlib import suppress
 
 import pytest
 
+from telha_queue._internal.warn_once import WarnOnce
 from telha_queue.transaction import checkpoint_hooks
 from telha_queue.worker import Permanent, Released
-from telha_queue.workflows import retry_from
+from telha_queue.workflows import checkpoints, retry_from
 from tests.workflows.harness import ACME, Run
 
 
@@ -84,3 +86,15 @@ def test_workflow_can_read_the_checkpoint_of_its_unfinished_step(queue):
     run.retry()
     run.result()
     assert seen == [None, b"saved"]
+
+
+@pytest.mark.parametrize(("rounds", "reads", "warnings"), [(3, True, 1), (3, False, 0), (1, True, 0)])
+def test_asking_for_a_hidden_checkpoint_warns_once(queue, clock, caplog, monkeypatch, rounds, reads, warnings):
+    monkeypatch.setattr(checkpoints, "_warnings", WarnOnce(logging.getLogger("telha_queue.worker")))
+    poll = Loader(Released()) if reads else save_directly
+    run = Run(queue, lambda flow: [(flow.step("poll", poll, flow.job), flow.sleep("pause", 1)) for _ in range(rounds)])
+    for _ in range(rounds + 1):
+        run.run()
+        clock.advance(10)
+    run.result()
+    assert caplog.text.count("the checkpoint belongs to an earlier step") == warnings
