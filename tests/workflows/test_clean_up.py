@@ -7,6 +7,7 @@ import pytest
 
 from telha_queue import Flow, JobState, current_job
 from telha_queue.config import WAKE_KIND
+from telha_queue.errors import BacklogFull
 from telha_queue.worker import Worker
 from telha_queue.worker.leasing import cancellations
 from telha_queue.workflows import CONTROL_TASKS
@@ -127,3 +128,22 @@ def test_woken_workflow_has_waited_since_it_woke(live_app):
     with Worker(queue, tasks=CONTROL_TASKS) as worker:
         assert worker.wait_idle(TIMEOUT_SECS)
     assert queue.oldest_ready(None) > released_at
+
+
+@pytest.mark.parametrize(("kinds", "places"), [(None, 4), ("review", 3)])
+def test_deferred_jobs_share_one_barrier_which_a_limit_with_kinds_omits(app, kinds, places):
+    tidy = app.task("review.tidy")(lambda: None)
+
+    @app.workflow("review.run")
+    def review(flow: Flow) -> None:
+        flow.defer("files", tidy.spec())
+        flow.defer("rows", tidy.spec())
+        flow.sleep("pause", 60)
+
+    with app.testing() as queue:
+        queue.set_limit("backlog", by="scope", kinds=kinds, waiting=5 * places)
+        for _ in range(5):
+            review.enqueue()
+            queue.run_due()
+        with pytest.raises(BacklogFull):
+            review.enqueue()
