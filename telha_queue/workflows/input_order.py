@@ -9,9 +9,26 @@ from contextlib import suppress
 from typing import Any
 
 from telha_queue.worker import Job
-from telha_queue.workflows.inputs import Call, Sample, arguments_of, bounded, call_digest, canonical
+from telha_queue.workflows.inputs import (
+    Call,
+    Sample,
+    arguments_of,
+    bounded,
+    call_digest,
+    canonical,
+    join_digest,
+    split_digest,
+)
+from telha_queue.workflows.steps import Step
 
 _WATCHED_STRAYS = 8
+
+
+def has_input(step: Step, digest: str) -> bool:
+    """Whether a digest matches as much of a step's input as was stored."""
+    if step.checksum:
+        return digest == join_digest(step.input, step.checksum)
+    return step.input in (digest, "") or step.input == split_digest(digest)[0]
 
 
 class InputOrder:
@@ -20,6 +37,7 @@ class InputOrder:
     The stored input is then *displaced*, and the call's is a *stray*. The calls are reordered if a displaced input
     appears at another position, unless it is a stray that this run's own steps have since changed: by resetting
     `job.attempt`, or by modifying an argument. Inputs are digests, and are compared among steps of one name.
+    Each is compared both with and without its checksum, since older steps have none.
     """
 
     def __init__(self, job: Job) -> None:
@@ -35,17 +53,22 @@ class InputOrder:
         self._originals: dict[int, tuple[Any, str]] = {}
         """By id, each argument that steps have changed, and its text before they did."""
 
-    def displace(self, number: int, name: str, stored: str, given: str, call: Call | None) -> str | None:
+    def displace(self, step: Step, given: str, call: Call | None) -> str | None:
         """Record that a stored step goes to a call with another input. Returns the same as `reordering`."""
-        self._displaced[name, stored] = number
-        self._strays.add((name, given))
+        stored_keys, given_keys = _keys(step.name, join_digest(step.input, step.checksum)), _keys(step.name, given)
+        displaced, strays = stored_keys - given_keys, given_keys - stored_keys
+        self._displaced.update(dict.fromkeys(displaced, step.number))
+        self._strays |= strays
         if call is not None:
             self._stray_calls.append(call)
-        return self.reordering(name, stored if (name, stored) in self._strays else given)
+        return self._reordering(step.name, (displaced & self._strays) or strays)
 
     def reordering(self, name: str, digest: str) -> str | None:
         """Return an error message if this input is displaced."""
-        if (number := self._displaced.get((name, digest))) is None:
+        return self._reordering(name, _keys(name, digest))
+
+    def _reordering(self, name: str, keys: set[tuple[str, str]]) -> str | None:
+        if (number := min((self._displaced[key] for key in keys if key in self._displaced), default=None)) is None:
             return None
         hint = "read job.attempt only inside the step, " if self.has_read_attempt else ""
         return (
@@ -55,10 +78,11 @@ class InputOrder:
 
     def excuse(self, name: str, digest: str, call: Call | None) -> None:
         """Forget that a call's input is displaced, if it is a stray that steps have changed."""
-        if call is None or (name, digest) not in self._displaced:
+        if call is None or not (keys := _keys(name, digest) & self._displaced.keys()):
             return
-        if any((name, earlier) in self._strays for earlier in self._earlier_digests(call)):
-            del self._displaced[name, digest]
+        if any(_keys(name, earlier) & self._strays for earlier in self._earlier_digests(call)):
+            for key in keys:
+                del self._displaced[key]
 
     def _earlier_digests(self, call: Call) -> Iterator[str]:
         """Yield the digests that a call may have had before this run's steps."""
@@ -78,6 +102,11 @@ class InputOrder:
         for value, text in arguments:
             if _text_of(value) != text:
                 self._originals.setdefault(id(value), (value, text))
+
+
+def _keys(name: str, digest: str) -> set[tuple[str, str]]:
+    """Return the keys of an input with and without its checksum."""
+    return {(name, digest), (name, split_digest(digest)[0])}
 
 
 def _digests_with(call: Call, old: int, new: int) -> Iterator[str]:

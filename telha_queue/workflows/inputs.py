@@ -17,7 +17,7 @@ from typing import Any
 from uuid import UUID
 
 from telha_queue.job import JobRecord, JobSpec
-from telha_queue.workflows.large_arguments import is_small, sample
+from telha_queue.workflows.large_arguments import is_small, samples
 from telha_queue.workflows.values import fields_of
 
 Call = tuple[object, tuple[Any, ...], Mapping[str, Any]]
@@ -25,6 +25,8 @@ Call = tuple[object, tuple[Any, ...], Mapping[str, Any]]
 
 SAMPLED = "~"
 """Begins the digest of a call that has a large argument."""
+_CHECKSUM = "+"
+"""In a digest, separates the part that is stored as `Step.input` from `Step.checksum`."""
 DIGEST_BYTES = 8
 _new_hash = blake2b(digest_size=DIGEST_BYTES).copy
 
@@ -73,20 +75,45 @@ class Sample(str):
 def bounded(value: Any) -> Any:
     """Return a small argument itself, and otherwise its `Sample`."""
     try:
-        return value if is_small(value) else Sample(value_digest(sample(value)))
+        if is_small(value):
+            return value
+        with_excerpts, with_checksums = samples(value)
+        return Sample(join_digest(value_digest(with_excerpts), value_digest(with_checksums) if with_checksums else ""))
     except Exception:  # noqa: BLE001  # a field that cannot be read, or an object that another thread is changing
         return None
 
 
 def call_digest(function: object, args: tuple[Any, ...], kwargs: Mapping[str, Any]) -> str:
-    """Return the digest of a call's plain-data arguments, in a time that does not depend on their size."""
+    """Return the digest of a call's plain-data arguments. It reads a bounded number of their members."""
     args, kwargs = arguments_of(function, args, kwargs)
     arguments = [*map(bounded, args)]
     is_sampled = Sample in map(type, arguments)
     if kwargs:
         arguments.append(named := {name: bounded(value) for name, value in kwargs.items()})
         is_sampled |= Sample in map(type, named.values())
-    return SAMPLED + _digest(arguments) if is_sampled else _digest(arguments)
+    whole = _digest(arguments)
+    if not is_sampled:
+        return whole
+    arguments = [*map(_without_checksum, arguments)]
+    if kwargs:
+        arguments[-1] = {name: _without_checksum(value) for name, value in named.items()}
+    sampled = _digest(arguments)
+    return join_digest(SAMPLED + sampled, "" if whole == sampled else whole)
+
+
+def _without_checksum(argument: Any) -> Any:
+    return split_digest(argument)[0] if type(argument) is Sample else argument
+
+
+def join_digest(sampled: str, checksum: str) -> str:
+    """Return the digest that has these parts."""
+    return sampled + _CHECKSUM + checksum if checksum else sampled
+
+
+def split_digest(digest: str) -> tuple[str, str]:
+    """Return the part of a digest that release 0.4.0 also computes, and the checksum, which may be empty."""
+    sampled, _, checksum = digest.partition(_CHECKSUM)
+    return sampled, checksum
 
 
 def arguments_of(

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from itertools import islice
 from typing import Any
+from zlib import crc32
 
 from telha_queue.workflows.values import fields_of
 
@@ -17,6 +19,10 @@ _SAMPLE_DEPTH = 16
 _SCALARS = frozenset({int, float, bool, type(None)})
 _STRINGS = (str, bytes, bytearray)
 _COLLECTIONS = (dict, list, tuple, set, frozenset)
+_MIN_CACHED_CHARACTERS = 1024
+_MAX_CACHED_STRINGS = 8192
+_checksums: dict[tuple[type, int, int], int] = {}
+"""By type, length and hash. A string remembers its hash, so a lookup neither reads it again nor keeps it alive."""
 
 
 def is_small(value: Any) -> bool:
@@ -35,7 +41,38 @@ def is_small(value: Any) -> bool:
     return remaining >= 0
 
 
-def sample(value: Any, budget: int = _SAMPLE_MEMBERS, depth: int = _SAMPLE_DEPTH) -> Any:
+def samples(value: Any) -> tuple[Any, Any]:
+    """Return a sample with an excerpt of each long string, and one with their checksums, or None if there are none."""
+    has_long_string = False
+
+    def excerpt(string: Any, size: int) -> list[Any]:
+        nonlocal has_long_string
+        has_long_string = True
+        return [string[:size], string[:: len(string) // size], string[-size:]]
+
+    with_excerpts = _sample(value, excerpt)
+    return with_excerpts, _sample(value, lambda string, _: [_checksum(string)]) if has_long_string else None
+
+
+def _checksum(string: str | bytes | bytearray) -> int:
+    if len(string) < _MIN_CACHED_CHARACTERS or isinstance(string, bytearray):
+        return _crc32(string)
+    content_hash = str.__hash__(string) if isinstance(string, str) else bytes.__hash__(string)  # not a subclass's own
+    key = type(string), len(string), content_hash
+    if (checksum := _checksums.get(key)) is None:
+        if len(_checksums) >= _MAX_CACHED_STRINGS:
+            _checksums.clear()
+        checksum = _checksums[key] = _crc32(string)
+    return checksum
+
+
+def _crc32(string: str | bytes | bytearray) -> int:
+    return crc32(str.encode(string, errors="surrogatepass") if isinstance(string, str) else string)
+
+
+def _sample(
+    value: Any, shorten: Callable[[Any, int], list[Any]], budget: int = _SAMPLE_MEMBERS, depth: int = _SAMPLE_DEPTH
+) -> Any:
     """Replace each collection and long string with its length and a part, keeping at most `budget` members.
 
     The members of a collection share its budget equally, so that a large one cannot hide the id beside it.
@@ -43,7 +80,7 @@ def sample(value: Any, budget: int = _SAMPLE_MEMBERS, depth: int = _SAMPLE_DEPTH
     if isinstance(value, _STRINGS):
         if len(value) <= (size := _MEMBER_CHARACTERS * (1 + budget // 16)):
             return value
-        return [len(value), value[:size], value[:: len(value) // size], value[-size:]]
+        return [len(value), *shorten(value, size)]
     members: Any = value if isinstance(value, _COLLECTIONS) else fields_of(value)
     if members is None:
         return value
@@ -53,10 +90,12 @@ def sample(value: Any, budget: int = _SAMPLE_MEMBERS, depth: int = _SAMPLE_DEPTH
     share = budget // width - 1
     if isinstance(members, dict):
         items = islice(members.items(), width)
-        part: Any = {_hashable(sample(key, share, 1)): sample(each, share, depth - 1) for key, each in items}
+        part: Any = {
+            _hashable(_sample(key, shorten, share, 1)): _sample(each, shorten, share, depth - 1) for key, each in items
+        }
     else:  # evenly spaced, from the first to the last
         indexes = (index * (len(members) - 1) // max(width - 1, 1) for index in range(width))
-        part = [sample(members[index], share, depth - 1) for index in indexes]
+        part = [_sample(members[index], shorten, share, depth - 1) for index in indexes]
     return [len(members), part]
 
 

@@ -31,8 +31,8 @@ from telha_queue.workflows.clean_up import remember_stragglers
 from telha_queue.workflows.control import CLEAN_UP_HEADER, RECHECK_SECS, wake_after
 from telha_queue.workflows.failures import MissingClass
 from telha_queue.workflows.history import PAGE_STEPS, History
-from telha_queue.workflows.input_order import InputOrder
-from telha_queue.workflows.inputs import Call, value_digest
+from telha_queue.workflows.input_order import InputOrder, has_input
+from telha_queue.workflows.inputs import Call, split_digest, value_digest
 from telha_queue.workflows.ordered_sets import SetOrderer
 from telha_queue.workflows.replay_check import ReplayCheck
 from telha_queue.workflows.reporting import Progress, output_of
@@ -182,7 +182,7 @@ class Replay:
         ahead = self._ahead
         if len(ahead) > 1 and self._halt is None:
             step = ahead[0]
-            if step.name == name and step.type == step_type and step.input in (digest, "") and step.exception is None:
+            if step.name == name and step.type == step_type and has_input(step, digest) and step.exception is None:
                 self._last_number = step.number
                 return ahead.popleft()
         return None
@@ -222,8 +222,8 @@ class Replay:
         step = self._ahead[0]
         if (step.type, step.name) != (step_type, name):
             raise self._mismatch(f"reached {step_type} {name!r}")
-        if step.input not in (digest, ""):
-            _reject_reordering(self._order.displace(step.number, name, step.input, digest, call))
+        if not has_input(step, digest):
+            _reject_reordering(self._order.displace(step, digest, call))
             if self._check is not None or not older_releases.may_be_same_input(step.input, digest):
                 self._report(
                     f"{step_type} {name!r} has a different input than when it was stored as step {step.number}"
@@ -251,8 +251,10 @@ class Replay:
             number, self._skipped = self._skipped.number + 1, None  # a waiting gather may own rows
         has_sets = self._has_ordered_sets or self._failures.has_ordered_sets
         excludes = has_sets or older_releases.answers_differently(declared, name)
+        now_us = self.queue.now_us()
+        sampled, checksum = split_digest(digest)
         return Step(
-            number, step_type, name, self.queue.now_us(), input=digest, declared=declared, excludes_0_2=excludes
+            number, step_type, name, now_us, input=sampled, checksum=checksum, declared=declared, excludes_0_2=excludes
         )
 
     def _mismatch(self, action: str) -> StepMismatch:
@@ -419,7 +421,7 @@ class Replay:
         """Complete and encode a step. The optional fields must not make a value too large."""
         step = step._replace(progress=self._progress.latest, lease=self.job.record.lease_generation)
         if len(row := encode_step(step)) > self.queue.config.max_payload_bytes:
-            row = encode_step(step := step._replace(progress=None, lease=0, input=""))
+            row = encode_step(step := step._replace(progress=None, lease=0, input="", checksum=""))
         return step, row
 
     def suspend(self, step: Step | None, delay_secs: float, control_jobs: Sequence[JobSpec] = ()) -> NoReturn:

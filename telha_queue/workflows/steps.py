@@ -72,6 +72,8 @@ class Step(NamedTuple):
     """The position of the job's output when the step ended; or, if it waits or has failed, when it began."""
     unset: tuple[str, ...] = ()
     """The paths of the fields in a signal's value that its sender omitted."""
+    checksum: str = ""
+    """A digest that covers the whole of each long string of which `input` covers a sample, if known."""
 
 
 _FIELDS = frozenset(field_names(Step)) - {"value"}
@@ -112,11 +114,11 @@ def _is_valid(step: Step) -> bool:
     """Any program can write to the family, and operators' views must not fail on what it wrote."""
     counts = step.number, step.children, step.enqueued, step.completed, step.retry_event
     large = step.started_at, step.ended_at or 0, step.until or 0, step.generation, step.output
-    texts = step.type, step.name, step.received or "", step.error or "", step.input, *step.signals, *step.unset
+    texts = step.type, step.name, step.received or "", step.error or "", step.input, step.checksum
     return (
         all(type(each) is int and 0 <= each < 2**32 for each in counts)
         and all(type(each) is int and 0 <= each < 2**64 for each in large)
-        and all(type(each) is str for each in texts)
+        and all(type(each) is str for each in (*texts, *step.signals, *step.unset))
         and isinstance(step.exception, dict | None)
     )
 

@@ -12,7 +12,7 @@ from weakref import WeakKeyDictionary
 from telha_queue._internal.extras import import_extra
 from telha_queue.errors import ConfigError, short_repr
 from telha_queue.worker.codecs.signatures import defining_function, evaluate, signature_of
-from telha_queue.worker.typed import MAX_FORMATS, TYPED, format_of, raw_annotations
+from telha_queue.worker.typed import MAX_FORMATS, TYPED, explain, format_of, raw_annotations
 from telha_queue.workflows.doubles import DoubleFormat, mock_of
 
 if TYPE_CHECKING:
@@ -83,7 +83,7 @@ def decode_signal(value_format: TypedFormat, encoded: bytes) -> Any:
     try:
         return _envelope_of(value_format).decode(b'{"value":%b}' % encoded)["value"]
     except ValueError as error:
-        raise ValueError(_typed_modules().typed_format.explain(error, skipped_levels=1)) from None
+        raise ValueError(explain(error, skipped_levels=1)) from None
 
 
 @lru_cache(MAX_FORMATS)

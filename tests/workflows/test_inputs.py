@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 from functools import partial
+from unittest.mock import Mock
 from uuid import UUID
 
 import pytest
@@ -9,8 +10,9 @@ import yaml
 
 from telha_queue import JobState
 from telha_queue.worker import JSON, task
+from telha_queue.workflows import large_arguments, replay
 from telha_queue.workflows.children import child_key
-from telha_queue.workflows.inputs import call_digest, match_children, value_digest
+from telha_queue.workflows.inputs import call_digest, match_children, split_digest, value_digest
 from telha_queue.workflows.ordered_sets import SetOrderer
 from tests.workflows.harness import ACME, Calls, Run, child
 
@@ -20,6 +22,14 @@ echo = task("echo", codec=JSON, keeps_result=True)(lambda job, name: name)
 @dataclass(frozen=True)
 class Tagged:
     tags: frozenset[str]
+
+
+def result_after_three_pauses(queue, clock, function):
+    run = Run(queue, function, max_attempts=1)
+    for _ in range(3):
+        run.run()
+        clock.advance(1)
+    return run.result()
 
 
 def bills(calls, names):
@@ -169,11 +179,7 @@ def test_client_that_its_step_changes_is_not_taken_for_a_reordering(queue, clock
             flow.sleep("pause", 1)
         return "done"
 
-    run = Run(queue, watch, max_attempts=1)
-    for _ in range(3):
-        run.run()
-        clock.advance(1)
-    assert run.result() == "done"
+    assert result_after_three_pauses(queue, clock, watch) == "done"
 
 
 def test_item_that_equals_a_changed_one_is_still_a_reordering(queue):
@@ -209,11 +215,7 @@ def test_client_that_another_step_changes_is_not_taken_for_a_reordering(queue, c
             flow.sleep("pause", 1)
         return "done"
 
-    run = Run(queue, watch, max_attempts=1)
-    for _ in range(3):
-        run.run()
-        clock.advance(1)
-    assert run.result() == "done"
+    assert result_after_three_pauses(queue, clock, watch) == "done"
 
 
 def test_digest_reads_a_bounded_part_of_any_argument():
@@ -247,3 +249,82 @@ def test_reordered_large_arguments_run_nothing(queue, clock, body):
     documents.reverse()
     clock.advance(1)
     assert "another order" in run.run().last_error
+
+
+def contract(name):
+    """Return a long text. Its sample omits a one-letter name."""
+    return "x" * 50_001 + name + "x" * 50_000
+
+
+def resume_with(run, clock, function):
+    run.run()
+    run.function = function
+    clock.advance(1)
+    return run.run()
+
+
+def reads_contracts(names, wrap=str):
+    def function(flow):
+        for name in names:
+            flow.step("read", lambda text: None, text=wrap(contract(name)))
+        flow.sleep("pause", 1)
+
+    return function
+
+
+@pytest.mark.parametrize(
+    "wrap",
+    [
+        str,
+        str.encode,
+        lambda text: bytearray(text.encode()),
+        lambda text: [{"text": text + "\ud800"}],
+        lambda text: {text: 1},
+    ],
+    ids=["str", "bytes", "bytearray", "nested", "key"],
+)
+def test_reordered_long_strings_with_one_sample_run_nothing(queue, clock, wrap):
+    run = Run(queue, reads_contracts("ab", wrap))
+    assert "another order" in resume_with(run, clock, reads_contracts("ba", wrap)).last_error
+    assert run.steps[0].input == run.steps[1].input
+
+
+@pytest.mark.parametrize(
+    ("names", "warns"), [("ab", False), ("cd", True), (["c", "longer"], True), (["longer", "c"], True)]
+)
+def test_long_string_that_only_differs_is_a_warning(queue, clock, caplog, names, warns):
+    assert resume_with(Run(queue, reads_contracts("ab")), clock, reads_contracts(names)).state is JobState.COMPLETED
+    assert ("different input" in caplog.text) == warns
+
+
+@pytest.mark.parametrize("is_reordered", [False, True])
+def test_step_without_a_checksum_is_compared_by_its_sample(queue, clock, caplog, monkeypatch, is_reordered):
+    names = ["a", "longer"]
+    monkeypatch.setattr(replay, "split_digest", lambda digest: (split_digest(digest)[0], ""))  # as 0.4.0 stores it
+    run = Run(queue, reads_contracts(names))
+    job = resume_with(run, clock, reads_contracts(sorted(names, reverse=is_reordered)))
+    assert ("another order" in (job.last_error or "")) == ("different input" in caplog.text) == is_reordered
+
+
+def test_long_string_that_its_step_replaces_is_not_taken_for_a_reordering(queue, clock):
+    def revise(draft):
+        draft["text"] = contract(str(int(draft["text"].strip("x")) + 1))
+
+    def edit(flow):
+        draft = {"text": contract("0")}
+        for _ in range(3):
+            for _ in range(2):
+                flow.step("revise", revise, draft)
+            flow.sleep("pause", 1)
+        return "done"
+
+    assert result_after_three_pauses(queue, clock, edit) == "done"
+
+
+def test_long_string_has_fixed_digests_and_is_read_once(monkeypatch):
+    monkeypatch.setattr(large_arguments, "_checksums", {})
+    monkeypatch.setattr(large_arguments, "crc32", crc32 := Mock(wraps=large_arguments.crc32))
+    text = contract("é")
+    for _ in range(3):
+        assert split_digest(call_digest(print, (text, 1), {"b": [text]})) == ("~98f1e38ecc1c3413", "c2d6c892d328a08c")
+    assert crc32.call_count == 1
