@@ -174,6 +174,7 @@ class Reaper:
 
 def log_dead(job: DeadJob) -> None:
     """Report a job that was marked dead when its lease was reclaimed."""
+    log.disabled = False  # a task may have called `dictConfig`, which disables existing loggers by default
     log.warning(
         "job %s (%s) in scope %s is dead after %d attempts: %s; last held by %s",
         job.job_id, job.kind, job.scope, job.attempts, job.dead_reason, job.worker_id,

@@ -10,7 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from telha_queue import Scope
+from telha_queue import Scope, reaper
+from telha_queue.job import DeadJob
 from telha_queue.worker import task
 from telha_queue.worker.logs import JsonFormatter
 from telha_queue.worker.monitoring import failure_log
@@ -122,3 +123,10 @@ def test_without_logging_only_the_failing_line_is_printed(queue, start_worker, w
     error, place = capsys.readouterr().err.splitlines()
     assert "KeyError" in error
     assert place.endswith("in culprit")
+
+
+def test_reclaimed_dead_job_is_logged_after_loggers_were_disabled(queue, monkeypatch, caplog):
+    job = queue.enqueue(Scope.SYSTEM, "x")
+    monkeypatch.setattr(reaper.log, "disabled", True)
+    reaper.log_dead(DeadJob(job.scope, job.job_id, "x", 1, "w1", None))
+    assert "is dead" in caplog.text

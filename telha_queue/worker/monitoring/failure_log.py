@@ -16,7 +16,7 @@ from telha_queue.worker.execution.outcome import (
     error_message,
     skip_worker_frames,
 )
-from telha_queue.worker.logs import job_fields
+from telha_queue.worker.logs import enable_loggers, job_fields
 
 log = logging.getLogger("telha_queue.worker")
 
@@ -61,18 +61,26 @@ class FailureLog:
                 record.exc_text = failed.error.replace("\n  File ", "\nTraceback (most recent call last):\n  File ", 1)
             if frames and not log.hasHandlers():  # on bare stderr, a traceback would look like a crash of the program
                 record.exc_text = '  File "{}", line {}, in {}'.format(*frames[-1])
+        _keep_loggers_enabled()
         if log.isEnabledFor(record.levelno):
             with suppress(Exception):  # an application's log filter must not stop the writer
                 log.handle(record)
 
     def flush(self, *, is_final: bool = False) -> None:
         """If the window has ended, log how many records it has omitted, and begin the next."""
+        _keep_loggers_enabled()  # the worker calls this regularly, so its other messages resume too
         if is_final or time.monotonic() - self._started_at >= WINDOW_SECS:
             with self._lock:
                 omitted = self._lines - MAX_LINES
                 self._started_at, self._groups, self._lines = time.monotonic(), Counter(), 0
             if omitted > 0:
                 log.error("%d more failed attempts were not logged; their errors are stored with the jobs", omitted)
+
+
+def _keep_loggers_enabled() -> None:
+    """Undo the side effect of a task's `dictConfig` or `fileConfig`, such as the call in an Alembic migration."""
+    if log.disabled:
+        enable_loggers()
 
 
 def _record(job: JobRecord, fields: dict[str, object], summary: str) -> logging.LogRecord:
