@@ -7,9 +7,12 @@ Every line that a task handler logs, through any logger, includes job, kind, sco
 
 from __future__ import annotations
 
+import io
 import json
 import logging
 import os
+import sys
+from contextlib import suppress
 from contextvars import ContextVar
 from datetime import UTC, datetime
 
@@ -33,6 +36,13 @@ def enable_loggers() -> None:
     for logger in all_loggers():
         if logger.name.partition(".")[0] == "telha_queue":
             logger.disabled = False
+
+
+def line_buffer_stdout() -> None:
+    """Write each printed line at once. Python buffers output to a pipe or file, and a killed process would lose it."""
+    if isinstance(sys.stdout, io.TextIOWrapper):
+        with suppress(OSError, ValueError):  # the stream is broken or closed
+            sys.stdout.reconfigure(line_buffering=True)
 
 
 def job_fields(job: JobRecord) -> dict[str, object]:

@@ -80,13 +80,15 @@ def check_levels(telha_process, path, tmp_path):
             prefix = f"charge {kind}"
             expected = [f"{prefix} {each} 3.00" for each in in_file]
             assert [line for line in written if line.startswith(prefix)] == expected
+        return [line["text"] for line in printed]
 
     return check
 
 
 @pytest.mark.parametrize("case", CASES)
 def test_each_record_reaches_each_handler_once(check_levels, case):
-    check_levels(KINDS, *CASES[case])
+    texts = check_levels(KINDS, *CASES[case])
+    assert sum("--log-level" in text for text in texts) == (case in ("basic", "stray", "root-level"))
 
 
 @pytest.mark.parametrize(
@@ -101,7 +103,8 @@ def test_each_record_reaches_each_handler_once(check_levels, case):
     ids=["basic", "quiet", "stray", "flag", "import"],
 )
 def test_basic_config_only_in_a_task_process(check_levels, setup, flag, in_file, on_stderr):
-    check_levels(["process"], setup, flag, in_file, on_stderr)
+    texts = check_levels(["process"], setup, flag, in_file, on_stderr)
+    assert sum("--log-level" in text for text in texts) == ("DEBUG" in setup and not flag)
 
 
 @pytest.mark.parametrize("command", ["worker --processes 2", "dev --http none"])
@@ -114,5 +117,41 @@ def test_basic_config_applies_under_a_parent_process(telha_process, path, tmp_pa
     process = telha_process(*command.split(), "tasks", cwd=tmp_path)
     wait_until(lambda: "charge process warning" in file.read_text())
     process.terminate()
-    assert process.communicate(timeout=120)[1].count("charge process") == len(INFO)
+    stderr = process.communicate(timeout=120)[1]
+    assert stderr.count("charge process") == len(INFO)
+    assert stderr.count("--log-level") == 1
     assert file.read_text().count("charge process") == len(DEBUG)
+
+
+OUTPUT_MODULE = """
+import logging.config, os, signal
+from telha_queue import App
+
+app = App(PATH)
+
+@app.task(max_attempts=1)
+def migrate():
+    print("migrating")
+    logging.config.dictConfig(dict(version=1))
+    raise KeyError("no such table")
+
+@app.task(process=True, max_attempts=1)
+def render():
+    print("rendering")
+    os.kill(os.getpid(), signal.SIGKILL)
+"""
+
+
+@pytest.mark.parametrize("command", ["worker", "worker --processes 2", "dev --http none"])
+def test_printed_lines_and_dead_jobs_appear_at_once(telha_process, path, tmp_path, monkeypatch, command):
+    monkeypatch.delenv("PYTHONUNBUFFERED", raising=False)
+    (tmp_path / "tasks.py").write_text(OUTPUT_MODULE.replace("PATH", repr(str(path))))
+    with Queue.open(path) as queue:
+        for kind in "migrate", "render":
+            queue.enqueue(Scope.named("app"), kind, b"{}", max_attempts=1)
+    with (file := tmp_path / "output").open("a") as output:
+        process = telha_process(*command.split(), "tasks", cwd=tmp_path, stdout=output, stderr=output)
+    wait_until(lambda: file.read_text().count(" dead, ") == 2)
+    assert [file.read_text().count(word) for word in ("migrating", "rendering")] == [1, 1]
+    process.terminate()
+    process.wait(timeout=120)

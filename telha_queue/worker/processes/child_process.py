@@ -29,7 +29,7 @@ from telha_queue.worker.execution.outcome import Failed, Outcome, failure_of, fr
 from telha_queue.worker.execution.stacks import serve_stacks
 from telha_queue.worker.hooks import Hooks
 from telha_queue.worker.job import Job
-from telha_queue.worker.logs import current_job
+from telha_queue.worker.logs import current_job, line_buffer_stdout
 from telha_queue.worker.monitoring.telemetry import flush_telemetry, is_observed
 from telha_queue.worker.processes import pipe
 from telha_queue.worker.processes.descendants import kill_group_on_close, kill_with_descendants, track_descendants
@@ -222,6 +222,7 @@ def serve(
     """Run jobs until the pipe closes or the worker sends CLOSE. `lock` is from `LockFile.share`."""
     _install_signal_handlers()
     serve_stacks(dumps)
+    line_buffer_stdout()
     try:
         channel = _Channel(connection, track_descendants())
         channel.send(pipe.encode_message(pipe.HELLO, pipe.NO_JOB, b"%d" % channel.group))
@@ -253,12 +254,14 @@ class _Runner:
             del call  # an idle process must not keep the payloads
             call = self._channel.calls.get()
         self._invoker.lifespan.close()
+        self._logs.flush()
         flush_telemetry()
         flush_output()
 
     def _serve(self, jobs: list[_ChildJob], boundary: ForkBoundary) -> None:
         with boundary:
             outcomes = self._call(jobs)
+        self._logs.flush()
         flush_output()
         self._channel.end_call()
         self._report(jobs, outcomes)

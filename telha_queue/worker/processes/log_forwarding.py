@@ -1,8 +1,9 @@
 """Delivers each log record of a task process once to every handler of the application.
 
 The process sends its records to the worker. It also imports the application, and so may have copies of the worker's
-handlers. A copy that writes straight to a file or stream stays, because it sees the record's original objects and
-context; the worker then skips its own. Other copies are removed: they may buffer, or rotate the worker's file.
+handlers. A copy runs here, because it sees the record's original objects and context; the worker then skips its own.
+Rotating, truncating, buffering and queue handlers run in the worker, and only their filters run here. A handler also
+runs in the worker if the program has given it more filters or another type of formatter there.
 """
 
 from __future__ import annotations
@@ -11,16 +12,26 @@ import json
 import logging
 import os
 from collections.abc import Callable, Iterator
-from contextlib import suppress
-from dataclasses import dataclass
+from contextlib import nullcontext, suppress
+from dataclasses import dataclass, field
 from datetime import date, datetime
 from decimal import Decimal
-from logging.handlers import BaseRotatingHandler
+from functools import partial
 from typing import Any
 from uuid import UUID
 
 from telha_queue.worker import root_logger
-from telha_queue.worker.logs import all_loggers
+from telha_queue.worker.logs import all_loggers, enable_loggers
+from telha_queue.worker.processes.log_handlers import (
+    HandlerSettings,
+    Proxy,
+    destination,
+    identify,
+    needs_worker,
+    replaces_workers_copy,
+    unwrap,
+    writes_plain_text,
+)
 
 _PARSERS: dict[type, Callable[[str], object]] = {
     Decimal: Decimal,
@@ -38,13 +49,15 @@ class LogSetup:
 
     disabled_level: int
     levels: dict[str, int]
-    handlers: dict[str, dict[str, object]]
-    """By logger, the `_identity` and `_settings` of each handler."""
+    handlers: dict[str, dict[str, HandlerSettings]]
+    """By logger, the identity and settings of each handler."""
     application_level: int
     is_configured_in_worker: bool
-    """Whether the application has root handlers there. Its `basicConfig` must then not run again."""
+    """Whether the application has root handlers there. Its `basicConfig` must then not open a file again."""
     is_configured_here: bool = False
     """Whether `basicConfig` has added handlers in the task process."""
+    running_copies: dict[str, logging.Handler] = field(default_factory=dict)
+    """By identity, the handlers that run in the task process instead of the worker."""
 
     @classmethod
     def capture(cls) -> LogSetup:
@@ -52,44 +65,87 @@ class LogSetup:
         setup = cls(logging.root.manager.disable, {}, {}, root_logger.application_level(), is_configured)
         for logger in all_loggers():
             if logger.level or logger is logging.root:
-                setup.levels[logger.name] = int(logger.level)
+                setup.levels[logger.name] = root_logger.portable_level(logger)
             if logger.handlers or logger is logging.root:
-                setup.handlers[logger.name] = {_identity(logger, each): _settings(each) for each in logger.handlers}
+                setup.handlers[logger.name] = {key: HandlerSettings.of(each) for key, each in identify(logger)}
         return setup
 
     def start(self, send: Callable[[bytes], None]) -> None:
         """Begin forwarding."""
         forwarder = _Forwarder(send)
-        logging.basicConfig(level=self.levels["root"], handlers=[forwarder], force=True)
+        self._keep_root_copies(forwarder)  # `multiprocessing` has already imported the main module
+        logging.root.setLevel(self.levels["root"])
         logging.disable(self.disabled_level)
-        if not self.is_configured_in_worker:
-            root_logger.intercept_basic_config(forwarder, lambda settings: self._configure(forwarder, settings))
+        configure = self._configure_again if self.is_configured_in_worker else self._configure
+        root_logger.intercept_basic_config(forwarder, partial(configure, forwarder), lambda level: send(b"%d" % level))
 
-    def _configure(self, forwarder: _Forwarder, settings: dict[str, Any]) -> None:
+    def _keep_root_copies(self, forwarder: _Forwarder) -> None:
+        """Leave the root logger with the forwarder, and with those of its handlers that the worker has too."""
+        kept: list[logging.Handler] = [forwarder]
+        for identity, handler in identify(logging.root):
+            if identity in self.handlers["root"]:
+                # In the worker, plain text also obeys what the main program has set up since its import.
+                is_remote = needs_worker(handler) or writes_plain_text(handler)
+                kept.append(_proxy(handler, identity, forwarder.send) if is_remote else handler)
+        logging.root.handlers = kept
+
+    def _configure_again(self, forwarder: _Forwarder, settings: dict[str, Any]) -> None:
+        """Repeat the worker's `basicConfig`, only for handlers that the application has created itself."""
+        if settings.get("handlers"):
+            root_logger.configure_beside(forwarder, settings | {"level": None}, owns_stderr=False)
+            self._keep_root_copies(forwarder)
+
+    def _configure(self, forwarder: _Forwarder, settings: dict[str, Any]) -> int | None:
         """Run the application's `basicConfig`, without changing what a command logs on standard error."""
         level, is_command = logging.root.level, bool(self.handlers["root"])
-        root_logger.configure_beside(forwarder, {"level": self.application_level} | settings, owns_stderr=is_command)
+        settings = {"level": self.application_level} | settings
+        ignored_level = root_logger.configure_beside(forwarder, settings, owns_stderr=is_command)
         self.is_configured_here = logging.root.handlers != [forwarder]
         if not self.is_configured_here:
             logging.root.setLevel(level)
         elif is_command:
             root_logger.share_root_level(forwarder, level)
+        return ignored_level
 
     def apply(self, send: Callable[[bytes], None]) -> None:
         """Match the worker's set-up, after the application has made its own in this process."""
+        enable_loggers()
         for name, level in self.levels.items():
             if name != "root" or not self.is_configured_here:
                 logging.getLogger(name).setLevel(level)
         for name, in_worker in self.handlers.items():
             logger = logging.getLogger(name)
-            kept = []
-            for handler in logger.handlers:
-                settings = in_worker.get(_identity(logger, handler))
-                if settings is None or (settings == _settings(handler) and _may_stay(handler)):
-                    kept.append(handler)
+            kept = [
+                self._place(handler, identity, in_worker[identity], send) if identity in in_worker else handler
+                for identity, handler in identify(logger)
+            ]
             if not any(isinstance(handler, _Forwarder) for handler in kept):
                 kept.append(_Forwarder(send))  # on each logger, because it may not propagate
             logger.handlers = kept
+
+    def _place(
+        self, handler: logging.Handler, identity: str, in_worker: HandlerSettings, send: Callable[[bytes], None]
+    ) -> logging.Handler:
+        """Return a copy of the worker's handler if it can run in this process, otherwise its proxy."""
+        copy = unwrap(handler)
+        copy.setLevel(in_worker.level)
+        for level_filter in in_worker.level_filters:
+            copy.addFilter(level_filter)
+        here = HandlerSettings.of(copy)
+        has_same_filters = here.filter_count == in_worker.filter_count
+        if handler is copy and has_same_filters and here.formatter == in_worker.formatter and not needs_worker(copy):
+            self.running_copies[identity] = copy
+            return copy
+        proxy = _proxy(copy, identity, send)
+        has_filters = here.filter_count > 0 or type(copy).filter is not logging.Handler.filter
+        proxy.runs_filters = has_filters and has_same_filters
+        return proxy
+
+    def flush(self) -> None:
+        """Flush the copies, which may collect records in their own way. An idle process can be killed at any time."""
+        for handler in self.running_copies.values():
+            with suppress(Exception):  # a logging error must not fail the job
+                handler.flush()
 
 
 class _Forwarder(logging.Handler):
@@ -97,25 +153,37 @@ class _Forwarder(logging.Handler):
 
     def __init__(self, send: Callable[[bytes], None]) -> None:
         super().__init__()
-        self._send = send
+        self.send = send
         self._pid = os.getpid()
 
     def emit(self, record: logging.LogRecord) -> None:
         try:
-            logger = logging.getLogger(record.name)
-            route = list(_route(logger))
+            route = list(_route(logging.getLogger(record.name)))
             if self in [handler for _, handler in route if isinstance(handler, _Forwarder)][:-1]:
                 return
-            written = [_identity(owner, handler) for owner, handler in route if _destination(handler)]
-            if not written or os.getpid() == self._pid:  # forks share the pipe, but not its lock
-                self._send(json.dumps([_encode(record), written, len(logger.filters)]).encode())
+            if os.getpid() != self._pid and any(destination(handler) for _, handler in route):
+                return  # forks share the pipe, but not its lock
+            own = [(identity, handler) for identity, handler in route if not isinstance(handler, _Forwarder)]
+            self.send(_message(record, [identity for identity, handler in own if replaces_workers_copy(handler)]))
         except Exception:  # noqa: BLE001  # a logging error must not fail the job
             self.handleError(record)
 
 
+def _proxy(copy: logging.Handler, identity: str, send: Callable[[bytes], None]) -> Proxy:
+    return Proxy(copy, lambda record: send(_message(record, [], recipient=identity)))
+
+
+def _message(record: logging.LogRecord, skipped: list[str], recipient: str | None = None) -> bytes:
+    """Encode a record for all handlers but the `skipped`, or for one `recipient` whose filters have accepted it."""
+    return json.dumps([_encode(record), skipped, recipient, len(logging.getLogger(record.name).filters)]).encode()
+
+
 def deliver(body: bytes) -> None:
-    """Pass a forwarded record to the worker's handlers. Raises if it is malformed."""
-    encoded, written, filter_count = json.loads(body)
+    """Handle a forwarded record, or the level that a task process's `basicConfig` asked for. Raises if malformed."""
+    if isinstance(message := json.loads(body), int):
+        root_logger.report_ignored_level(message)
+        return
+    encoded, skipped, recipient, filter_count = message
     record = _decode(*encoded)
     logger = logging.getLogger(record.name)
     with suppress(Exception):  # an error in an application's log filter is not a failure of the child
@@ -125,43 +193,24 @@ def deliver(body: bytes) -> None:
             return
         if isinstance(accepted, logging.LogRecord):
             record = accepted
-        if not written:
+        if not skipped and recipient is None:
             logger.callHandlers(record)
             return
-        for owner, handler in _route(logger):
-            if record.levelno >= handler.level and _identity(owner, handler) not in written:
+        for identity, handler in _route(logger):
+            if record.levelno < handler.level or identity in skipped:
+                continue
+            if recipient is None:
                 handler.handle(record)
+            elif identity == recipient:
+                with handler.lock or nullcontext():
+                    handler.emit(record)
 
 
-def _route(logger: logging.Logger | None) -> Iterator[tuple[logging.Logger, logging.Handler]]:
-    """Yield the handlers that a logger's records reach, each after the logger that has it."""
+def _route(logger: logging.Logger | None) -> Iterator[tuple[str, logging.Handler]]:
+    """Yield the handlers that a logger's records reach, each after its identity."""
     while logger is not None:
-        for handler in logger.handlers:
-            yield logger, handler
+        yield from identify(logger)
         logger = logger.parent if logger.propagate else None
-
-
-def _destination(handler: logging.Handler) -> object:
-    """Return the name of the handler's file or stream, if it has one."""
-    if isinstance(handler, logging.FileHandler):
-        return handler.baseFilename
-    return getattr(handler.stream, "name", None) if isinstance(handler, logging.StreamHandler) else None
-
-
-def _identity(logger: logging.Logger, handler: logging.Handler) -> str:
-    """Return what a handler has in common with its copy in another process."""
-    return repr((logger.name, type(handler).__qualname__, handler.name, _destination(handler)))
-
-
-def _settings(handler: logging.Handler) -> object:
-    """Summarize what the worker's program may have changed after the import."""
-    return int(handler.level), len(handler.filters), type(handler.formatter).__qualname__
-
-
-def _may_stay(handler: logging.Handler) -> bool:
-    """Whether a copy writes by itself. A file that needs one writer yields to filters, which may read the context."""
-    needs_one_writer = isinstance(handler, BaseRotatingHandler) or getattr(handler, "mode", "a") == "w"
-    return bool(_destination(handler) and (handler.filters or not needs_one_writer))
 
 
 class _DictMessage(dict[str, Any]):

@@ -1,0 +1,93 @@
+"""In which process the application's log handlers and filters run for a process task."""
+
+from __future__ import annotations
+
+import subprocess
+import sys
+
+import pytest
+
+from telha_queue import Queue, Scope
+
+MODULE = """
+import logging, multiprocessing, types
+from logging.handlers import BufferingHandler, QueueHandler, RotatingFileHandler
+from telha_queue import App
+
+app, log = App(PATH), logging.getLogger("shop")
+
+def note(*words):
+    with open("notes", "a") as file:
+        print(*words, "in", "task" if multiprocessing.parent_process() else "worker", file=file)
+
+class Tracker(logging.Handler):
+    held = ()
+
+    def emit(self, record):
+        if record.name == "shop":
+            self.held += ((record.msg, record.exc_info and record.exc_info[0].__name__, record.user.id),)
+
+    def flush(self):
+        for words in vars(self).pop("held", ()):
+            note("tracker", self.level, *words)
+
+def filtered(label, base, *args):
+    class Noting(base):
+        def emit(self, record):
+            note(label, "emits", record.msg, record.label, record.exc_text.splitlines()[-1])
+
+    def accept(record):
+        if record.name == "shop" and record.levelno > logging.DEBUG:
+            note(label, "filters", record.msg, record.user.id)
+            record.label = label
+        return record.msg == "failed"
+
+    handler = Noting(*args)
+    handler.addFilter(accept)
+    return handler
+
+handlers = [
+    Tracker(),
+    Tracker(logging.ERROR),
+    filtered("rotating", RotatingFileHandler, "rotating.log"),
+    filtered("truncating", logging.FileHandler, "truncating.log", "w"),
+    filtered("buffering", BufferingHandler, 99),
+    filtered("queue", QueueHandler, None),
+]
+SETUP
+
+@app.task(process=True)
+def render():
+    extra = dict(user=types.SimpleNamespace(id=7))
+    log.debug("hidden", extra=extra)
+    log.warning("slow", extra=extra)
+    log.error("failed", exc_info=KeyError(1), extra=extra)
+
+if __name__ == "__main__":
+    app.worker().run(until_idle=True)
+"""
+SETUPS = {
+    "named": "log.handlers = handlers; log.propagate = False",
+    "root": "logging.root.handlers += handlers",
+    "basic": "logging.basicConfig(handlers=handlers)",
+}
+COMMANDS = {
+    "command": "-m telha_queue.cli worker tasks --batch",
+    "flag": "-m telha_queue.cli worker tasks --batch --log-level debug",
+    "script": "tasks.py",
+}
+
+
+@pytest.mark.matrix(keep=["basic-flag"])
+@pytest.mark.parametrize("command", COMMANDS)
+@pytest.mark.parametrize("setup", SETUPS)
+def test_each_handler_and_filter_runs_once_in_its_process(path, tmp_path, setup, command):
+    (tmp_path / "tasks.py").write_text(MODULE.replace("SETUP", SETUPS[setup]).replace("PATH", repr(str(path))))
+    with Queue.open(path) as queue:
+        queue.enqueue(Scope.named("app"), "render", b"{}")
+    subprocess.run([sys.executable, *COMMANDS[command].split()], cwd=tmp_path, check=True, timeout=120)
+    expected = [f"tracker {each} 7 in task" for each in ("0 slow None", "0 failed KeyError", "40 failed KeyError")]
+    for label in "rotating", "truncating", "buffering", "queue":
+        expected += [f"{label} filters {text} 7 in task" for text in ("slow", "failed")]
+        expected.append(f"{label} emits failed {label} KeyError: 1 in worker")
+    assert sorted((tmp_path / "notes").read_text().splitlines()) == sorted(expected)
