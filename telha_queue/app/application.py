@@ -256,7 +256,8 @@ class App:
         If the app has declared the kind, this is the same as `options(...).enqueue(...)` on that task. Otherwise the
         task's own defaults, such as `priority` and `max_attempts`, are unknown, and only the worker checks the
         arguments. They are stored as JSON, for the codecs `TYPED` and `JSON`, and the result is plain JSON data.
-        The handle's methods for signals and steps apply only to a workflow.
+        Bytes, NaN and infinities become strings, which only the annotations `bytes` and `float` restore; the app logs
+        one warning per kind for each of the two. The handle's methods for signals and steps apply only to a workflow.
         """
         return self._handle_of(self._task_to_enqueue(kind, options).enqueue(**_by_name(arguments))._enqueued)
 

@@ -16,6 +16,7 @@ from uuid import UUID
 
 from telha_queue._internal.process import PerProcess
 from telha_queue._internal.retry_period import LAST_ATTEMPT_SECS, QueuedCalls
+from telha_queue._internal.warn_once import WarnOnce
 from telha_queue.app.inline_queue import InlineQueue
 from telha_queue.app.location import Location
 from telha_queue.errors import ConfigError, InvalidArgument, InvalidType
@@ -56,7 +57,7 @@ class QueueSource:
         """By process, because a fork may copy a lock that is held."""
         self.known_location: Location | None = None
         self.scope: Scope | None = None
-        self._has_warned_of_uuid = False
+        self.warnings = WarnOnce(log)
         self.functions: dict[str, Callable[..., Any]] = {}
         """The latest definition of each kind."""
         self.inline: InlineQueue | None = None
@@ -177,9 +178,9 @@ class QueueSource:
         if not isinstance(scope, str):
             raise InvalidType(f"scope must be a name, a UUID or a Scope, not {type(scope).__name__}")
         named = Scope.named(scope)
-        if not self._has_warned_of_uuid and is_tenant_text(scope):
-            self._has_warned_of_uuid = True
-            log.warning(
+        if self.warnings.is_due("UUID as a scope name") and is_tenant_text(scope):
+            self.warnings.warn(
+                "UUID as a scope name",
                 "the scope name %r looks like a UUID, which commands and tokens read as a different scope; pass a "
                 "uuid.UUID or Scope.tenant(...) to use that one. To keep the jobs stored under the name, pass "
                 "Scope.named(...), and give commands --scope %s",

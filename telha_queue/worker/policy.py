@@ -6,6 +6,7 @@ from copy import copy
 from typing import Any, NamedTuple
 
 from telha_queue._internal.times import to_secs
+from telha_queue._internal.warn_once import WarnOnce
 from telha_queue.config import MAX_SECS, QueueConfig
 from telha_queue.errors import ConfigError, InvalidArgument
 from telha_queue.facade import arguments as check
@@ -92,6 +93,19 @@ def resolve_policy(preset: str | None, **arguments: Any) -> Policy:
     except InvalidArgument as error:
         raise ConfigError(str(error)) from None
     return policy
+
+
+def warn_of_ignored_attempts(warnings: WarnOnce, task: AnyTask, record: JobRecord, config: QueueConfig) -> None:
+    """Warn, once per kind, if a failed job has the queue's attempt limit although its task declares another."""
+    declared = task.defaults.get("max_attempts")
+    is_ignored = record.max_attempts is None and task.limits.default_max_attempts is None
+    if is_ignored and declared not in (None, config.max_attempts):
+        warnings.warn(
+            (task.kind, "max_attempts"),
+            "task %r has max_attempts=%s, but job %s was enqueued without a limit, as it is by name, and gets the "
+            "queue's limit of %d; pass max_attempts when enqueueing, or give the worker applies_max_attempts=True",
+            task.kind, declared, record.job_id, config.max_attempts,
+        )  # fmt: skip
 
 
 def exhausted_outcome(task: AnyTask, record: JobRecord) -> Failed | None:

@@ -32,6 +32,7 @@ from typing import Any, Literal, Self, cast
 from telha_queue._internal.platform import after_fork
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue._internal.times import to_secs
+from telha_queue._internal.warn_once import WarnOnce
 from telha_queue.config import MAX_FILTER_KINDS
 from telha_queue.errors import (
     ConfigError,
@@ -73,7 +74,7 @@ from telha_queue.worker.monitoring.failure_log import FailureLog
 from telha_queue.worker.monitoring.health import HealthServer
 from telha_queue.worker.monitoring.status import StatusLine, build_status
 from telha_queue.worker.periodic import PeriodicScheduler
-from telha_queue.worker.policy import DEFAULT_LATE, resolve_policy
+from telha_queue.worker.policy import DEFAULT_LATE, resolve_policy, warn_of_ignored_attempts
 from telha_queue.worker.processes.cpus import usable_cpus
 from telha_queue.worker.processes.environment import check_green_threads
 from telha_queue.worker.processes.forced_exit import ExitPlan
@@ -142,7 +143,8 @@ class Worker:
         handler raises is still left to `rules`.
     applies_max_attempts: apply a task's `max_attempts` to jobs that were enqueued without a limit. It is stored at the
         first reported failure; until then, the reaper applies the queue's limit to crashes. If crashes have used up the
-        task's limit, the worker fails the job without running it.
+        task's limit, the worker fails the job without running it. If False, such jobs get the queue's limit, and the
+        first retryable failure of each kind logs a warning.
     lease_grace_secs: the minimum time between the end of a lease's TTL and its reclamation. The worker lengthens its
         leases by the part that the queue's own `lease_grace_secs` does not cover.
     preset: "fail-fast" changes the defaults to `rules=ErrorRules(unknown="dead")`, `retries_timeout=False`,
@@ -237,6 +239,7 @@ class Worker:
         self._reaper = reaper and not capabilities.remote
         self.counters = Counters([task.kind for task in tasks])
         self._failures = FailureLog()
+        self._warnings = WarnOnce(log)
         cores = math.ceil(usable_cpus() / (1 if link is None else link.count))
         self._slots = Slots(tasks, lanes, concurrency, 0 if prefetch == "auto" else prefetch, processes or cores)
         has_process_tasks = any(task.limits.is_process for task in tasks)
@@ -778,6 +781,8 @@ class Worker:
         try:
             with self._executor.telemetry.failing(job, failed, is_dead=stored.state is JobState.DEAD) as failure:
                 self._failures.add(job.record, stored, *failure)
+            if failed.retryable:
+                warn_of_ignored_attempts(self._warnings, job.task, stored, job.queue.config)
         except Exception:  # a report must not stop the writer
             log.exception("job %s (%s): could not report its failure", job.job_id, job.kind)
 

@@ -197,3 +197,15 @@ def test_lease_that_began_and_was_reaped_while_the_worker_was_busy_is_recovered(
     assert queue.lease_next(ACME, worker_id="w") is None
     recovery.recover()
     assert queue.lease_next(ACME, worker_id="w").job_id == job.job_id
+
+
+@pytest.mark.parametrize(("applies", "warned"), [(False, ["fewer", "more"]), (True, [])])
+@on_memory
+def test_ignored_max_attempts_is_logged_once_per_kind(make_queue, wait_until, caplog, applies, warned):
+    queue = make_queue(max_attempts=2, backoff_base_secs=0)
+    limits = {"fewer": 1, "more": 3, "equal": 2, "unset": None, "own": 1}
+    jobs = [queue.enqueue(ACME, kind, max_attempts=3 if kind == "own" else None) for kind in [*limits] * 2]
+    tasks = [task(kind, max_attempts=limit)(fail) for kind, limit in limits.items()]
+    with Worker(queue, tasks=tasks, applies_max_attempts=applies):
+        wait_until(lambda: queue.counts(ACME)[JobState.DEAD] == len(jobs))
+    assert sorted(each.args[0] for each in caplog.records if "applies_max_attempts=True" in each.msg) == warned
