@@ -51,6 +51,7 @@ from telha_queue.engines.optional import follows_clock, owns_directory, stores_c
 from telha_queue.engines.rules import settings as setting_rules
 from telha_queue.errors import (
     ConfigError,
+    IdempotencyConflict,
     InvalidArgument,
     InvalidType,
     JobError,
@@ -65,6 +66,7 @@ from telha_queue.facade import arguments as check
 from telha_queue.facade import limit_arguments as check_limit
 from telha_queue.facade.arguments import Failures
 from telha_queue.facade.process_settings import ProcessSettings
+from telha_queue.facade.repeated_keys import Holder, adopt_payloads, read_holder, resolve_conflicts
 from telha_queue.facade.throttling import MayHold, throttle
 from telha_queue.facade.waiting import (
     MAX_TICKET,
@@ -287,17 +289,26 @@ class Queue(QueueBase):
 
         Check the outcomes or pass `atomic=True`; otherwise a rejected job goes unnoticed. In an atomic batch,
         `depends_on` may contain the JobSpecs of earlier jobs. Idempotency and unique keys work as in `enqueue`, and are
-        also compared with earlier jobs in the batch.
+        also compared with earlier jobs in the batch. The spec of an `App`'s task is compared by its decoded arguments.
         """
         needs_sync = durability is not None and check.requires_sync(durability)
         key = scope_key(scope)
         now_us = self._now_us()
-        candidates = new_jobs(
-            jobs, self._max_payload_bytes, now_us, check.flag("atomic", atomic), exact_now_us=self._exact_now_us
+        specs = jobs if type(jobs) is list else check.spec_list("jobs", jobs)
+        candidates: builtins.list[Any] = new_jobs(
+            specs, self._max_payload_bytes, now_us, check.flag("atomic", atomic), exact_now_us=self._exact_now_us
         )
         if candidates and key not in self._named_scopes and scope.name is not None:
             self._store_scope_name(key, scope.name)
-        outcomes = _enqueue_valid(self._engine, key, candidates, atomic, now_us)
+        while True:
+            try:
+                outcomes = _enqueue_valid(self._engine, key, candidates, atomic, now_us)
+                break
+            except IdempotencyConflict:
+                if not adopt_payloads(self, {scope: candidates}, specs):
+                    raise
+        if not atomic and IdempotencyConflict in set(map(type, outcomes)):
+            resolve_conflicts(self, scope, specs, candidates, outcomes, now_us)
         if needs_sync:
             self._fsync()
         return outcomes
@@ -1424,10 +1435,19 @@ class Queue(QueueBase):
             exact_now_us = cache(self._exact_now_us)  # one call to the owner at most
             for job in debounced:
                 check.debounce_times(job, exact_now_us)
-        result = self._engine.transact(work.changes, groups, work.puts, now_us)
+        try:
+            result = self._engine.transact(work.changes, groups, work.puts, now_us)
+        except IdempotencyConflict:
+            if not adopt_payloads(self, work.groups, work.specs):
+                raise
+            return self._commit(work, needs_sync)
         if needs_sync:
             self._fsync()
         return result
+
+    def _key_holder(self, scope: Scope, key: str) -> Holder | None:
+        """Read the holder of an idempotency key, as this queue's writes see it."""
+        return read_holder(self, scope, key)
 
     def _start_settings(self, engine: Engine) -> None:
         if not hasattr(engine, "settings"):  # an application's own engine

@@ -32,6 +32,8 @@ class WriteSet(NamedTuple):
     changes: list[JobUpdate]
     groups: dict[Scope, list[NewJob]]
     puts: list[DataWrite]
+    specs: list[JobSpec]
+    """Those given to `enqueue_many`, which may be able to resolve the conflict of an idempotency key."""
 
     def engine_groups(self) -> list[JobGroup]:
         """Return the new jobs in the form that `Engine.transact` takes."""
@@ -59,7 +61,7 @@ class Transaction:
         self._commit = commit
         self._now_us = now_us
         self._max_payload_bytes = max_payload_bytes
-        self._work = WriteSet([], {}, [])
+        self._work = WriteSet([], {}, [], [])
         self._order: list[tuple[Scope | None, int]] = []
         """Where to find each operation's result: (scope, index) for a new job, (None, index) for an update."""
         self._hooks: list[Callable[[Transaction], None]] = []
@@ -110,8 +112,10 @@ class Transaction:
         """Enqueue several jobs. Each may depend on earlier jobs in the list."""
         scope_key(scope)
         offset = len(self._work.groups.get(scope, ()))
-        checked = new_jobs(jobs, self._max_payload_bytes, self._now_us(), True, offset)
+        specs = jobs if type(jobs) is list else check.spec_list("jobs", jobs)
+        checked = new_jobs(specs, self._max_payload_bytes, self._now_us(), True, offset)
         self._add_jobs(scope, checked)  # type: ignore[arg-type]
+        self._work.specs.extend(specs)
 
     def complete(self, lease: JobRecord | Lease, *, result: bytes | None = None, late: str = "refuse") -> None:
         """Complete a job, optionally storing a result."""

@@ -13,10 +13,12 @@ from telha_queue.app.definitions import differing_functions
 from telha_queue.app.handles import Handle, WorkflowHandle, may_return_none
 from telha_queue.app.location import Location
 from telha_queue.app.options import JobOptions
+from telha_queue.app.same_arguments import have_same_arguments
 from telha_queue.app.source import QueueSource
-from telha_queue.errors import ConfigError, InvalidArgument, JobNotFound, short_repr
+from telha_queue.errors import ConfigError, IdempotencyConflict, InvalidArgument, JobNotFound, short_repr
 from telha_queue.facade.caller_transaction import BoundOnCall, CallerTransaction
 from telha_queue.facade.connecting import load_run_using
+from telha_queue.facade.repeated_keys import Holder
 from telha_queue.job import JobRecord, JobSpec, Unique
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
@@ -36,11 +38,6 @@ _NO_OPTIONS: dict[str, Any] = {}
 _SMALL_ITEMS = 1000
 _LOCKED_SECS = 30
 """After polling for this long, an enqueue waits for the lock."""
-
-
-def _enqueue(job: _Job, queue: Queue) -> JobRecord:
-    scope, kind, payload, options = job
-    return queue.enqueue(scope, kind, payload, **options)
 
 
 def as_job_id(job_id: UUID | str) -> UUID:
@@ -80,6 +77,7 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
         update_wrapper(cast("Any", self), function, updated=())
         self.task = task
         self._source = source
+        self._comparison = partial(have_same_arguments, task.codec)
         self._has_options = not task.defaults.items() <= JobSpec._field_defaults.items()
         self._scope: Scope | None = None
         self._transaction: tuple[object, bool] | None = None
@@ -93,6 +91,10 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
         """Enqueue a job and return its handle. Raises TypeError if the arguments do not match the function.
 
         Concurrent calls may share a write. Each still has its own job or error, and returns once the job is durable.
+
+        A repeated idempotency key returns its job if the decoded arguments are equal, whatever their order or encoding.
+        Their types count, so 1 differs from True; a model's unset field equals its default. Otherwise the call raises
+        IdempotencyConflict. With a token that cannot read the job, the payloads must have the same bytes.
         """
         source, queue = self._source, self._source.inline or self._source.recent
         is_plain = not (self._has_options or self._transaction or tracing.is_enabled())
@@ -102,11 +104,15 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
         else:
             job = self._job(args, kwargs)
             if source.inline is not None:
-                record = _enqueue(job, source.inline)
+                record = self._enqueue(job, source.inline)
             elif self._transaction is not None:
-                record = _enqueue(job, source.queue().using(self._transaction[0], notify=self._transaction[1]))
+                record = self._enqueue(job, source.queue().using(self._transaction[0], notify=self._transaction[1]))
             else:
-                record = source.access().combiner.enqueue(*job)
+                access = source.access()
+                try:
+                    record = access.combiner.enqueue(*job)
+                except IdempotencyConflict as conflict:
+                    record = access.combiner.enqueue(*self._as_repeat(job, access.queue, conflict))
         handle: H = self._handle_class(source, self.task, record)
         return handle
 
@@ -116,24 +122,62 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
         if source.inline is not None:
             return await source.in_thread(self.enqueue, *args, **kwargs)
         if self._transaction is not None:
-            record = await self._join(*self._transaction, lambda: partial(_enqueue, self._job(args, kwargs)))
+            record = await self._join(*self._transaction, cache(lambda: self._job(args, kwargs)))
         else:
             called_at = time.monotonic()
             access, job, record = source.access_if_open(), None, None
             if access is not None and self.task.kind in source.quick_kinds and _are_small(*args, *kwargs.values()):
-                record = await access.combiner.try_enqueue(*(job := self._job(args, kwargs)))
+                try:
+                    record = await access.combiner.try_enqueue(*(job := self._job(args, kwargs)))
+                except IdempotencyConflict:
+                    record = None  # reading the holder needs a thread
             if record is None:
                 record = await self._enqueue_in_thread(cache(lambda: job or self._job(args, kwargs)), called_at)
         handle: H = self._handle_class(source, self.task, record)
         return handle
 
-    async def _join(
-        self, caller: object, notify: bool, prepare: Callable[[], Callable[[Queue], JobRecord]]
-    ) -> JobRecord:
+    def _enqueue(self, job: _Job, queue: Queue) -> JobRecord:
+        try:
+            return queue.enqueue(*job[:3], **job[3])
+        except IdempotencyConflict as conflict:
+            return self._enqueue(self._as_repeat(job, queue, conflict), queue)
+
+    def _as_repeat(self, job: _Job, queue: Queue, conflict: IdempotencyConflict) -> _Job:
+        """Return the job with the payload of its key's holder, if that is the same call. Otherwise raise `conflict`."""
+        scope, kind, payload, options = job
+        holder = queue._key_holder(scope, options["idempotency_key"])
+        if holder is not None and holder.differs_only_in_encoding(kind, payload, self._comparison):
+            return scope, kind, holder.payload, options
+        try:
+            raise conflict
+        finally:
+            del conflict  # its traceback refers to this frame
+
+    async def _join(self, caller: object, notify: bool, job: Callable[[], _Job]) -> JobRecord:
         source = self._source
+        holder: Holder | None = None
+
+        def enqueue(scope: Scope, kind: str, payload: bytes, options: dict[str, Any], queue: Queue) -> JobRecord:
+            nonlocal holder
+            try:
+                return queue.enqueue(scope, kind, payload, **options)
+            except IdempotencyConflict:
+                holder = queue._key_holder(scope, options["idempotency_key"])
+                raise
+
         if source.location.is_directory or source.location.is_server:
             (await source.in_thread(source.queue)).using(caller)  # raises UnsupportedByEngine
-        return cast("JobRecord", await load_run_using()(source.queue, caller, notify, prepare, source.in_own_thread))
+        run_using, in_thread = load_run_using(), source.in_own_thread
+        try:
+            record = await run_using(source.queue, caller, notify, lambda: partial(enqueue, *job()), in_thread)
+        except IdempotencyConflict:
+            # A validator may query the connection, so the comparison follows its release. The write is not repeated,
+            # because it could then join a later transaction.
+            _, kind, payload, _ = job()
+            if holder is None or not await in_thread(holder.differs_only_in_encoding, kind, payload, self._comparison):
+                raise
+            record = holder.record
+        return cast("JobRecord", record)
 
     def _in_callers_transaction(self, connection: object, notify: bool) -> Self:
         changed = self._copy()
@@ -145,8 +189,12 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
 
         def attempt(waits: bool) -> JobRecord | None:
             self._source.note_codec(self.task)
-            arguments, combiner = job(), self._source.access().combiner
-            return combiner.enqueue(*arguments) if waits else combiner.enqueue_unless_locked(*arguments)
+            arguments, access = job(), self._source.access()
+            enqueue = access.combiner.enqueue if waits else access.combiner.enqueue_unless_locked
+            try:
+                return enqueue(*arguments)
+            except IdempotencyConflict as conflict:
+                return enqueue(*self._as_repeat(arguments, access.queue, conflict))
 
         waited_secs = 0.0
         record = await self._source.in_thread_since(called_at, partial(attempt, False))
@@ -179,6 +227,7 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
         """Describe a job for a `Flow` method or `Queue.enqueue_many`, without enqueuing it."""
         spec: TaskSpec[R] = self.task._spec(TaskSpec, self._payload(args, kwargs))  # `TaskSpec.of` would copy it
         spec.decode_result, spec.scope = self._decode_result, self._scope
+        spec._comparison = self._comparison
         return spec
 
     def options(self, **options: Unpack[JobOptions]) -> Self:

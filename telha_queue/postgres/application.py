@@ -15,7 +15,9 @@ from telha_queue.engines.postgres.clock import TIME_QUERY
 from telha_queue.engines.postgres.database import CLUSTER_ID, IDENTITY_COLUMNS, Database
 from telha_queue.engines.postgres.session import Session
 from telha_queue.errors import InvalidArgument, InvalidType, UnsupportedByEngine
+from telha_queue.facade.repeated_keys import Holder
 from telha_queue.queue import Queue
+from telha_queue.scope import Scope
 
 T = TypeVar("T")
 Runner = Callable[[Callable[[], Any]], Any]
@@ -39,6 +41,7 @@ class TransactionalQueue(Queue):
         self._use_config(queue.config)
         self._now_us = queue._now_us
         self._named_scopes = queue._named_scopes
+        self._queue = queue
 
     def close(self) -> None:
         """Do nothing: the queue and the connection stay open."""
@@ -48,6 +51,11 @@ class TransactionalQueue(Queue):
 
     def _store_scope_name(self, key: bytes, name: str) -> None:
         self._engine.new_names[key] = name
+
+    def _key_holder(self, scope: Scope, key: str) -> Holder | None:
+        """Use the application's connection: the holder may be uncommitted, and a pooler may have no other."""
+        holder: Holder | None = self._engine._run(partial(self._queue._key_holder, scope, key))
+        return holder
 
     def _unsupported(self, *args: object, **kwargs: object) -> NoReturn:
         raise UnsupportedByEngine(_ONLY_WRITES)

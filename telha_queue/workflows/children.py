@@ -12,6 +12,7 @@ from uuid import UUID
 from telha_queue._internal.skip_locked import LOCKED_RETRY_SECS, skipping_locked
 from telha_queue.errors import InvalidTransition, JobFailed, JobNotFound
 from telha_queue.facade.batching import batches
+from telha_queue.facade.repeated_keys import ComparableSpec
 from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec
 from telha_queue.membership import PARENT_ENDED, Place, cancelled_for, place_of
 from telha_queue.queue import Queue
@@ -34,7 +35,7 @@ class ChildFailed(JobFailed, Permanent):
     """
 
 
-class TaskSpec(JobSpec, Generic[R_co]):
+class TaskSpec(ComparableSpec, Generic[R_co]):
     """A `JobSpec` that also knows how to decode the job's result. An `App` task's `spec` returns one."""
 
     decode_result: Callable[[bytes], R_co]

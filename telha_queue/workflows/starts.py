@@ -16,7 +16,7 @@ from telha_queue.errors import BacklogFull, IdempotencyConflict, JobNotFound, Un
 from telha_queue.facade import arguments as check
 from telha_queue.job import MAX_DEPENDENCIES, JobRecord, JobSpec, JobState, Unique
 from telha_queue.scope import Scope
-from telha_queue.workflows.children import child_key, new_generation, parent_id, scope_of
+from telha_queue.workflows.children import TaskSpec, child_key, new_generation, parent_id, scope_of
 from telha_queue.workflows.control import barrier
 from telha_queue.workflows.inputs import spec_digest, value_digest
 from telha_queue.workflows.replay import POLL_SECS, InvalidStep, Replay
@@ -38,7 +38,9 @@ def start(replay: Replay, step_type: str, name: str, spec: JobSpec) -> UUID:
     with replay.halting():
         if not isinstance(spec, JobSpec):
             raise InvalidStep(f"{step_type} {name!r} needs a task's spec(...), not {type(spec).__name__}")
-        scope, spec = scope_of(spec, workflow.scope), JobSpec._make(spec)
+        scope = scope_of(spec, workflow.scope)
+        if not isinstance(spec, TaskSpec):  # which must keep its comparison of payloads
+            spec = JobSpec._make(spec)
         if step_type == "defer":
             spec = _deferred(workflow, name, scope, spec)
     step = replay.begin(step_type, name, spec_digest(spec).hex())._replace(excludes_0_2=True)

@@ -1,0 +1,47 @@
+"""Decides whether two payloads are the same call of a task, when an idempotency key is repeated."""
+
+from __future__ import annotations
+
+from collections import OrderedDict, deque
+from collections.abc import Iterator, Mapping, Set
+from datetime import datetime, time
+from decimal import Decimal
+from typing import Any
+
+from telha_queue.worker.codecs import Codec
+from telha_queue.worker.codecs.numpy_values import from_numpy
+from telha_queue.workflows.values import fields_of
+
+
+def have_same_arguments(codec: Codec, stored: bytes, given: bytes) -> bool:
+    """Whether both payloads can be decoded, and have equal values of the same types."""
+    try:
+        return _is_same(codec.decode(stored), codec.decode(given))
+    except Exception:  # noqa: BLE001  # codecs, validators and __eq__ are user code; the conflict then stands
+        return False
+
+
+def _is_same(one: Any, other: Any) -> bool:
+    """Stricter than ==, for which 1 is True. Taking another call for a repeat would lose its job."""
+    if type(one) is not type(other):
+        return False
+    if one is None or isinstance(one, (str, bytes, int)):
+        return bool(one == other)
+    if isinstance(one, (float, Decimal, datetime, time)):  # NaN equals itself; precision and UTC offsets count
+        return str(one) == str(other)
+    if isinstance(one, OrderedDict):
+        return _is_same([*one.items()], [*other.items()])
+    if isinstance(one, Mapping):
+        return _is_same(set(one), set(other)) and all(_is_same(member, other[key]) for key, member in one.items())
+    if isinstance(one, Set):
+        partners = {member: member for member in other}
+        return one == other and all(_is_same(member, partners[member]) for member in one)
+    if isinstance(one, (list, tuple, deque, Iterator)):
+        one, other = [*one], [*other]
+        return len(one) == len(other) and all(map(_is_same, one, other))
+    if (built_in := from_numpy(one)) is not one:
+        return _is_same(built_in, from_numpy(other))
+    if (fields := fields_of(one)) is not None:
+        private = [getattr(each, "__pydantic_private__", None) for each in (one, other)]
+        return _is_same(fields, fields_of(other)) and _is_same(*private)
+    return (one == other) is True
