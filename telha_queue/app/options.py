@@ -60,6 +60,16 @@ class WorkflowOptions(HandlerOptions, total=False):
     - In `Model | dict`, a dict with some of the model's fields may arrive as the model, which ignores the other keys.
       To keep such a dict whole, give the model `extra="forbid"`.
 
+    The items of an `Iterable` or a `Generator` must be valid, but need not decode to equal values: they arrive as
+    pydantic reads their JSON, for example rounded by a serializer or as the annotated base class. A secret that would
+    arrive masked, keys that JSON cannot keep, and a nested iterator that would arrive empty are still rejected.
+
+    Each process logs these warnings once per task, without values:
+    - An item arrives changed, other than in its JSON form. Annotate `list[T]` to have it rejected.
+    - A model in a union ignores keys of a dict. The warning names the keys.
+    - One `Iterable` is read from its start over 100 times, as by an `islice` loop that never ends. Call `iter()` on it
+      first, or annotate it as `Generator[T, None, None]`.
+
     The worker applies pydantic's usual conversions, such as "3" to 3, and the handler's defaults. A mismatch, an
     unknown argument or an unknown dataclass field makes the job dead with BadPayload. A pydantic model follows its own
     configuration. A job that a workflow enqueued ignores unknown arguments and fields with a warning, because a deploy

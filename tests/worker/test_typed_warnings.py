@@ -3,15 +3,28 @@
 from collections.abc import Generator, Iterable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, make_dataclass
+from datetime import date
 from itertools import islice
 from typing import Annotated, Any, Generic, TypeVar
 
 import numpy as np
 import pytest
-from pydantic import AliasChoices, AliasPath, BaseModel, BeforeValidator, Field, RootModel, SecretStr, create_model
+from pydantic import (
+    AliasChoices,
+    AliasPath,
+    Base64Bytes,
+    BaseModel,
+    BeforeValidator,
+    Field,
+    PlainSerializer,
+    RootModel,
+    SecretStr,
+    create_model,
+)
 
 from telha_queue import App
 from telha_queue.errors import InvalidType
+from telha_queue.worker.codecs.typed_format import TypedFormat
 from tests.worker.test_typed import codec_of
 from tests.worker.test_typed_values import deliver
 
@@ -41,16 +54,21 @@ class Box(BaseModel, Generic[T]):
     content: T
 
 
-@dataclass
+@dataclass(frozen=True)
 class Point:
     x: int
 
 
-@dataclass
+@dataclass(frozen=True)
 class Pixel(Point):
     color: int
 
 
+Rounded = Annotated[float, PlainSerializer(lambda number: round(number, 1))]
+Revealed = Annotated[SecretStr, PlainSerializer(lambda secret: secret.get_secret_value())]
+Limits = create_model("Limits", limit=(int, 1))
+Pages = create_model("Pages", pages=(int, 1))
+BINARY = Box[Base64Bytes](content=b"YWJj")
 ANA, STORED = User(name="ana"), StoredUser(name="ana", id=1)
 WITH_COUPON = {"name": "ana", "coupon": "SPRING"}
 
@@ -134,17 +152,30 @@ def test_remedies_continue_where_the_last_read_ended(caplog, holder, annotation,
         (Box[User], Box(content=STORED), Box(content=ANA)),
         (Box[int], create_model("Crate", __base__=Box)(content=1), Box(content=1)),
         (Any, User(name="ana", password="SPRING"), {"name": "ana", "role": "guest"}),
+        (Rounded, 1.26, 1.3),
+        (set[Point], {Pixel(1, 2)}, {Point(1)}),
+        (Box[date] | dict, {"content": "2026-01-02"}, Box(content=date(2026, 1, 2))),
+        (tuple[Rounded, Revealed], (1.26, SecretStr("a")), (1.3, SecretStr("a"))),
+        (tuple[Rounded, Limits | Pages], (1.26, Pages()), (1.3, Pages())),
+        (tuple[Rounded, Box[Base64Bytes]], (1.26, BINARY), (1.3, BINARY)),
+        (User, create_model("Login", __base__=User, key=(SecretStr, ...))(name="ana", key="SPRING"), ANA),
         (Point, Pixel(1, 2), Point(1)),
         (Point, Pixel(np.int64(1), 2), Point(1)),
     ],
 )
-def test_item_of_an_iterable_arrives_with_its_declared_fields(caplog, container, item, sent, expected):
+def test_item_of_an_iterable_may_arrive_changed(caplog, container, item, sent, expected):
     codec = codec_of(Iterable[item])
     payload = codec.encode({"value": container([sent])})
     assert codec.decode(payload) == {"value": [expected]}
     assert codec.decode_result(codec.encode_result(container([sent]))) == [expected]
     [message] = caplog.messages
     assert "SPRING" not in message + payload.decode()
+
+
+def test_completing_stored_json_does_not_change_its_items(caplog):
+    value_format = TypedFormat.of_value(Iterable[Rounded])
+    assert value_format.with_defaults(b"[1.26]", value_format.decode(b"[1.26]")) == b"[1.26]"
+    assert not caplog.messages
 
 
 def test_task_takes_and_returns_subclasses():
@@ -160,6 +191,7 @@ def test_task_takes_and_returns_subclasses():
 
 def test_item_that_can_arrive_whole_does(caplog):
     assert deliver(Iterable[Point | Pixel], [Pixel(1, np.int64(2))]) == [Pixel(1, 2)]
+    assert deliver(Iterable[dict], [{"a": map(str, [1])}]) == [{"a": ["1"]}]
     assert not caplog.messages
 
 
@@ -174,6 +206,10 @@ def test_subclass_does_not_empty_an_iterator_beside_it():
         (tuple[Iterable[User], User], ([STORED], STORED)),
         (Iterable[tuple[User, Box[SecretStr]]], [(STORED, Box[SecretStr](content="a"))]),
         (Iterable[User], [STORED, 1]),
+        (Iterable[User | Any], [create_model("Login", key=(SecretStr, SecretStr("a")))()]),
+        (Iterable[set[SecretStr]], [{SecretStr("a")}]),
+        (Iterable[OpenUser], [OpenUser(name="ana", key=SecretStr("a"))]),
+        (tuple[Iterable[Rounded], Rounded], ([1.26], 1.26)),
     ],
 )
 def test_other_losses_are_still_rejected(caplog, annotation, value):

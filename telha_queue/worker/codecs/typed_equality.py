@@ -20,6 +20,8 @@ from telha_queue.worker.codecs.numpy_values import from_numpy
 from telha_queue.worker.codecs.typed_items import Items, UnionItems, ValidatorIterator, items_of, was_read
 
 SECRETS = (Secret, SecretBytes, SecretStr)
+MASK = "**********"
+"""What pydantic writes for a secret."""
 MASKED = "a secret is masked when it is serialized; pass a reference to it, or give it a serializer that reveals it"
 EXCLUDED = "the field is excluded from serialization; pass it as a separate argument"
 
@@ -42,23 +44,18 @@ class Difference:
 
 
 class Tolerance(NamedTuple):
-    """The changes of type that are accepted within an iterable, whose items release 0.3.0 did not compare."""
+    """The changes that are accepted within an iterable, whose items release 0.3.0 did not compare."""
 
     json_forms: bool = False
     """Whether a value may arrive as its JSON, such as a UUID as a string. Entering an iterable sets it."""
     partial_dicts: bool = False
     """Whether a model in a union may arrive as a dict that lacks unset fields."""
-    declared_only: bool = False
-    """Whether an object may arrive without its subclass, its excluded fields and its private attributes."""
-
-    @property
-    def drops_undeclared(self) -> bool:
-        """Whether `declared_only` is in effect, which is only within an iterable."""
-        return self.declared_only and self.json_forms
+    changed_items: bool = False
+    """Whether items may arrive with any change that `_find_damage` does not report. This is the last resort."""
 
 
 EXACT = Tolerance()
-DECLARED_ONLY = Tolerance(declared_only=True)
+CHANGED_ITEMS = Tolerance(changed_items=True)
 
 
 def find_difference(sent: Any, received: Any, tolerance: Tolerance = EXACT) -> Difference | None:
@@ -68,8 +65,6 @@ def find_difference(sent: Any, received: Any, tolerance: Tolerance = EXACT) -> D
     if type(received) in _ITERABLES and (was_read(sent) or isinstance(sent, (list, tuple))):
         return _in_iterable(items_of(sent), received, tolerance)
     if (fields := fields_of(sent)) is not None:
-        if tolerance.drops_undeclared and isinstance(sent, _class_of(received)) and fields_of(received) is not None:
-            return _in_declared_fields(sent, received, fields, tolerance)
         if _class_of(sent) is not _class_of(received):
             return _describe(sent, received)
         return _in_object(sent, received, fields, tolerance)
@@ -115,7 +110,10 @@ def _class_of(value: Any) -> type:
 
 def _in_object(sent: Any, received: Any, fields: dict[str, Any], tolerance: Tolerance) -> Difference | None:
     if found := _in_mapping(fields, fields_of(received) or {}, tolerance):
-        is_excluded = _is_excluded(type(sent), found.path[0], fields[found.path[0]])
+        field = getattr(type(sent), "__pydantic_fields__", {}).get(found.path[0])
+        is_excluded = field is not None and (
+            field.exclude or (field.exclude_if and field.exclude_if(fields[found.path[0]]))
+        )
         return Difference(EXCLUDED, found.path[:1]) if is_excluded else found
     if not isinstance(sent, BaseModel):
         return None
@@ -127,38 +125,23 @@ def _in_object(sent: Any, received: Any, fields: dict[str, Any], tolerance: Tole
     return None
 
 
-def _in_declared_fields(sent: Any, received: Any, fields: dict[str, Any], tolerance: Tolerance) -> Difference | None:
-    """Compare only what the class of `received` serializes."""
-    members = [
-        (name, fields.get(name, _ABSENT), member)
-        for name, member in (fields_of(received) or {}).items()
-        if not _is_excluded(type(received), name, fields.get(name))
-    ]
-    if isinstance(received, BaseModel) and (extra := received.model_extra) is not None:
-        members += [(name, member, extra.get(name, _ABSENT)) for name, member in (sent.model_extra or {}).items()]
-    return _in_items(members, tolerance)
-
-
-def _is_excluded(cls: type, name: str, value: Any) -> bool:
-    field = getattr(cls, "__pydantic_fields__", {}).get(name)
-    return field is not None and bool(field.exclude or (field.exclude_if and field.exclude_if(value)))
-
-
 def _in_iterable(sent: list[Any], received: Any, tolerance: Tolerance) -> Difference | None:
     items = items_of(received)
     if is_plain(sent) and is_plain(items) and sent == items:
         return None
+    if tolerance.changed_items:
+        return _find_damage(sent, items)
     if tolerance.partial_dicts and type(received) is UnionItems:
         sent = _as_dicts(sent, received)
     return _in_sequence(sent, items, tolerance._replace(json_forms=True))
 
 
-def _has_same_data(sent: Any, received: Any, tolerance: Tolerance) -> bool:
+def _has_same_data(sent: Any, received: Any) -> bool:
     """Whether a value has arrived as its complete JSON, or a dict as a model that has all its members."""
     if type(sent) is dict and isinstance(received, BaseModel):
         members = received.model_dump(by_alias=True, exclude_unset=True, round_trip=True, warnings=False)
         return find_difference(sent, members) is None
-    if type(received) not in (*_BUILT_IN, set, frozenset) or _loses_data(sent, tolerance):
+    if type(received) not in (*_BUILT_IN, set, frozenset) or _loses_data(sent):
         return False
     for bytes_mode in "base64", "utf8":  # the second applies within a model
         with suppress(ValueError, TypeError):
@@ -168,21 +151,60 @@ def _has_same_data(sent: Any, received: Any, tolerance: Tolerance) -> bool:
     return False
 
 
-def _loses_data(value: Any, tolerance: Tolerance) -> bool:
+def _loses_data(value: Any) -> bool:
     """Whether a value has a secret, a set field that is excluded, a consumed iterator, or keys that JSON changes."""
     if isinstance(value, BaseModel):
         excluded = {name for name, field in type(value).model_fields.items() if field.exclude}
-        members = dict(BaseModel.__iter__(value))
-        if tolerance.drops_undeclared:
-            return _loses_data({name: members[name] for name in members.keys() - excluded}, tolerance)
-        return bool(excluded & value.model_fields_set) or _loses_data(members, tolerance)
+        return bool(excluded & value.model_fields_set) or _loses_data(dict(BaseModel.__iter__(value)))
     if isinstance(value := fields_of(value) or value, dict):
-        keys = from_json(to_json(dict.fromkeys(value), bytes_mode="base64", serialize_unknown=True))
-        keeps_keys = len(keys) == len(value) and all(key in keys for key in value if type(key) is str)
-        return not keeps_keys or _loses_data([*value.items()], tolerance)
+        return not _keeps_keys(value) or _loses_data([*value.items()])
     if isinstance(value, (list, tuple, set, frozenset, deque)):
-        return any(_loses_data(each, tolerance) for each in value)
+        return any(map(_loses_data, value))
     return isinstance(value, (*SECRETS, Iterator))
+
+
+def _keeps_keys(value: dict[Any, Any]) -> bool:
+    keys = from_json(to_json(dict.fromkeys(value), bytes_mode="base64", serialize_unknown=True))
+    return len(keys) == len(value) and all(key in keys for key in value if type(key) is str)
+
+
+def _find_damage(sent: list[Any], received: list[Any]) -> Difference | None:
+    """Find a change that no annotation asks for: a masked secret, a lost key or an emptied iterator."""
+    masks: set[str] = set()
+    for part in parts_of(sent):
+        if isinstance(part, SECRETS):
+            masks |= {MASK, str(part) or MASK}  # a subclass may have its own mask
+        elif isinstance(part, dict) and not _keeps_keys(part):
+            return Difference("JSON cannot represent the keys of a dict")
+        elif isinstance(part, Iterator) and not isinstance(part, list) and not was_read(part):
+            return Difference("an iterator can be read only once")
+    if masks and _count_masks(received, masks) > _count_masks(sent, masks):
+        return Difference(MASKED)
+    return None
+
+
+def _count_masks(value: Any, masks: set[str]) -> int:
+    return sum(mask in str(part) for part in parts_of(value) if isinstance(part, (str, bytes)) for mask in masks)
+
+
+def parts_of(value: Any) -> Iterator[Any]:
+    """Yield a value and everything in it, except excluded fields."""
+    yield value
+    members: Iterable[Any] = ()
+    if isinstance(value, SECRETS):
+        members = [value.get_secret_value()]
+    elif (fields := fields_of(value)) is not None:
+        declared = getattr(type(value), "__pydantic_fields__", {})
+        included = [member for name, member in fields.items() if not (name in declared and declared[name].exclude)]
+        members = [*included, getattr(value, "__pydantic_extra__", None)]
+    elif isinstance(value, Mapping):
+        members = value.items()
+    elif isinstance(value, (list, tuple, set, frozenset, deque)):
+        members = value
+    elif was_read(value) and not isinstance(value, str):
+        members = items_of(value)
+    for member in members:
+        yield from parts_of(member)
 
 
 def _as_dicts(sent: Any, received: Any) -> Any:
@@ -225,7 +247,7 @@ def _in_mapping(sent: Mapping[Any, Any], received: Mapping[Any, Any], tolerance:
 def _in_items(items: Iterable[tuple[object, Any, Any]], tolerance: Tolerance) -> Difference | None:
     for key, sent, received in items:
         found = find_difference(sent, received, tolerance)
-        if found and not (tolerance.json_forms and _has_same_data(sent, received, tolerance)):
+        if found and not (tolerance.json_forms and _has_same_data(sent, received)):
             found.path = (key, *found.path)
             return found
     return None

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import sys
+from collections import Counter
 from collections.abc import Callable, Collection, Mapping
 from contextlib import suppress
 from functools import cached_property, partial
@@ -16,16 +17,18 @@ from typing_extensions import TypeAliasType, TypedDict
 from telha_queue._internal._typed import PlainFormat, Shape
 from telha_queue.worker.codecs.typed_conversions import read_iterators, read_model_iterators, to_built_in
 from telha_queue.worker.codecs.typed_equality import (
-    DECLARED_ONLY,
+    CHANGED_ITEMS,
     EXACT,
+    MASK,
     SECRETS,
     Difference,
     Tolerance,
     find_difference,
+    parts_of,
 )
 from telha_queue.worker.codecs.typed_floats import may_have_large_number, may_have_long_integer, unrounded
 from telha_queue.worker.codecs.typed_items import decode_watched, reading_once
-from telha_queue.worker.codecs.typed_models import encode_models, find_dropped_keys, find_withheld
+from telha_queue.worker.codecs.typed_models import encode_models, find_dropped_keys, find_withheld, with_unset_fields
 from telha_queue.worker.codecs.typed_schemas import (
     UNIONS,
     EagerSchema,
@@ -44,8 +47,6 @@ _CORE_CONFIG = CoreConfig(val_json_bytes="base64", ser_json_inf_nan="strings")
 _CONVERSION_ERRORS = (ValueError, TypeError, RecursionError)
 _INVALID = object()
 _MAX_REPORTED_ERRORS = 3
-_MASK = "**********"
-"""What pydantic writes for a secret."""
 
 _JSON_SCALARS = (str, int, bool, NoneType)
 _STRING_SCALARS = (float, bytes)
@@ -186,7 +187,7 @@ class TypedFormat:
         """Unlike pydantic's `extra="ignore"`, this keeps the extra fields of a model that allows them."""
         return self._decoder_of(build_validator(ignoring_unknown_fields(self._schema), _CORE_CONFIG).validate_json)
 
-    def _encode(self, value: Any) -> bytes:
+    def _encode(self, value: Any, *, may_change_items: bool = True) -> bytes:
         if self._always_survives:
             try:
                 if _is_intact(encoded := self._dump(valid := self._validate(value, strict=True))):
@@ -194,15 +195,16 @@ class TypedFormat:
             except ValidationError:
                 pass
         if not self.has_iterables:
-            return self._encode_or_convert(value)
+            return self._encode_or_convert(value, may_change_items=False)
         with reading_once():
             # Validation does not enter a dataclass, and a serializer that fails may consume its iterators.
             if self._has_dataclasses and not self._keeps_iterators:
                 with suppress(RecursionError):  # the serializer reports a circular reference
                     value = read_iterators(value)
-            return self._encode_or_convert(read_model_iterators(value) if self._has_lazy_models else value)
+            value = read_model_iterators(value) if self._has_lazy_models else value
+            return self._encode_or_convert(value, may_change_items=may_change_items)
 
-    def _encode_or_convert(self, value: Any) -> bytes:
+    def _encode_or_convert(self, value: Any, *, may_change_items: bool) -> bytes:
         if self._has_float_unions and "numpy" in sys.modules:  # the union would take a NumPy integer for a float
             with suppress(*_CONVERSION_ERRORS):
                 return self._encode_strict(to_built_in(value, arrays=False), EXACT)
@@ -213,23 +215,23 @@ class TypedFormat:
         except ValueError:
             with suppress(*_CONVERSION_ERRORS):  # the first error describes what the caller passed
                 return self._encode_converted(value, EXACT)
-            if self.has_iterables:
+            if may_change_items:
                 with suppress(*_CONVERSION_ERRORS):
-                    encoded = self._encode_declared(value, valid)
-                    self._warnings.undeclared_state()
+                    encoded = self._encode_changed(value, valid)
+                    self._warnings.changed_items()
                     return encoded
             raise
 
-    def _encode_declared(self, value: Any, valid: Any) -> bytes:
-        """Store only the declared fields of the items of iterables, as release 0.3.0 did.
+    def _encode_changed(self, value: Any, valid: Any) -> bytes:
+        """Store the items of iterables although they arrive changed, as release 0.3.0 did.
 
         This is the last resort, so that a value that can arrive whole does. It reuses `valid`, because a validator may
         have consumed an iterator in `value`.
         """
         if valid is not _INVALID:
             with suppress(ValueError):
-                return self._encode_validated(value, valid, DECLARED_ONLY)
-        return self._encode_converted(value, DECLARED_ONLY)
+                return self._encode_validated(value, valid, CHANGED_ITEMS)
+        return self._encode_converted(value, CHANGED_ITEMS)
 
     def _encode_converted(self, value: Any, tolerance: Tolerance) -> bytes:
         """Encode a value that does not match the annotation, but equals one that does."""
@@ -269,6 +271,8 @@ class TypedFormat:
         difference = find_difference(value, valid, tolerance) if self._copies_models else None
         if difference and difference.is_hidden_state:
             raise Changed(difference)
+        if tolerance.changed_items and self._has_models:
+            return self._encode_changed_models(valid)
         try:
             return self._encode_verified(valid, self._dump, tolerance)
         except Changed:
@@ -284,7 +288,7 @@ class TypedFormat:
     def with_defaults(self, encoded: bytes, value: Any) -> bytes:
         """Given JSON and its decoded value, return JSON that has the same value without calling a default factory."""
         try:
-            return self.encode(value)
+            return self._encode(value, may_change_items=False)
         except ValueError:  # part of it can only be decoded, such as a secret
             dumped = self._dump(value, by_alias=True, round_trip=True, warnings=False)
             self._verify(value, completed := to_json(_merged(from_json(encoded), from_json(dumped))))
@@ -302,6 +306,34 @@ class TypedFormat:
             return encode_models(valid, encoded, verify, writes_tags=self._has_unions)
         self._verify(valid, encoded, tolerance)
         return encoded
+
+    def _encode_changed_models(self, valid: Any) -> bytes:
+        """Encode changed items without adding a change, by omitting a needed field or by encoding bytes twice."""
+        for dump in self._dump, self._dump_text_bytes:
+            with suppress(ValueError):
+                encoded = self._encode_like_complete(valid, dump, find_difference)
+                # With the wrong `dump`, bytes change on every round trip.
+                self._encode_verified(self._decode(encoded), dump, EXACT)
+                return encoded
+        # A validator changes values on every run, or the complete JSON has masked a default.
+        return self._encode_like_complete(valid, self._dump, _differ_in_types)
+
+    def _encode_like_complete(
+        self, valid: Any, dump: Callable[..., bytes], differ: Callable[[Any, Any], object]
+    ) -> bytes:
+        """Omit unset fields only if the decoded value does not `differ` from that of JSON with every field."""
+        dumped = dump(valid, by_alias=True, round_trip=True, warnings=False)
+        try:
+            complete = self._decode(with_unset_fields(valid, dumped))
+        except Exception:  # noqa: BLE001  # validators are user code, and may reject a default
+            return self._encode_verified(valid, dump, CHANGED_ITEMS)
+
+        def verify(encoded: bytes) -> None:
+            self._verify(valid, encoded, CHANGED_ITEMS)
+            if differ(complete, self._decode(encoded)):
+                raise ValueError("an unset field is needed")
+
+        return encode_models(valid, dumped, verify, writes_tags=self._has_unions)
 
     def _verify(self, value: Any, encoded: bytes, tolerance: Tolerance = EXACT) -> None:
         try:
@@ -331,6 +363,10 @@ def explain(error: ValueError, skipped_levels: int = 0) -> str:
     return "; ".join(parts)
 
 
+def _differ_in_types(one: Any, other: Any) -> bool:
+    return Counter(map(type, parts_of(one))) != Counter(map(type, parts_of(other)))
+
+
 def _decode_unrounded(validate_json: Callable[..., Any], encoded: bytes) -> Any:
     valid = validate_json(encoded)
     return unrounded(from_json(encoded), valid) if may_have_long_integer(encoded) else valid
@@ -342,7 +378,7 @@ def _decode_lazy_models(validate_json: Callable[..., Any], encoded: bytes) -> An
 
 def _merged(given: Any, defaults: Any) -> Any:
     if type(given) is type(defaults) is dict:
-        unmasked = {key: member for key, member in defaults.items() if member != _MASK}
+        unmasked = {key: member for key, member in defaults.items() if member != MASK}
         return unmasked | {key: _merged(member, defaults.get(key)) for key, member in given.items()}
     return [*map(_merged, given, defaults)] if type(given) is type(defaults) is list else given
 

@@ -61,6 +61,12 @@ def encode_models(value: Any, dumped: bytes, verify: Callable[[bytes], None], *,
     raise failure
 
 
+def with_unset_fields(value: Any, dumped: bytes) -> bytes:
+    """Return pydantic's JSON for `value` with validation aliases, omitting nothing."""
+    unset: dict[_Field, None] = {}  # each field counts as written as soon as it is collected
+    return to_json(_Adjuster(unset, unset, writes_tags=True).adjust(value, from_json(dumped)))
+
+
 def find_withheld(value: Any, path: tuple[object, ...] = ()) -> Iterator[Difference]:
     """Yield the secrets and the required, excluded fields in a value, which can make its JSON invalid."""
     if isinstance(value, SECRETS):

@@ -244,13 +244,14 @@ class EagerSchema:
     def _as_list(self, node: dict[str, Any], hint: Any, kept: tuple[type, ...]) -> Any:
         item = node.get("items_schema", core_schema.any_schema())
         items = core_schema.list_schema(item, min_length=node.get("min_length"), max_length=node.get("max_length"))
+        reads_iterators = self._purpose == "validator" and self._has_only_untyped_iterators(item)
 
         def read(value: Any) -> Any:
             if isinstance(value, kept) or not is_iterable(value):
                 return value
             members = items_of(value)
             with suppress(RecursionError):  # the serializer reports a circular reference
-                if item["type"] == "any" and self._purpose == "validator":
+                if reads_iterators:
                     return read_iterators(members)
                 if self.has_lazy_models:
                     return read_model_iterators(members)
@@ -277,6 +278,12 @@ class EagerSchema:
 
     def _resolve(self, node: Any) -> Any:
         return self._definitions.get(node.get("schema_ref"), node)
+
+    def _has_only_untyped_iterators(self, item: Any) -> bool:
+        """Whether an item may have iterators under `Any`, and has no class or function that may expect one unread."""
+        nodes = [*schema_nodes(item, set(), self._definitions)]
+        may_expect = any("function" in each or each.get("type") in ("generator", "dataclass") for each in nodes)
+        return item["type"] == "any" or (not may_expect and any(each.get("type") == "any" for each in nodes))
 
     def _has_iterable(self, node: Any) -> bool:
         return any(each.get("type") == "generator" for each in schema_nodes(node, set(), self._definitions))

@@ -31,12 +31,13 @@ class TypedWarnings:
             count,
         )
 
-    def undeclared_state(self) -> None:
-        """Report items of which only the declared fields were stored."""
+    def changed_items(self) -> None:
+        """Report items that were stored although they are not decoded as equal values."""
         self._once.warn(
-            "state",
-            "an item in an Iterable of %s arrives without its subclass, an excluded field or a private attribute. "
-            "Only the serialized fields of the annotated class are stored; annotate a class that has all the data",
+            "items",
+            "an item in an Iterable of %s arrives changed: for example, without its subclass or an excluded field, "
+            "altered by a serializer, or as another member of a union. Annotate a type that keeps all the data, "
+            "or use list[T] to get an error that names the change",
             self._label,
         )
 
