@@ -14,7 +14,7 @@ from typing import Any, Concatenate, ParamSpec, Protocol, TypeVar, Unpack, overl
 from uuid import UUID
 
 from telha_queue._internal.retry_period import DEFAULT_PERIOD_SECS
-from telha_queue._internal.times import to_secs
+from telha_queue._internal.times import secs_text, to_secs
 from telha_queue.app.definitions import has_ambiguous_name, redefines
 from telha_queue.app.handlers import call_directly, task_handler, tolerate_removed_fields, workflow_handler
 from telha_queue.app.handles import WorkflowHandle
@@ -113,7 +113,7 @@ class App:
 
         patience_secs = to_secs(patience_secs)
         if type(patience_secs) not in (int, float) or not patience_secs >= 0:
-            raise ConfigError(f"patience_secs must be a number of at least 0, not {short_repr(patience_secs)}")
+            raise ConfigError(f"patience_secs must be a number of at least 0, not {secs_text(patience_secs)}")
         self._config = config
         self._patience_secs = patience_secs
         self._hooks = validate_hooks(middleware, lifespan)

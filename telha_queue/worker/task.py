@@ -35,7 +35,7 @@ from typing import (
 from uuid import UUID
 
 from telha_queue._internal._worker import Binder
-from telha_queue._internal.times import to_epoch_us, to_secs
+from telha_queue._internal.times import secs_text, to_epoch_us, to_secs
 from telha_queue.config import MAX_BATCH_JOBS, MAX_KIND_BYTES
 from telha_queue.errors import ConfigError, InvalidArgument
 from telha_queue.facade import arguments as check
@@ -78,7 +78,7 @@ def check_timeout(name: str, secs: float | None) -> None:
     if secs is not None and (isinstance(secs, bool) or not isinstance(secs, (int, float))):
         raise ConfigError(f"{name} must be a number of seconds, not {secs!r}")
     if secs is not None and not 0 < secs <= 365 * 86400:
-        raise ConfigError(f"{name} must be positive and at most 365 days, not {secs!r}")
+        raise ConfigError(f"{name} must be positive and at most 365 days, not {secs_text(secs)}")
 
 
 class Limits:
@@ -113,7 +113,9 @@ class Limits:
         elif batch is None:
             raise ConfigError("batch_wait_secs requires a batch size, as in batch=64")
         elif type(batch_wait_secs) not in (int, float) or not 0 <= batch_wait_secs <= _MAX_BATCH_WAIT_SECS:
-            raise ConfigError(f"batch_wait_secs must be from 0 to {_MAX_BATCH_WAIT_SECS}, not {batch_wait_secs!r}")
+            raise ConfigError(
+                f"batch_wait_secs must be from 0 to {secs_text(_MAX_BATCH_WAIT_SECS)}, not {secs_text(batch_wait_secs)}"
+            )
         if concurrency is not None and (type(concurrency) is not int or concurrency < 1):
             raise ConfigError(f"task concurrency must be a positive integer, not {concurrency!r}")
         if is_async and is_process:

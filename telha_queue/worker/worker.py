@@ -27,11 +27,11 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import ExitStack, closing, suppress
 from datetime import timedelta
 from traceback import format_list
-from typing import Any, Literal, Self, cast
+from typing import Any, Literal, Self, SupportsFloat, cast
 
 from telha_queue._internal.platform import after_fork
 from telha_queue._internal.process import reserve_standard_descriptors
-from telha_queue._internal.times import to_secs
+from telha_queue._internal.times import secs_text, to_secs
 from telha_queue._internal.warn_once import WarnOnce
 from telha_queue.config import MAX_FILTER_KINDS
 from telha_queue.errors import (
@@ -217,8 +217,8 @@ class Worker:
             raise ConfigError(str(error)) from None
         if not 0 <= jitter <= 10:
             raise ConfigError(f"jitter must be from 0 to 10 (a multiple of the backoff), not {jitter!r}")
-        if not 0 <= grace_secs <= 86_400:
-            raise ConfigError(f"grace_secs must be from 0 to 86400, not {grace_secs!r}")
+        if not isinstance(grace_secs, SupportsFloat) or not 0 <= grace_secs <= 86_400:
+            raise ConfigError(f"grace_secs must be from 0 to {secs_text(86_400)}, not {secs_text(grace_secs)}")
         if type(health_public) is not bool:  # a string such as "false" must not expose the endpoint
             raise ConfigError(f"health_public must be True or False, not {health_public!r}")
         if type(early_reclaim) is not bool:

@@ -48,7 +48,7 @@ def sleep(replay: Replay, name: str, secs: float | timedelta | datetime) -> None
 def deadline_of(step: Step, parameter: str, secs: float | timedelta | datetime) -> int:
     """Return the time that is `secs` after the start of a step. A time that has passed means now."""
     if isinstance(secs, datetime):
-        secs = timedelta(microseconds=to_epoch_us(parameter, secs) - step.started_at)
+        return check.timestamp_us(parameter, max(to_epoch_us(parameter, secs), step.started_at), step.started_at)
     secs = to_secs(secs)
     return step.started_at + (0 if isinstance(secs, int | float) and secs < 0 else check.duration_us(parameter, secs))
 

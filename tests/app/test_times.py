@@ -114,3 +114,18 @@ def test_delay_until_a_time(error):
 def test_errors_about_options_give_dates_and_durations(app: App, options, message):
     with app.testing(), pytest.raises(InvalidArgument, match=message):
         app.task(one).options(**options).enqueue()
+
+
+@pytest.mark.parametrize("option", ["timeout_secs", "backoff_cap_secs", "batch_wait_secs"])
+def test_errors_about_a_task_give_durations(app: App, option):
+    with pytest.raises(ConfigError, match=rf"{option} .* \(9000 days\)"):
+        app.task(batch=2, **{option: timedelta(days=9000)})(lambda numbers: None)
+
+
+def test_error_about_a_sleep_gives_its_date(app: App):
+    @app.workflow
+    def late(flow: Flow) -> None:
+        flow.sleep("nap", datetime(2099, 1, 1, tzinfo=UTC))
+
+    with app.testing(), pytest.raises(JobFailed, match="not 2099-01-01"):
+        late.enqueue().result(1)

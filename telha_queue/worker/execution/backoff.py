@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from telha_queue._internal.times import secs_text
 from telha_queue.config import MAX_SECS
 from telha_queue.errors import ConfigError, short_repr
 from telha_queue.model.transitions import Policy, backoff_us, policy_for
@@ -25,7 +26,8 @@ class Backoff:
         for name, low, high in ("base_secs", 0, MAX_SECS), ("factor", 1, _MAX_FACTOR), ("cap_secs", 0, MAX_SECS):
             value = getattr(self, name)
             if value is not None and (type(value) not in (int, float) or not low <= value <= high):
-                raise ConfigError(f"backoff_{name} must be a number from {low} to {high}, not {short_repr(value)}")
+                text = short_repr if name == "factor" else secs_text
+                raise ConfigError(f"backoff_{name} must be a number from {low} to {text(high)}, not {text(value)}")
 
     def apply(self, policy: Policy) -> Policy:
         """Return the policy with these overrides. As with a base by kind, the queue's cap never shortens the base."""
