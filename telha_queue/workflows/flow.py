@@ -113,8 +113,8 @@ class Flow(_BaseFlow):
         mutable object of a method. A resumed workflow that passes other arguments receives the stored value, and the
         worker logs a warning. One that makes the same calls in another order stops with StepMismatch.
 
-        A collection above about 1,000 members or 64,000 characters is compared only by its length and a sample of its
-        members. A long string is compared whole, by a checksum that is cached unless it is a `bytearray`.
+        A collection above about 1,000 members, at all depths, is compared only by its length and a sample of them.
+        A long string is compared whole, by a checksum that is cached unless it is a `bytearray`.
 
         A durable checkpoint belongs to the step that saves it. No other step finds it in `job.durable_continuation`,
         nor does this one after `retry(from_step=...)` or a restart. Every step finds one that was saved between steps.

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from contextlib import suppress
 from itertools import islice
 from typing import Any
 from zlib import crc32
@@ -25,14 +26,14 @@ _checksums: dict[tuple[type, int, int], int] = {}
 """By type, length and hash. A string remembers its hash, so a lookup neither reads it again nor keeps it alive."""
 
 
-def is_small(value: Any) -> bool:
+def is_small(value: Any, counts_characters: bool = True) -> bool:
     """Whether a value has at most `MAX_MEMBERS`. It visits no more than those."""
     remaining, unvisited = MAX_MEMBERS, [value]
     while unvisited and remaining >= 0:
         if type(value := unvisited.pop()) in _SCALARS:
             continue
         if isinstance(value, _STRINGS):
-            remaining -= len(value) // _MEMBER_CHARACTERS
+            remaining -= len(value) // _MEMBER_CHARACTERS if counts_characters else 0
         elif members := value if isinstance(value, _COLLECTIONS) else fields_of(value):
             remaining -= len(members)
             if remaining >= 0:
@@ -42,7 +43,10 @@ def is_small(value: Any) -> bool:
 
 
 def samples(value: Any) -> tuple[Any, Any]:
-    """Return a sample with an excerpt of each long string, and one with their checksums, or None if there are none."""
+    """Return a sample with an excerpt of each long string, and one with their checksums, or None if there are none.
+
+    The second has every member if only its strings make the value large.
+    """
     has_long_string = False
 
     def excerpt(string: Any, size: int) -> list[Any]:
@@ -51,7 +55,28 @@ def samples(value: Any) -> tuple[Any, Any]:
         return [string[:size], string[:: len(string) // size], string[-size:]]
 
     with_excerpts = _sample(value, excerpt)
+    if is_small(value, counts_characters=False):
+        with suppress(RecursionError, TypeError):  # deep nesting, or a key that has an unhashable field
+            return with_excerpts, _with_checksums(value)
     return with_excerpts, _sample(value, lambda string, _: [_checksum(string)]) if has_long_string else None
+
+
+def _with_checksums(value: Any) -> Any:
+    """Like `_sample`, but keep every member, and replace each long string with its length and checksum."""
+    if type(value) in _SCALARS:
+        return value
+    if isinstance(value, _STRINGS):
+        return value if len(value) <= _MEMBER_CHARACTERS else [len(value), _checksum(value)]
+    members = value if isinstance(value, _COLLECTIONS) else fields_of(value)
+    if members is None:
+        return value
+    if isinstance(members, dict):
+        whole: Any = {_hashable(_with_checksums(key)): _with_checksums(each) for key, each in members.items()}
+    elif isinstance(members, (set, frozenset)):
+        whole = frozenset(_hashable(_with_checksums(each)) for each in members)
+    else:
+        whole = [*map(_with_checksums, members)]
+    return [len(members), whole]
 
 
 def _checksum(string: str | bytes | bytearray) -> int:

@@ -280,8 +280,11 @@ def reads_contracts(names, wrap=str):
         lambda text: bytearray(text.encode()),
         lambda text: [{"text": text + "\ud800"}],
         lambda text: {text: 1},
+        lambda text: {text, "other"},
+        lambda text: ["first", text, *["other"] * 500],
+        lambda text: dict.fromkeys(range(100)) | {100: text},
     ],
-    ids=["str", "bytes", "bytearray", "nested", "key"],
+    ids=["str", "bytes", "bytearray", "nested", "key", "set", "unsampled item", "unsampled value"],
 )
 def test_reordered_long_strings_with_one_sample_run_nothing(queue, clock, wrap):
     run = Run(queue, reads_contracts("ab", wrap))
