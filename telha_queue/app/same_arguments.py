@@ -6,6 +6,7 @@ from collections import OrderedDict, deque
 from collections.abc import Iterator, Mapping, Set
 from datetime import datetime, time
 from decimal import Decimal
+from functools import partial
 from typing import Any
 
 from telha_queue.worker.codecs import Codec
@@ -21,27 +22,39 @@ def have_same_arguments(codec: Codec, stored: bytes, given: bytes) -> bool:
         return False
 
 
-def _is_same(one: Any, other: Any) -> bool:
-    """Stricter than ==, for which 1 is True. Taking another call for a repeat would lose its job."""
+def _is_same(one: Any, other: Any, in_iterable: bool = False) -> bool:
+    """Stricter than ==, for which 1 is True. Taking another call for a repeat would lose its job. `one` is stored."""
     if type(one) is not type(other):
         return False
     if one is None or isinstance(one, (str, bytes, int)):
         return bool(one == other)
     if isinstance(one, (float, Decimal, datetime, time)):  # NaN equals itself; precision and UTC offsets count
         return str(one) == str(other)
+    is_same = partial(_is_same, in_iterable=in_iterable or isinstance(one, Iterator))
     if isinstance(one, OrderedDict):
-        return _is_same([*one.items()], [*other.items()])
+        return is_same([*one.items()], [*other.items()])
     if isinstance(one, Mapping):
-        return _is_same(set(one), set(other)) and all(_is_same(member, other[key]) for key, member in one.items())
+        return is_same(set(one), set(other)) and all(is_same(member, other[key]) for key, member in one.items())
     if isinstance(one, Set):
         partners = {member: member for member in other}
-        return one == other and all(_is_same(member, partners[member]) for member in one)
+        return one == other and all(is_same(member, partners[member]) for member in one)
     if isinstance(one, (list, tuple, deque, Iterator)):
         one, other = [*one], [*other]
-        return len(one) == len(other) and all(map(_is_same, one, other))
+        return len(one) == len(other) and all(map(is_same, one, other))
     if (built_in := from_numpy(one)) is not one:
-        return _is_same(built_in, from_numpy(other))
+        return is_same(built_in, from_numpy(other))
     if (fields := fields_of(one)) is not None:
         private = [getattr(each, "__pydantic_private__", None) for each in (one, other)]
-        return _is_same(fields, fields_of(other)) and _is_same(*private)
+        return is_same(fields, fields_of(other)) and is_same(*private) and _sets_same_fields(one, other, in_iterable)
     return (one == other) is True
+
+
+def _sets_same_fields(stored: Any, given: Any, in_iterable: bool) -> bool:
+    """Compare what `exclude_unset` reveals, except for an iterable's model that has all fields, as 0.3.0 stored it."""
+    names = getattr(stored, "__pydantic_fields_set__", None)
+    if names is None or names == given.__pydantic_fields_set__:
+        return True
+    return in_iterable and all(
+        name in names or field.exclude or (field.exclude_if and field.exclude_if(getattr(stored, name)))
+        for name, field in type(stored).model_fields.items()
+    )

@@ -93,7 +93,8 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
         Concurrent calls may share a write. Each still has its own job or error, and returns once the job is durable.
 
         A repeated idempotency key returns its job if the decoded arguments are equal, whatever their order or encoding.
-        Their types count, so 1 differs from True; a model's unset field equals its default. Otherwise the call raises
+        Their types count, so 1 differs from True. So does whether a model's field is set, unless the stored model is in
+        an `Iterable` or `Generator` and has every field, as release 0.3.0 wrote it. Any other call raises
         IdempotencyConflict. With a token that cannot read the job, the payloads must have the same bytes.
         """
         source, queue = self._source, self._source.inline or self._source.recent

@@ -25,17 +25,17 @@ from telha_queue.model.key_ownership import owns_idempotency_key
 from telha_queue.scope import Scope
 
 Comparison = Callable[[bytes, bytes], bool]
-"""Whether two payloads have the same arguments."""
+"""Whether a stored payload and a new one, in that order, have the same arguments."""
 
 
 class ComparableSpec(JobSpec):
-    """A spec that may know how to compare payloads. Its modified copies do too."""
+    """A spec that may know how to compare payloads. Its modified copies keep all of its attributes."""
 
     _comparison: Comparison | None = None
 
     def _replace(self, /, **changes: Any) -> Self:
         changed = super()._replace(**changes)
-        changed._comparison = self._comparison
+        vars(changed).update(vars(self))
         return changed
 
 

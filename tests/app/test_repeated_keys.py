@@ -8,7 +8,7 @@ from datetime import datetime
 from typing import Annotated, Any
 
 import pytest
-from pydantic import AfterValidator, BaseModel
+from pydantic import AfterValidator, BaseModel, Field
 
 from telha_queue import App, Flow, JobSpec, QueueConfig, Scope
 from telha_queue.app.same_arguments import have_same_arguments
@@ -23,6 +23,12 @@ STORED = b'{"note":"%s","lines":[{"sku":"a","count":1}]}' % NOTE.encode()
 class Line(BaseModel, extra="allow"):
     sku: str
     count: int = 1
+
+
+class Patch(BaseModel):
+    email: str | None = None
+    line: Line | None = None
+    cached: int = Field(0, exclude=True)
 
 
 def ship(lines: Iterable[Line], note: str) -> None: ...
@@ -87,6 +93,19 @@ def test_workflow_starts_the_holder(app: App) -> None:
     with app.testing(replay=True) as queue:
         first = queue.enqueue(Scope.named("other"), "ship", STORED, idempotency_key="k")
         assert [order.enqueue(sku).result(60) for sku in "ab"] == [str(first.job_id), "conflict"]
+
+
+def test_modified_spec_keeps_its_scope_and_decoder(app: App) -> None:
+    task = app.task(save)
+
+    @app.workflow
+    def order(flow: Flow) -> list[None]:
+        flow.start("copy", task.options(scope="other").spec({})._replace(idempotency_key="k"))
+        return flow.gather("save", [task.spec({})._replace(max_attempts=2)])
+
+    with app.testing() as queue:
+        assert order.enqueue().result(60) == [None]
+        assert queue.get_by_idempotency_key(Scope.named("other"), "k").kind == "save"
 
 
 def test_atomic_batch_keeps_its_dependencies_and_ignores_an_expired_holder(app: App) -> None:
@@ -186,6 +205,13 @@ def test_comparison_may_query_the_callers_connection(postgres, postgres_url) -> 
         (Generator[int, None, None], "[1]", "[ 1]", True),
         (Generator[int, None, None], "[1]", "[1,2]", False),
         (Line, '{"sku":"a","x":1}', '{"sku":"a","x":true}', False),
+        (Patch, "{}", '{"email":null}', False),
+        (Patch, '{"email":null,"line":null}', '{"line":null,"email":null}', True),
+        (list[Patch], '[{"email":null,"line":null}]', "[{}]", False),
+        (Iterable[Patch], "[{}]", '[{"email":null,"line":null}]', False),
+        (Iterable[Patch], '[{"email":null}]', "[{}]", False),
+        (Iterable[Patch], '[{"email":null,"line":{"sku":"a","count":1}}]', '[{"line":{"sku":"a"}}]', True),
+        (Generator[Patch, None, None], '[{"email":null,"line":null}]', "[{}]", True),
         (datetime, '"2030-01-01T00:00:00Z"', '"2030-01-01T00:00:00+00:00"', True),
         (datetime, '"2030-01-01T00:00:00Z"', '"2030-01-01T01:00:00+01:00"', False),
     ],
