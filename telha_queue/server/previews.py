@@ -48,7 +48,7 @@ class Batch(NamedTuple):
     previewed: int | None = None
     """The number of jobs that the preview showed, up to its limit, or None if there was no preview."""
     extra: int = 0
-    """The number that it showed beyond its limit, against which skipped jobs do not count."""
+    """The number that it showed beyond its limit, which is possible because skipped jobs do not count against it."""
 
     def run(
         self,

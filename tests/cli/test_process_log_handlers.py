@@ -31,6 +31,10 @@ class Tracker(logging.Handler):
         for words in vars(self).pop("held", ()):
             note("tracker", self.level, *words)
 
+    def close(self):
+        if multiprocessing.parent_process():
+            note("tracker", self.level, "closes")
+
 def filtered(label, base, *args):
     class Noting(base):
         def emit(self, record):
@@ -87,6 +91,7 @@ def test_each_handler_and_filter_runs_once_in_its_process(path, tmp_path, setup,
         queue.enqueue(Scope.named("app"), "render", b"{}")
     subprocess.run([sys.executable, *COMMANDS[command].split()], cwd=tmp_path, check=True, timeout=120)
     expected = [f"tracker {each} 7 in task" for each in ("0 slow None", "0 failed KeyError", "40 failed KeyError")]
+    expected += [f"tracker {level} closes in task" for level in (0, 40)]
     for label in "rotating", "truncating", "buffering", "queue":
         expected += [f"{label} filters {text} 7 in task" for text in ("slow", "failed")]
         expected.append(f"{label} emits failed {label} KeyError: 1 in worker")

@@ -254,8 +254,8 @@ class _Runner:
             del call  # an idle process must not keep the payloads
             call = self._channel.calls.get()
         self._invoker.lifespan.close()
-        self._logs.flush()
         flush_telemetry()
+        self._logs.close()
         flush_output()
 
     def _serve(self, jobs: list[_ChildJob], boundary: ForkBoundary) -> None:

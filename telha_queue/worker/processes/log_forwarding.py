@@ -147,6 +147,13 @@ class LogSetup:
             with suppress(Exception):  # a logging error must not fail the job
                 handler.flush()
 
+    def close(self) -> None:
+        """Close the copies, as Python does at a normal exit. Some deliver their last records only then."""
+        self.flush()
+        for handler in self.running_copies.values():
+            with suppress(Exception):  # the other handlers must still close
+                handler.close()
+
 
 class _Forwarder(logging.Handler):
     """Sends a record to the worker, unless another forwarder further up will."""

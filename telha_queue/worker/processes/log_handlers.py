@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterator
 from logging.handlers import BaseRotatingHandler, BufferingHandler, QueueHandler
 from typing import NamedTuple
 
+from telha_queue.worker.logs import all_loggers
 from telha_queue.worker.root_logger import level_filters
 
 
@@ -78,6 +79,16 @@ def needs_worker(handler: logging.Handler) -> bool:
         isinstance(handler, (BaseRotatingHandler, BufferingHandler, QueueHandler))
         or (isinstance(handler, logging.FileHandler) and "w" in handler.mode)
         or isinstance(getattr(handler, "stream", None), io.StringIO)
+    )
+
+
+def has_handlers_to_close() -> bool:
+    """Whether task processes may run a handler with its own `close`, which could still have records to deliver."""
+    return any(
+        type(handler).close not in (logging.Handler.close, logging.FileHandler.close) and not needs_worker(handler)
+        for logger in all_loggers()
+        for handler in logger.handlers
+        if isinstance(handler, logging.Handler)
     )
 
 

@@ -45,6 +45,7 @@ from telha_queue.worker.processes.child_process import SIGNALS, ChildSettings, s
 from telha_queue.worker.processes.descendants import kill_with_descendants, process_exists
 from telha_queue.worker.processes.environment import protect_standard_modules, require_importable
 from telha_queue.worker.processes.log_forwarding import LogSetup, deliver
+from telha_queue.worker.processes.log_handlers import has_handlers_to_close
 from telha_queue.worker.retry_classification import ErrorRules, classify_exception
 from telha_queue.worker.task import AnyTask
 
@@ -148,7 +149,7 @@ class ProcessPool:
             children, idle = list(self._all), list(self._idle)
             self._all.clear()
             self._idle.clear()
-        closing = idle if self._settings.hooks.lifespan or is_observed() else []
+        closing = idle if self._settings.hooks.lifespan or is_observed() or has_handlers_to_close() else []
         for child in children:
             if child in closing:
                 child.request_exit()
