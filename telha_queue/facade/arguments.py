@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterable, Mapping, Sequence
-from datetime import date
+from datetime import date, timedelta
 from functools import cache
 from itertools import islice
 from typing import TypeVar
@@ -242,6 +242,8 @@ def _absolute_or_relative_us(
         return min(now_us + duration_us(secs_label, secs), MAX_TIME_US)
     if secs is not None:
         raise InvalidArgument(f"specify {label} or {secs_label}, not both")
+    if isinstance(at_us, timedelta):
+        raise InvalidType(f"{label} must be a time, not timedelta; for a duration, use {secs_label}")
     if type(at_us) is not int:
         raise InvalidType(
             f"{label} must be an int of microseconds since the epoch, not {type(at_us).__name__}; "

@@ -107,6 +107,7 @@ def test_delay_until_a_time(error):
         ({"not_before": 10**18}, "not 1000000000000000000 microseconds since the epoch"),
         ({"not_before": START.date()}, "a datetime with a time zone, not the date 2030-01-01"),
         ({"delay_secs": START}, "a duration, not datetime; for a time, use not_before"),
+        ({"expires_at": HOUR}, "a time, not timedelta; for a duration, use expires_secs"),
         ({"delay_secs": -HOUR}, r"not -3600 seconds \(-1 hour\)"),
         ({"expires_secs": timedelta(days=9000)}, r"\(3650 days\), not 777600000 seconds \(9000 days\)"),
     ],
