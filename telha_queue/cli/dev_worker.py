@@ -67,11 +67,11 @@ def run_worker(target: Target, path: str | None, create: bool, link: Connection,
         worker = app.worker(
             tasks=tasks, worker_id=f"{run_id}-{os.getpid()}", grace_secs=_GRACE_SECS, lease_ttl_secs=_LEASE_TTL_SECS
         )
-        worker._on_outcome = print_outcome
+        worker._outcome_reporter.on_outcome = print_outcome
         kinds = ", ".join(kind for kind in worker.counters.kinds if kind not in CONTROL_KINDS)
         say(f"ready to run {clipped(kinds, 200)}")
         try:
-            if count := retry_failed(queue, JobFilter(worker._scope, worker=run_id)):
+            if count := retry_failed(queue, JobFilter(worker._worker_settings.scope, worker=run_id)):
                 say(f"retrying {plural(count, 'failed job')}")
         except JobError as error:
             say(f"cannot retry failed jobs: {error}", "yellow")

@@ -305,14 +305,15 @@ def _run_supervised(instance: Worker, link: SupervisorLink) -> int:
     """Run the worker, and report a rejection or recycling explicitly, since a handler can exit with any code."""
     from telha_queue.worker.worker import EXIT_RECYCLED
 
+    deadline = instance._stop_sequence.deadline
     try:
         code = instance.run()
     except ConfigError:
         # Before the announcement, a resource failed to open, which a restart may fix.
-        link.close(is_rejected=link.is_announced, deadline=instance._deadline)
+        link.close(is_rejected=link.is_announced, deadline=deadline)
         raise
     jobs = instance._slots.jobs_leased if code == EXIT_RECYCLED else None
-    link.close(is_rejected=instance.refusal is not None, recycled_after_jobs=jobs, deadline=instance._deadline)
+    link.close(is_rejected=instance.refusal is not None, recycled_after_jobs=jobs, deadline=deadline)
     return code
 
 

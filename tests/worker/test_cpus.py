@@ -65,4 +65,4 @@ def test_pools_are_sized_by_the_usable_cpus(confine):
     with memory_queue() as queue:
         worker = Worker(queue, tasks=[report_pid])
         worker.stop()
-    assert (worker._max_task_processes, LoopExecutor(1).max_threads) == (3, 8)
+    assert (worker._worker_settings.max_task_processes, LoopExecutor(1).max_threads) == (3, 8)

@@ -192,7 +192,7 @@ def test_hung_handler_keeps_its_place_for_one_ttl(queue, clock, start_worker, ca
 @pytest.mark.parametrize("returns", [True, False])
 @pytest.mark.matrix(keep=["memory-*"])
 def test_shutdown_waits_briefly_for_a_handler_under_a_limit(queue, clock, start_worker, monkeypatch, returns):
-    monkeypatch.setattr("telha_queue.worker.worker._LIMITED_WAIT_SECS", 20 if returns else 0.02)
+    monkeypatch.setattr("telha_queue.worker.lifecycle.stop_sequence._LIMITED_WAIT_SECS", 20 if returns else 0.02)
     queue.set_limit("serial", running=1)
     stuck, states = Stuck(queue, clock, "thread"), []
     worker = start_worker(stuck.task)

@@ -22,7 +22,7 @@ noop = task("noop")(lambda job: None)
 def sizes(monkeypatch):
     sizes = {"self": 50 * MIB}
     monkeypatch.setattr(memory_limit, "resident_bytes", sizes.get)
-    monkeypatch.setattr("telha_queue.worker.worker._HEALTH_CHECK_SECS", 0.01)
+    monkeypatch.setattr("telha_queue.worker.lifecycle.run_loop._HEALTH_CHECK_SECS", 0.01)
     monkeypatch.setattr(memory_limit, "CHECK_INTERVAL_SECS", 0)
     return sizes
 
