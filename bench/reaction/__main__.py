@@ -23,12 +23,14 @@ from bench.reaction.application import Waiter
 from bench.render.text import paragraphs
 from bench.render.workers import reaction
 from bench.workflows.stores import DIRECTORY, POSTGRES, empty_store
-from telha_queue import Queue, __version__
+from telha_queue import JobState, Queue, __version__
 from telha_queue.server import Server, ServerSettings
 
 SERVER = "server"
 ENGINES = (DIRECTORY, SERVER, POSTGRES)
 LIMIT_SECS = 60
+BATCH_JOBS = 1000
+BACKLOG_BATCHES = 10
 
 
 def main() -> None:
@@ -41,6 +43,9 @@ def main() -> None:
         waiters = {engine: stack.enter_context(deployed(engine, options)) for engine in ENGINES}
         runs = {engine: pool.submit(measure, waiter, options.size(5, 1)) for engine, waiter in waiters.items()}
         rounds = {engine: run.result() for engine, run in runs.items()}
+        for engine, waiter in waiters.items():  # one at a time, since a backlog uses every core
+            for result in rounds[engine]:
+                result["busy_rerun_secs"] = measure_busy(waiter)
     results = {"run": record_run(f"telha-queue {__version__}"), "rounds": rounds}
     print(paragraphs(reaction(results)))
     if not arguments.quick:
@@ -64,9 +69,7 @@ def deployed(engine: str, options: Options) -> Iterator[Waiter]:
 def measure(waiter: Waiter, rounds: int) -> list[dict[str, float]]:
     """In each round, kill the process that runs a job, and cancel the job's second attempt."""
     results = []
-    with socket.socket(type=socket.SOCK_DGRAM) as reports:
-        reports.bind(("127.0.0.1", 0))
-        reports.settimeout(LIMIT_SECS)
+    with _report_socket() as reports:
         for _ in range(rounds):
             handle = waiter.task.enqueue(reports.getsockname()[1])
             pid, _ = _receive(reports, "started")
@@ -78,6 +81,38 @@ def measure(waiter: Waiter, rounds: int) -> list[dict[str, float]]:
             _, notified_at = _receive(reports, "cancelled")
             results.append({"rerun_secs": rerun_at - killed_at, "cancel_secs": notified_at - cancelled_at})
     return results
+
+
+def measure_busy(waiter: Waiter) -> float:
+    """Kill a process that is draining short jobs, and return the seconds until every job has finished."""
+    queue, scope = waiter.app.queue, waiter.app.scope
+    with _report_socket() as reports:
+        queue.pause(scope)
+        for batch in range(BACKLOG_BATCHES):
+            queue.enqueue_many(scope, [waiter.short.spec()] * BATCH_JOBS)
+            if batch == 1:  # by this job, the worker leases ahead
+                waiter.short.enqueue(reports.getsockname()[1])
+        queue.resume(scope)
+        pid, _ = _receive(reports, "started")
+    pause(random.uniform(0, 0.02))  # a random phase of its lease calls
+    killed_at = time.monotonic()
+    os.kill(pid, signal.SIGKILL)
+    expect(queue.ready_count(scope) > 0, "the backlog was drained before the kill")
+    # Pending is read twice, since a job can move in either direction between two reads.
+    while any(
+        queue.list(scope, state=state, limit=1) for state in (JobState.PENDING, JobState.LEASED, JobState.PENDING)
+    ):
+        expect(time.monotonic() - killed_at < LIMIT_SECS, f"jobs are unfinished {LIMIT_SECS} s after the kill")
+        pause(0.05)
+    return time.monotonic() - killed_at
+
+
+@contextmanager
+def _report_socket() -> Iterator[socket.socket]:
+    with socket.socket(type=socket.SOCK_DGRAM) as reports:
+        reports.bind(("127.0.0.1", 0))
+        reports.settimeout(LIMIT_SECS)
+        yield reports
 
 
 def _receive(reports: socket.socket, expected: str) -> tuple[int, float]:

@@ -13,7 +13,11 @@ COSTS = {
     "wal_bytes": "WAL bytes per job",
     "connections": "connections",
 }
-REACTIONS = {"rerun_secs": "a killed worker's job runs again", "cancel_secs": "a cancellation reaches the handler"}
+REACTIONS = {
+    "rerun_secs": "a killed worker's job runs again",
+    "busy_rerun_secs": "all jobs of a killed busy worker have run",
+    "cancel_secs": "a cancellation reaches the handler",
+}
 
 
 def fleet(results: Data) -> list[str]:
@@ -31,9 +35,9 @@ def fleet(results: Data) -> list[str]:
 
 def reaction(results: Data) -> list[str]:
     rows = []
-    for key, label in REACTIONS.items():
+    for key in next(iter(results["rounds"].values()))[0]:
         samples = ([each[key] for each in rounds] for rounds in results["rounds"].values())
-        rows.append([label, *(f"{median(secs):.2f} ({text.span(secs)})" for secs in samples)])
+        rows.append([REACTIONS[key], *(f"{median(secs):.2f} ({text.span(secs)})" for secs in samples)])
     return [
         text.table(["seconds until", *results["rounds"]], *rows),
         f"Median and range; {text.conditions(results['run'])}.",

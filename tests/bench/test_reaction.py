@@ -3,7 +3,8 @@
 import pytest
 
 from bench.load import Options
-from bench.reaction.__main__ import DIRECTORY, deployed, measure
+from bench.reaction.__main__ import DIRECTORY, deployed, measure, measure_busy
+from telha_queue import JobState
 
 
 @pytest.mark.matrix
@@ -14,3 +15,12 @@ def test_round_crashes_and_then_cancels_one_job(tmp_path):
         [job] = waiter.app.queue.list(waiter.app.scope)
     assert (job.crashes, job.dead_reason) == (1, "cancelled")
     assert result["rerun_secs"] >= 1
+
+
+@pytest.mark.matrix
+def test_busy_round_waits_for_the_jobs_of_the_killed_worker(tmp_path):
+    with deployed(DIRECTORY, Options(True, tmp_path)) as waiter:
+        queue = waiter.app.queue
+        queue.configure(backoff_base_secs=1)
+        assert measure_busy(waiter) >= 1
+        assert not any(queue.list(state=state) for state in (JobState.PENDING, JobState.LEASED, JobState.DEAD))
