@@ -43,6 +43,7 @@ class Settings:
     hooks: Hooks
     link: SupervisorLink | None
     """The connection to the supervisor, if there is one. The supervisor then serves `health`."""
+    has_generated_id: bool
     scope: Scope | None
     concurrency: int
     prefetch: int | Literal["auto"]

@@ -53,6 +53,7 @@ from telha_queue.worker.leasing.lease_monitor import LeaseMonitor
 from telha_queue.worker.leasing.lease_recovery import LeaseRecovery
 from telha_queue.worker.leasing.limited_backlog import LimitedBacklog
 from telha_queue.worker.leasing.limited_outcomes import LimitedOutcomes
+from telha_queue.worker.leasing.lock_file import Search
 from telha_queue.worker.leasing.outcome_writer import OutcomeWriter
 from telha_queue.worker.leasing.permissions import require_feature
 from telha_queue.worker.leasing.poller import Poller
@@ -201,6 +202,7 @@ class Worker:
             grace_secs=to_secs(grace_secs),
             reaper=reaper,
             early_reclaim=early_reclaim,
+            has_generated_id=worker_id is None,
             health=health,
             health_public=health_public,
         )
@@ -379,7 +381,8 @@ class Worker:
         log.info("worker %s works on %s%s", self.worker_id, ", ".join(kinds[:_LOGGED_KINDS]), more)
 
     def _open_lock_file(self) -> None:
-        self._reclaimer.open(self.worker_id, self._monitor.jobs)
+        search = Search(self._worker_settings.scope) if self._worker_settings.has_generated_id else None
+        self._reclaimer.open(self.worker_id, self._monitor.jobs, search)
         if (lock_file := self._reclaimer.lock_file) is not None:
             self._executor.share_lock(lock_file)
             if (link := self._worker_settings.link) is not None:

@@ -41,4 +41,4 @@ def spin(job):
 
 
 if __name__ == "__main__":
-    Worker(App(sys.argv[1]).queue, tasks=[fork, outlive], worker_id="twin").run()
+    Worker(App(sys.argv[1]).queue, tasks=[fork, outlive]).run()

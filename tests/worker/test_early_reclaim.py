@@ -8,6 +8,7 @@ import signal
 import subprocess
 import sys
 import threading
+import time
 from contextlib import ExitStack, suppress
 from pathlib import Path
 from unittest.mock import Mock
@@ -18,7 +19,7 @@ from telha_queue import App, JobState, Queue, Scope
 from telha_queue.errors import ConfigError, LeaseConflict, StorageError, UnsupportedByEngine
 from telha_queue.server.access import Permission
 from telha_queue.worker import Worker, task
-from telha_queue.worker.leasing import reclaimer
+from telha_queue.worker.leasing import lock_file, reclaimer
 from telha_queue.worker.leasing.lock_file import DIRECTORY_VARIABLE, LockDirectory
 from tests.app.conftest import served_directory as served_directory
 from tests.conftest import FAST_CONFIG
@@ -58,7 +59,7 @@ def busy_worker(queue, start_worker):
         producer = settings.pop("producer", queue)
         for _ in range(count):
             hold.enqueue(producer, ACME)
-        worker = start_worker(hold, quick, reaper=False, worker_id="twin", **settings)
+        worker = start_worker(hold, quick, reaper=False, **{"worker_id": "twin", **settings})
         assert started.wait(TIMEOUT_SECS)
         return worker
 
@@ -80,6 +81,12 @@ def search(queue):
 def leased_after_search(queue):
     search(queue)
     return len(queue.list(state=JobState.LEASED))
+
+
+def unlisted_lease(queue, worker_id, producer=None):
+    """Take a lease as a call does whose reply never reaches the worker."""
+    (producer or queue).enqueue(ACME, "unlisted")
+    return queue.lease_next(ACME, "unlisted", worker_id=worker_id)
 
 
 def kill(pid):
@@ -125,6 +132,8 @@ def test_only_the_end_of_the_worker_and_its_task_processes_is_proof(request, tmp
         assert job.not_before
         with pytest.raises(LeaseConflict):
             queue.extend(lease)
+        late = unlisted_lease(queue, lease.worker_id)  # the worker's last call commits only now
+        wait_until(lambda: queue.check_leases([late]) == ["lost"])
 
 
 def test_other_holders_with_the_same_worker_id_and_process_id_keep_their_leases(queue, busy_worker):
@@ -136,6 +145,78 @@ def test_other_holders_with_the_same_worker_id_and_process_id_keep_their_leases(
     path = unlock(dead)
     search(queue)
     assert queue.check_leases(leases) == ["lost", "held", "held"]
+    assert not path.exists()
+
+
+@pytest.mark.parametrize("scope", [None, ACME], ids=["all", "one"])
+def test_unlisted_leases_are_found_by_a_generated_id(queue, busy_worker, monkeypatch, scope):
+    monkeypatch.setattr(reclaimer, "MAX_LIST", 2)
+    dead = busy_worker(worker_id=None, scope=scope)
+    leases = [unlisted_lease(queue, prefix + dead.worker_id) for prefix in ("other-", "", "token/", "")]
+    assert leased_after_search(queue) == 5
+    unlock(dead)
+    assert leased_after_search(queue) == 2
+    assert queue.check_leases(leases) == ["held", "lost", "held", "lost"]
+    job = queue.get(ACME, leases[1].job_id)
+    assert (job.attempts, job.events[-2].detail) == (1, "the worker died")
+    assert job.not_before
+
+
+def test_search_for_a_late_commit_slows_down_and_ends(queue, busy_worker, monkeypatch):
+    dead, start_secs = busy_worker(worker_id=None), time.time()
+    path = unlock(dead)
+    search(queue)
+    for elapsed_secs, remaining in [(1, 0), (100, 0), (110, 1), (130, 0), (400, 0)]:
+        monkeypatch.setattr(lock_file, "time", Mock(time=Mock(return_value=start_secs + elapsed_secs)))
+        unlisted_lease(queue, dead.worker_id)
+        assert leased_after_search(queue) == remaining
+    assert not [*path.parent.iterdir()]
+
+
+def test_live_worker_that_shares_a_generated_id_keeps_its_leases(queue, busy_worker):
+    dead = busy_worker(concurrency=1, worker_id=None)
+    busy_worker(concurrency=1, worker_id=dead.worker_id)
+    leases = queue.list(state=JobState.LEASED)
+    unlock(dead)
+    search(queue)
+    assert queue.check_leases(leases) == ["lost", "held"]
+
+
+def test_failed_listing_delays_only_unlisted_leases(queue, busy_worker, monkeypatch):
+    dead = busy_worker(worker_id=None)
+    lease = unlisted_lease(queue, dead.worker_id)
+    unlock(dead)
+    with monkeypatch.context() as patch:
+        patch.setattr(Queue, "list", Mock(side_effect=StorageError("down")))
+        search(queue)
+    assert queue.list(state=JobState.LEASED) == [lease]
+    wait_until(lambda: leased_after_search(queue) == 0)
+
+
+@pytest.mark.parametrize(("extra", "status"), [([Permission.READ], "lost"), ([], "held")], ids=["read", "lease only"])
+def test_token_finds_only_its_own_unlisted_leases(busy_worker, make_app, jobs, extra, status):
+    own, other = (make_app(name, ACME, [Permission.LEASE, *extra]).queue for name in ("own", "other"))
+    dead = busy_worker(queue=own, producer=jobs, scope=ACME, worker_id=None)
+    [listed] = jobs.list(state=JobState.LEASED)
+    unlisted = [unlisted_lease(client, dead.worker_id, jobs) for client in (own, other)]
+    unlock(dead)
+    search(own)
+    assert jobs.check_leases([listed, *unlisted]) == ["lost", status, "held"]
+
+
+@pytest.mark.parametrize("reason", ["a copy", "older server", "a week ago"])
+def test_file_that_is_discarded_unused_is_logged(queue, busy_worker, monkeypatch, caplog, reason):
+    path = unlock(busy_worker(worker_id=None))
+    if reason == "a copy":
+        replace_with_copy(path)
+    elif reason == "older server":
+        monkeypatch.setattr(Queue, "check_leases", Mock(side_effect=UnsupportedByEngine(reason)))
+    else:
+        os.utime(path, (0, 0))
+        LockDirectory.open(queue).remove_stale()
+    assert leased_after_search(queue) == 1
+    [message] = [message for message in caplog.messages if str(path) in message]
+    assert reason in message
     assert not path.exists()
 
 

@@ -2,15 +2,18 @@
 
 The worker and its task processes share one `flock`, so the kernel releases it when the last of them ends. The leases
 are listed because a worker id need not be unique. The list may include leases that have ended, which fencing makes
-harmless. A lease that it lacks waits for its deadline, so no failure here matters, and nothing is fsynced.
+harmless. It lacks those of a call in flight, so the file of a worker with a generated id also names the scope to search
+for them. A lease that is not found waits for its deadline, so no failure here matters, and nothing is fsynced.
 """
 
 from __future__ import annotations
 
 import hashlib
+import logging
 import mmap
 import os
 import random
+import re
 import secrets
 import socket
 import stat
@@ -40,6 +43,8 @@ from telha_queue.worker.execution.running_job import RunningJob
 if sys.platform != "win32":
     import fcntl
 
+log = logging.getLogger("telha_queue.worker")
+
 DIRECTORY_VARIABLE = "TELHA_WORKER_LOCK_DIR"
 _FORMAT_VERSION = 1
 _HEADER = struct.Struct("=48sQQ256s")
@@ -50,6 +55,18 @@ _SPARE_BYTES = 1024 * _LEASE.size
 _STALE_SECS = 7 * 86_400
 _MAX_LIVE_CHECKS = 16
 """Bounds the cost of a search among many live workers, all of which search."""
+_SEARCHABLE_NAME = re.compile(r"\w+-\w+-(?:all|(?P<scope>[0-9a-f]{64}))\.(?:lock|(?P<first_search_secs>\d+)\.dead)")
+"""Release 0.4.0 shares the layout of the contents, which has no spare field."""
+_SEARCH_PERIOD_SECS = 300
+"""How long after a worker's death its last call may commit and still be found. This is the default lease TTL."""
+_SEARCH_BACKOFF = 0.25
+"""The time between searches, as a fraction of the time since the first."""
+
+
+class Search(NamedTuple):
+    """Where to find a worker's leases by its id, which must be a generated one. None stands for all scopes."""
+
+    scope: Scope | None
 
 
 class DeadWorker(NamedTuple):
@@ -58,6 +75,7 @@ class DeadWorker(NamedTuple):
     worker_id: str
     cause: str
     leases: list[Lease]
+    search: Search | None
 
 
 class LockDirectory(NamedTuple):
@@ -89,8 +107,9 @@ class LockDirectory(NamedTuple):
         return cls(path, hashlib.sha256(identity.encode()).hexdigest()[:24])
 
     def unlocked_files(self) -> Iterator[BinaryIO]:
-        """Yield the files of dead workers. Each is locked meanwhile, so that one process handles it."""
+        """Yield the files of dead workers that are due. Each is locked meanwhile, so that one process handles it."""
         paths, live = [*self.path.glob(f"{self.prefix}-*.lock")], 0
+        paths += filter(_is_search_due, self.path.glob(f"{self.prefix}-*.dead"))
         for path in random.SystemRandom().sample(paths, len(paths)):
             with _if_unlocked(path) as file:
                 if file is not None:
@@ -98,21 +117,42 @@ class LockDirectory(NamedTuple):
                 elif (live := live + 1) == _MAX_LIVE_CHECKS:
                     return
 
+    def has_live_namesake(self, dead_file: BinaryIO, worker_id: str) -> bool:
+        """Return True if a live worker shares a dead one's id, as after a fork between its creation and its start."""
+        for path in set(self.path.glob("*.lock")) - {Path(dead_file.name)}:
+            with suppress(FileNotFoundError, struct.error), open(path, "rb") as file:
+                if _text(_HEADER.unpack(file.read(_HEADER.size))[-1]) == worker_id:
+                    with _if_unlocked(path) as unlocked:
+                        if unlocked is None:
+                            return True
+        return False
+
     def remove_stale(self) -> None:
         """Delete old files that no worker will handle, such as those from before a reboot."""
         for path in self.path.iterdir():
             with suppress(OSError):
                 if time.time() - path.stat().st_mtime > _STALE_SECS:
                     with _if_unlocked(path) as file:
-                        if file is not None:
+                        if file is not None and path.suffix == ".lock":
+                            discard(file, "it was last written over a week ago")
+                        elif file is not None:
                             path.unlink()
 
 
 class LockFile:
     """The file of a live worker. It stays locked until `remove` or the end of the process. Thread-safe."""
 
-    def __init__(self, directory: LockDirectory, worker_id: str, all_jobs: Callable[[], Sequence[RunningJob]]) -> None:
-        self.path = directory.path / f"{directory.prefix}-{secrets.token_hex(8)}.lock"
+    def __init__(
+        self,
+        directory: LockDirectory,
+        worker_id: str,
+        all_jobs: Callable[[], Sequence[RunningJob]],
+        search: Search | None,
+    ) -> None:
+        name = f"{directory.prefix}-{secrets.token_hex(8)}"
+        if search is not None:
+            name += "-all" if search.scope is None else f"-{search.scope.key.hex()}"
+        self.path = directory.path / f"{name}.lock"
         self._all_jobs = all_jobs
         self._lock = threading.Lock()
         self._next_offset = self._rewrite_offset = 0
@@ -214,11 +254,52 @@ def read_dead_worker(file: BinaryIO) -> DeadWorker | None:
     cause, device, inode, worker = _HEADER.unpack(header)
     if (device, inode) != _identity(file.fileno()):
         return None
-    cause, worker = (text.rstrip(b"\0").decode(errors="replace") for text in (cause, worker))
+    cause, worker = _text(cause), _text(worker)
     leases = dict.fromkeys(_LEASE.iter_unpack(entries[: len(entries) - len(entries) % _LEASE.size]))
     leases.pop(_LEASE.unpack(bytes(_LEASE.size)), None)  # a short write on a full disk leaves a hole
     held = [Lease(Scope(scope), UUID(bytes=job_id), worker, generation) for scope, job_id, generation in leases]
-    return DeadWorker(worker, cause, held)
+    search = None
+    if name := _SEARCHABLE_NAME.fullmatch(Path(file.name).name):
+        search = Search(Scope(bytes.fromhex(name["scope"])) if name["scope"] else None)
+    return DeadWorker(worker, cause, held, search)
+
+
+def discard(file: BinaryIO, reason: str) -> None:
+    """Delete one of the `unlocked_files` whose leases have not been reclaimed."""
+    os.unlink(file.name)
+    log.warning("discarded the lock file %s, so any leases that it lists must expire: %s", file.name, reason)
+
+
+def schedule_search(file: BinaryIO) -> None:
+    """Keep a file whose leases have been reclaimed for another search, or delete it after the last one.
+
+    The schedule is in the file's name and modification time, so the workers share the searches, and any may stop.
+    """
+    path, now_secs = Path(file.name), time.time()
+    first_secs = _first_search_secs(path)
+    if first_secs is None:
+        file.truncate(_HEADER.size)
+        path.rename(path.with_suffix(f".{int(now_secs)}.dead"))
+    elif abs(now_secs - first_secs) >= _SEARCH_PERIOD_SECS:
+        path.unlink()
+    os.utime(file.fileno(), (now_secs, now_secs))
+
+
+def _is_search_due(path: Path) -> bool:
+    with suppress(OSError):  # another worker has deleted it
+        if (first_secs := _first_search_secs(path)) is not None:
+            last_secs = path.stat().st_mtime
+            return abs(time.time() - last_secs) >= (last_secs - first_secs) * _SEARCH_BACKOFF  # the clock may step back
+    return False
+
+
+def _first_search_secs(path: Path) -> int | None:
+    name = _SEARCHABLE_NAME.fullmatch(path.name)
+    return int(name["first_search_secs"]) if name and name["first_search_secs"] else None
+
+
+def _text(field: bytes) -> str:
+    return field.rstrip(b"\0").decode(errors="replace")
 
 
 @contextmanager

@@ -1,4 +1,8 @@
-"""Reclaims the leases of dead workers on this machine, and lets them do the same for this one."""
+"""Reclaims the leases of dead workers on this machine, and lets them do the same for this one.
+
+A lock file lacks the leases of a call in flight, so those of a worker with a generated id are also searched for by
+holder. The store may commit that call long after the death, for example after a lock wait, so the search is repeated.
+"""
 
 from __future__ import annotations
 
@@ -7,13 +11,15 @@ import os
 import threading
 from collections.abc import Callable, Sequence
 from contextlib import suppress
+from functools import cache
+from typing import BinaryIO
 
 from telha_queue._internal.skip_locked import skipping_locked
 from telha_queue.config import MAX_CHECKED_LEASES
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import JobError, JobLocked, JobNotFound, LeaseConflict, PermissionDenied, UnsupportedByEngine
-from telha_queue.job import DeadJob, JobRecord, Lease
-from telha_queue.queue import Queue
+from telha_queue.job import DeadJob, JobRecord, JobState, Lease
+from telha_queue.queue import MAX_LIST, Queue
 from telha_queue.reaper import log_dead
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.execution.stop_deadline import StopDeadline
@@ -22,7 +28,10 @@ from telha_queue.worker.leasing.lock_file import (
     DeadWorker,
     LockDirectory,
     LockFile,
+    Search,
+    discard,
     read_dead_worker,
+    schedule_search,
 )
 from telha_queue.worker.leasing.stop_reports import report_stop
 
@@ -46,12 +55,12 @@ class Reclaimer:
         self._stopping = threading.Event()
         self._thread = threading.Thread(target=self._run, name="telha-reclaimer", daemon=True)
 
-    def open(self, worker_id: str, all_jobs: Callable[[], Sequence[RunningJob]]) -> None:
-        """Create the lock file, if that is possible."""
+    def open(self, worker_id: str, all_jobs: Callable[[], Sequence[RunningJob]], search: Search | None) -> None:
+        """Create the lock file, if that is possible. `search` must be None unless the worker id was generated."""
         try:
             self._directory = LockDirectory.open(self._queue)
             if self._directory is not None:
-                self.lock_file = LockFile(self._directory, worker_id, all_jobs)
+                self.lock_file = LockFile(self._directory, worker_id, all_jobs, search)
         except OSError as error:
             log.warning(
                 "worker %s has no lock file, so after a crash its jobs wait for their leases to expire: %s; "
@@ -77,31 +86,62 @@ class Reclaimer:
 
     def _run(self) -> None:
         assert self._directory is not None
-        with suppress(OSError):
+        with suppress(OSError, MemoryError):  # even a worker that stops at once makes one pass
+            self._reclaim_all(self._directory)
+        with suppress(OSError):  # after that pass, since a worker may have died a week after its last lease
             self._directory.remove_stale()
-        while True:  # even a worker that stops at once makes one pass
+        while not self._stopping.wait(INTERVAL_SECS):
             with suppress(OSError, MemoryError):
                 self._reclaim_all(self._directory)
-            if self._stopping.wait(INTERVAL_SECS):
-                return
 
     def _reclaim_all(self, directory: LockDirectory) -> None:
+        list_leases = cache(self._list_leases)  # workers often die together
         for count, file in enumerate(directory.unlocked_files()):
             if not count:
                 self._stopping.wait(_CAUSE_WAIT_SECS)
             with suppress(JobError):  # the file remains for the next pass, and the poller reports outages
-                if (worker := read_dead_worker(file)) is not None:
-                    # With an older server or owner, or a damaged file, the leases wait for their deadlines.
-                    with suppress(UnsupportedByEngine, PermissionDenied, ValueError):
-                        skipping_locked(self._reclaim, worker)
-                os.unlink(file.name)
+                try:
+                    self._reclaim_file(directory, file, list_leases)
+                except (UnsupportedByEngine, PermissionDenied, ValueError) as error:  # an older server, or damage
+                    discard(file, str(error))
 
-    def _reclaim(self, worker: DeadWorker) -> None:
+    def _reclaim_file(
+        self, directory: LockDirectory, file: BinaryIO, list_leases: Callable[[Search], list[Lease] | None]
+    ) -> None:
+        if (worker := read_dead_worker(file)) is None:
+            discard(file, "it is damaged or a copy")
+        elif worker.search is None or (leases := list_leases(worker.search)) is None:
+            skipping_locked(self._reclaim, worker, worker.leases)
+            os.unlink(file.name)
+        else:
+            # A server prefixes a holder with its token's name. It does the same to these, which fences other tokens'.
+            holder = worker.worker_id
+            found = [lease._replace(worker_id=holder) for lease in leases if lease.worker_id.endswith(holder)]
+            if found and directory.has_live_namesake(file, holder):
+                found = []
+            skipping_locked(self._reclaim, worker, [*dict.fromkeys(worker.leases + found)])
+            schedule_search(file)
+
+    def _list_leases(self, search: Search) -> list[Lease] | None:
+        """Return the leases of all holders, or None if the token cannot read."""
+        leases: list[Lease] = []
+        after = None
+        try:
+            while page := self._queue.list(search.scope, state=JobState.LEASED, limit=MAX_LIST, after=after):
+                leases += (Lease(job.scope, job.job_id, job.worker_id or "", job.lease_generation) for job in page)
+                after = page[-1]
+        except PermissionDenied:
+            return None
+        except JobError as error:  # it must not delay the leases in the file, and the search is repeated
+            log.debug("could not search for the leases of a dead worker: %s", error)
+        return leases
+
+    def _reclaim(self, worker: DeadWorker, candidates: list[Lease]) -> None:
         """Raises JobLocked if any job remains for the next pass."""
         death = f"died ({worker.cause})" if worker.cause else "died"
         count, locked = 0, 0
-        for first in range(0, len(worker.leases), MAX_CHECKED_LEASES):
-            leases = worker.leases[first : first + MAX_CHECKED_LEASES]
+        for first in range(0, len(candidates), MAX_CHECKED_LEASES):
+            leases = candidates[first : first + MAX_CHECKED_LEASES]
             for lease, status in zip(leases, self._queue.check_leases(leases), strict=True):
                 try:
                     if status == "cancelled":
