@@ -82,11 +82,8 @@ def outcome_of(body, annotation, is_async, **hooks):
 @both_functions
 @pytest.mark.parametrize("hooks", HOOKS)
 @pytest.mark.parametrize("ending", TABLE)
-def test_outcome(ending, hooks, is_async):
+def test_hooks_do_not_change_the_outcome(ending, hooks, is_async):
     body, annotation, *expected = TABLE[ending]
-    if hooks != "none":  # where the paths disagree
-        expected[0] = {cancelled: CANCELLED}.get(body, expected[0])
-        expected[1] = {generator: GENERATOR, coroutine: COROUTINE}.get(body, expected[1])
     assert outcome_of(body, annotation, is_async, **HOOKS[hooks]) == expected[is_async]
 
 

@@ -107,9 +107,9 @@ class Invoker:
                 value = await task.run(job)
         except BaseException as error:  # noqa: BLE001  # even SystemExit must end only the attempt, not the loop
             self._boundary.check(error)
-            return [self._classify(job, error)]
+            return [self._outcome(task, job, error=error)]
         self._boundary.check()
-        return [_outcome_of_value(task, job, value) if task.keeps_result else DONE]
+        return [self._outcome(task, job, value)]
 
     def _call_directly(self, task: AnyTask, job: Job) -> Outcome:
         current_job.set(job.record)
@@ -121,10 +121,9 @@ class Invoker:
                 value = _drained(task, task.run(job))
         except BaseException as error:  # noqa: BLE001  # even SystemExit must end only the attempt, not the thread
             self._boundary.check(error)
-            self.telemetry.set_error(job, error)
-            return classify_exception(error, self._rules)
+            return self._outcome(task, job, error=error)
         self._boundary.check()
-        return _outcome_of_return(task, job, value)
+        return self._outcome(task, job, value)
 
     async def _call_in_stacks(self, task: AnyTask, jobs: Sequence[Job]) -> list[Outcome]:
         attempts = [_Attempt(job) for job in jobs]
@@ -184,19 +183,32 @@ class Invoker:
         try:
             if error is None:
                 await attempt.stack.aclose()
-                return _outcome_of_return(task, attempt.job, attempt.value)
+                return self._outcome(task, attempt.job, attempt.value)
             if await attempt.stack.__aexit__(type(error), error, error.__traceback__):
                 return DONE
-            return self._classify(attempt.job, error)
+            return self._outcome(task, attempt.job, error=error)
         except BaseException as replacement:  # noqa: BLE001  # user code
-            return self._classify(attempt.job, replacement)
+            return self._outcome(task, attempt.job, error=replacement)
         finally:
             del error
 
-    def _classify(self, job: Job, error: BaseException) -> Outcome:
-        self.telemetry.set_error(job, error)
-        is_cancelled = isinstance(error, asyncio.CancelledError)
-        return CANCELLED if is_cancelled else classify_exception(error, self._rules)
+    def _outcome(self, task: AnyTask, job: Job, value: object = None, error: BaseException | None = None) -> Outcome:
+        """Convert the value or exception that has passed through a job's middleware. Hooks play no part in this."""
+        if error is not None:
+            self.telemetry.set_error(job, error)
+            if isinstance(error, asyncio.CancelledError) and (task.limits.is_async or task.limits.batch is not None):
+                return CANCELLED
+            return classify_exception(error, self._rules)
+        # An awaited handler has run, whatever it returns. That says nothing about the items of a batch.
+        if type(value) in _UNSTARTED_TYPES and (not task.limits.is_async or task.limits.batch is not None):
+            return _unstarted_failure(value)
+        if not task.keeps_result or job._released is not None:
+            return DONE
+        try:
+            result = task.encoded(value)
+        except BaseException as rejection:  # noqa: BLE001  # the codec and the value are user code
+            return failure_of(rejection, retryable=False).prefixed("the return value cannot be stored: ")
+        return _NULL if result == _NULL.result else limit_result_size(Done(result), HARD_PAYLOAD_BYTES)
 
 
 def log_ignored_error(job: Job, outcome: Outcome) -> None:
@@ -223,25 +235,12 @@ def _drained(task: AnyTask, value: Any) -> Any:
     return list(value) if isinstance(codec, TypedCodec) and codec.result_format.has_iterables else value
 
 
-def _outcome_of_return(task: AnyTask, job: Job, value: object) -> Outcome:
-    """Build the outcome of a handler that returned, rejecting a value that shows that its body never ran."""
-    if type(value) not in _UNSTARTED_TYPES:
-        return _outcome_of_value(task, job, value) if task.keeps_result else DONE
+def _unstarted_failure(value: object) -> Failed:
+    """Reject a returned coroutine or generator, which shows that the function's body never ran."""
     if inspect.iscoroutine(value):
         value.close()
         return Failed("the function returned a coroutine: declare the task itself with async def", retryable=False)
     return Failed("the function returned a generator, so its body did not run", retryable=False)
-
-
-def _outcome_of_value(task: AnyTask, job: Job, value: object) -> Outcome:
-    """Build the outcome of a handler that returned, for a task with `keeps_result`."""
-    if job._released is not None:
-        return DONE
-    try:
-        result = task.encoded(value)
-    except Exception as error:  # noqa: BLE001  # the codec and the value are user code
-        return failure_of(error, retryable=False).prefixed("the return value cannot be stored: ")
-    return _NULL if result == _NULL.result else limit_result_size(Done(result), HARD_PAYLOAD_BYTES)
 
 
 def _run_without_loop(coroutine: Coroutine[Any, Any, T], context: Context) -> T:
