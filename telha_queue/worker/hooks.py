@@ -12,6 +12,7 @@ from contextlib import (
     asynccontextmanager,
     contextmanager,
 )
+from types import AsyncGeneratorType, GeneratorType
 from typing import Any, NamedTuple
 
 from telha_queue.errors import ConfigError, short_repr
@@ -59,15 +60,20 @@ def validate_hooks(middleware: Iterable[Middleware], lifespan: Mapping[str, Reso
     return hooks
 
 
+# Decorating a function costs more than running a middleware, so it is done only once.
+_generator_manager: Callable[[object], Manager] = contextmanager(lambda generator: generator)
+_async_generator_manager: Callable[[object], Manager] = asynccontextmanager(lambda generator: generator)
+
+
 def create_manager(factory: Callable[..., object], *arguments: object) -> Manager:
     """Call a middleware or a resource factory. Raises TypeError if it does not return a context manager."""
     created = factory(*arguments)
+    if type(created) is GeneratorType:
+        return _generator_manager(created)
+    if type(created) is AsyncGeneratorType:
+        return _async_generator_manager(created)
     if isinstance(created, (AbstractContextManager, AbstractAsyncContextManager)):
         return created
-    if inspect.isgenerator(created):
-        return contextmanager(lambda: created)()
-    if inspect.isasyncgen(created):
-        return asynccontextmanager(lambda: created)()
     raise TypeError(f"{_label(factory)} must yield once or return a context manager, not {type(created).__name__}")
 
 
