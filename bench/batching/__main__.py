@@ -56,7 +56,7 @@ def _measure(options: Options, peers_python: str, deadline: float) -> dict[str, 
     return {
         "interpreters": interpreters,
         "memory_bytes": memory.run(options),
-        "rates": comparison.run(options, peers_python, deadline),
+        "rates": comparison.run(options, peers_python, deadline, comparison.ALL_CASES),
         "run": record_run(", ".join(versions)),
     }
 

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import sys
 import time
+from collections.abc import Sequence
 from itertools import product
 from typing import Any
 
 from bench.batching import BULK_TASKS
-from bench.batching.systems import PEERS, POSTGRES, STORES, measure
+from bench.batching.systems import PEERS, POSTGRES, STORES, WITH_HOOKS, measure
 from bench.load import Options
 from bench.peers.__main__ import log
 from bench.peers.adapters.postgresql import SERVER_SETTINGS
@@ -18,6 +19,10 @@ from bench.programs import Programs
 
 MAX_SPEED_RATIO = 1.25
 """Optimized builds of adjacent versions differ by less, and an unoptimized build by more."""
+
+PLAIN_CASES = tuple(product(BULK_TASKS, STORES))
+ALL_CASES = (*PLAIN_CASES, (WITH_HOOKS, "sync"))
+"""Pairs of a workload and a store. Hooks cost the same on every store."""
 
 Rates = dict[str, dict[str, list[int]]]
 """Each round's tasks per second, by row and system."""
@@ -44,7 +49,7 @@ def check_interpreters(interpreters: dict[str, Any]) -> None:
     )
 
 
-def run(options: Options, peers_python: str, deadline: float) -> Rates:
+def run(options: Options, peers_python: str, deadline: float, cases: Sequence[tuple[str, str]] = PLAIN_CASES) -> Rates:
     """Run three rounds, or fewer if the next would end after the deadline."""
     from tests.postgres.servers import Server  # needs psycopg
 
@@ -52,7 +57,7 @@ def run(options: Options, peers_python: str, deadline: float) -> Rates:
     with scratch_directory(options.folder) as directory, Server(SERVER_SETTINGS, parent=directory) as postgres:
         for number in range(options.size(3, 1)):
             started = time.monotonic()
-            for workload, store in product(BULK_TASKS, STORES):
+            for workload, store in cases:
                 label = f"{workload}, {store if store == POSTGRES else f'`{store}`'}"
                 for system in rotated(STORES[store], number):
                     log(f"round {number + 1}, {time.monotonic() - started:.1f} s: {label}: {system.name}")

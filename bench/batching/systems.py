@@ -28,6 +28,8 @@ if TYPE_CHECKING:
 
 DOCUMENT_CHARS = 20_000
 POSTGRES = "PostgreSQL"
+WITH_HOOKS = "small with hooks"
+"""The small workload with a lifespan resource and a middleware. The peers run it without any."""
 
 
 class System(NamedTuple):
@@ -78,13 +80,16 @@ def measure(
     system: System, store: str, workload: str, options: Options, peers_python: str, postgres: Server | None
 ) -> dict[str, float]:
     """Return each phase's tasks per second, on a new store."""
+    workload, hooks = ("small", "on") if workload == WITH_HOOKS else (workload, "off")
     tasks, texts = (system.documents, documents()) if workload == "document" else (system.small_tasks, [DOCUMENT])
     python = peers_python if system.is_peer else sys.executable
     with scratch_directory(options.folder) as directory, _open_store(system, store, directory, postgres) as location:
         Ledger.create(directory / "started", options.size(tasks, 20))
         (directory / "texts").write_text(json.dumps(texts))
         app = f"bench.batching.apps.{system.app}"
-        programs = Programs(directory, app, python, location=location, workload=workload, handler=system.handler)
+        programs = Programs(
+            directory, app, python, location=location, workload=workload, handler=system.handler, hooks=hooks
+        )
         with (
             programs.running("bench.batching.producer {app}", is_ready=(directory / "enqueued").exists) as [producer],
             programs.running(*system.workers),

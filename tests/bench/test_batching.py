@@ -40,6 +40,12 @@ def test_system_runs_every_task(store, system, workload, request, require_redis)
 
 
 @pytest.mark.matrix
+def test_workload_with_hooks_runs_every_task():
+    rates = systems.measure(systems.STORES["sync"][0], "sync", systems.WITH_HOOKS, OPTIONS, sys.executable, None)
+    assert rates["drain"] > 0
+
+
+@pytest.mark.matrix
 def test_memory_growth_includes_a_large_payload():
     growth = memory.run(OPTIONS)
     assert min(growth["1 MiB"][setting] - small for setting, small in growth["small"].items()) > 2**19

@@ -1,4 +1,5 @@
 import os
+from collections.abc import Iterator
 from typing import Any
 
 from bench.batching import LIMIT_SECS
@@ -6,8 +7,19 @@ from bench.batching.apps import HAS_RESULT, LOCATION, handle, started
 from telha_queue import App, JobState
 
 IS_ASYNC = os.environ["BENCH_HANDLER"] == "async def"
+HAS_HOOKS = os.environ.get("BENCH_HOOKS") == "on"
 Result = list[float] if HAS_RESULT else None
-app = App(LOCATION)
+
+
+def resource() -> Iterator[object]:
+    yield object()
+
+
+def around(job: object) -> Iterator[None]:
+    yield
+
+
+app = App(LOCATION, lifespan={"model": resource}, middleware=[around]) if HAS_HOOKS else App(LOCATION)
 
 if IS_ASYNC:
 
