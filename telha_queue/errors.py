@@ -187,10 +187,17 @@ class NotEnded(JobError):
 
 
 class JobFailed(JobError):
-    """The job whose result was requested is dead. `dead_reason` is its record's, and `error` its last error, if any."""
+    """The job whose result was requested is dead. `dead_reason` is its record's, and `error` its last error, if any.
 
-    def __init__(self, job_id: UUID, *, kind: str, dead_reason: str, error: str | None) -> None:
+    If the last attempt's worker is known to have died, the message also says so.
+    """
+
+    def __init__(
+        self, job_id: UUID, *, kind: str, dead_reason: str, error: str | None, worker_death: str | None = None
+    ) -> None:
         summary = ": " + str(error).partition("\n")[0] if error else ""
+        if worker_death:
+            summary += f" because {worker_death}"
         super().__init__(f"job {job_id} ({kind}) is dead, {dead_reason}{summary}")
         self.job_id = job_id
         self.dead_reason = dead_reason

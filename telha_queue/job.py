@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from datetime import timedelta
 from enum import IntEnum
+from itertools import pairwise
 from typing import Literal, NamedTuple
 from uuid import UUID
 
@@ -296,6 +297,25 @@ def shown_error(job: JobRecord) -> str | None:
     return None if job.state == JobState.COMPLETED else job.last_error or None
 
 
+def worker_death(job: JobRecord) -> str | None:
+    """Return a note such as "the worker died (signal SIGSEGV)", if that is known to have caused `shown_error`."""
+    error = shown_error(job) or ""
+    if not (error.startswith("lease of ") and error.endswith(" expired")):
+        return None
+    # The worker that reclaims a lease adds the note just before it ends the attempt.
+    for event, previous in pairwise(reversed(job.events)):
+        if event.transition in ("reaped", "dead", "failed") and event.detail is not None:
+            is_note = previous.transition == "stats" and (previous.detail or "").startswith("the worker died")
+            return previous.detail if is_note else None
+    return None
+
+
+def explained_error(job: JobRecord) -> str | None:
+    """Return `shown_error`, preceded by any `worker_death`. Output for programs keeps the stored text."""
+    error, death = shown_error(job), worker_death(job)
+    return f"{death}, so the {error}" if death else error
+
+
 def dead_reason_label(dead_reason: str | None) -> str:
     """Return the display text for a `dead_reason`, or "" for None."""
     return _DEAD_REASON_LABELS.get(dead_reason or "", (dead_reason or "").replace("_", " "))
@@ -303,5 +323,5 @@ def dead_reason_label(dead_reason: str | None) -> str:
 
 def has_error(job: JobRecord, substring: str) -> bool:
     """Whether `substring` occurs in the job's last error, its `dead_reason` or that reason's label."""
-    texts = shown_error(job) or "", job.dead_reason or "", dead_reason_label(job.dead_reason)
+    texts = explained_error(job) or "", job.dead_reason or "", dead_reason_label(job.dead_reason)
     return any(substring in text for text in texts)

@@ -19,7 +19,7 @@ from telha_queue.errors import InvalidType, JobFailed, NotEnded, ServerUnreachab
 from telha_queue.facade import arguments as check
 from telha_queue.facade.shared_calls import SharedCalls
 from telha_queue.facade.unfinished import is_retrying
-from telha_queue.job import JobRecord, JobState, shown_error
+from telha_queue.job import JobRecord, JobState, explained_error, shown_error, worker_death
 from telha_queue.output import Item, OutputReader, Reset
 from telha_queue.queue import Queue
 from telha_queue.render import describe, waiting
@@ -152,7 +152,11 @@ class Handle(Generic[R_co]):
     def _result_of(self, record: JobRecord) -> R_co:
         if record.state is JobState.DEAD:
             raise JobFailed(
-                record.job_id, kind=record.kind, dead_reason=record.dead_reason or "", error=shown_error(record)
+                record.job_id,
+                kind=record.kind,
+                dead_reason=record.dead_reason or "",
+                error=shown_error(record),
+                worker_death=worker_death(record),
             )
         if record.result is None and may_return_none(self._task):
             return None  # type: ignore[return-value]
@@ -221,7 +225,7 @@ class Handle(Generic[R_co]):
     def _explain(self, record: JobRecord) -> Iterator[str]:
         """Yield the reasons why the job has not ended."""
         if is_retrying(record):
-            yield f"attempt {record.attempts} failed: {(shown_error(record) or 'no reason was given').rstrip()}"
+            yield f"attempt {record.attempts} failed: {(explained_error(record) or 'no reason was given').rstrip()}"
         queue, status = self._source.queue(), self._status(record)
         if status is not None and status.activity:
             yield f"the workflow {status.activity}"
