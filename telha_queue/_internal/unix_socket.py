@@ -17,6 +17,7 @@ from urllib.parse import quote
 
 from telha_queue._internal.descriptors import Descriptor, unix_socket
 from telha_queue._internal.directory import DirectoryHandle
+from telha_queue._internal.parent_sockets import close_in_forks
 from telha_queue._internal.platform import IS_LINUX, MAX_SOCKET_PATH_BYTES, O_PATH, descriptor_path
 
 BACKLOG = 128
@@ -149,7 +150,7 @@ class SocketFile:
         """Bind a listening socket to the file, replacing only a dead socket. Raises OSError."""
         self._vacate()
         short = ShortPath(self._address)
-        sock = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
+        sock = close_in_forks(socket.socket(socket.AF_UNIX, socket.SOCK_STREAM))
         try:
             if IS_LINUX:  # it creates the file with the socket's mode, so other users cannot even begin to connect
                 os.fchmod(sock.fileno(), _MODE)

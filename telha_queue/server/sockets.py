@@ -7,6 +7,7 @@ import socket
 import sys
 from contextlib import suppress
 
+from telha_queue._internal.parent_sockets import close_in_forks
 from telha_queue._internal.unix_socket import BACKLOG, SocketFile
 from telha_queue.errors import ConfigError
 from telha_queue.server.address import Address
@@ -27,7 +28,7 @@ def listen(address: Address, file: SocketFile | None) -> socket.socket:
         sock = socket.create_server((address.host, address.port), family=family, backlog=BACKLOG)
         # Connections inherit this. Without it, a response's body waits 40 ms for the delayed ACK of its headers.
         sock.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-        return sock
+        return close_in_forks(sock)
     except OSError as error:
         reason, _, _ = (error.strerror or str(error)).partition(" (while")  # drop Python's repetition of the address
         raise ConfigError(f"cannot listen at {address}: {reason}") from None

@@ -23,6 +23,7 @@ from typing import Any, cast
 
 from telha_queue._internal._loop import Connection, Loop, Route
 from telha_queue._internal.directory import DirectoryHandle
+from telha_queue._internal.parent_sockets import close_in_forks
 from telha_queue._internal.platform import MSG_NOSIGNAL, peer_of
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue._internal.unix_socket import SocketFile
@@ -201,7 +202,7 @@ class Service:
             except OSError as error:
                 return error.errno == errno.EAGAIN
             try:
-                self._greet(sock)
+                self._greet(close_in_forks(sock))
             except (JobError, OSError) as error:
                 refusal = error if isinstance(error, JobError) else TooBusy(f"the queue's owner is overloaded: {error}")
                 body = encode((False, refusal))

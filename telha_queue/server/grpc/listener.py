@@ -20,6 +20,7 @@ from grpc_health.v1.health_pb2_grpc import add_HealthServicer_to_server
 from grpc_reflection.v1alpha.reflection import SERVICE_NAME as REFLECTION_SERVICE
 from grpc_reflection.v1alpha.reflection import enable_server_reflection
 
+from telha_queue._internal.parent_sockets import LibrarySocket, bound_to, close_in_forks, open_sockets
 from telha_queue._internal.platform import IS_LINUX
 from telha_queue._internal.unix_socket import SocketFile, grpc_target, is_addressable
 from telha_queue.errors import ConfigError, JobError
@@ -85,6 +86,7 @@ class GrpcListener:
             ],
             maximum_concurrent_rpcs=max_calls,
         )
+        self._sockets: list[LibrarySocket] = []
         self._health = HealthServicer()
         add_HealthServicer_to_server(self._health, self._server)
         descriptors: Any = _Descriptors()
@@ -104,18 +106,17 @@ class GrpcListener:
 
     def open(self) -> None:
         """Start serving in background threads. Raises ConfigError if the address cannot be bound."""
+        earlier = open_sockets()  # grpcio does not reveal the descriptors that it listens on
         try:
-            if self._file is not None:
-                self._bind_unix(self._file)
-            else:
-                self._bind_tcp()
+            path_or_port = self._bind_tcp() if self._file is None else self._bind_unix(self._file)
         except (OSError, RuntimeError) as error:
             raise ConfigError(f"cannot listen at {self._address}: {getattr(error, 'strerror', error)}") from None
+        self._sockets = [close_in_forks(sock) for sock in bound_to(path_or_port, open_sockets() - earlier)]
         self._health.set("", HealthCheckResponse.SERVING)
         self._health.set(SERVICE, HealthCheckResponse.SERVING)
         self._server.start()
 
-    def _bind_unix(self, file: SocketFile) -> None:
+    def _bind_unix(self, file: SocketFile) -> str:
         with ExitStack() as on_failure:
             with file.staged() as path:
                 if self._local is not None:
@@ -123,18 +124,21 @@ class GrpcListener:
                     on_failure.callback(self._local.close, 0)
                 self._server.add_insecure_port(grpc_target(path))
             on_failure.pop_all()
+        return path
 
-    def _bind_tcp(self) -> None:
+    def _bind_tcp(self) -> int:
         if self._credentials is not None:
             port = self._server.add_secure_port(self.address, self._credentials)
         else:
             port = self._server.add_insecure_port(self.address)
         self._address = self._address._replace(port=port)
+        return int(port)
 
     def close(self, grace_secs: float) -> None:
         """Stop accepting calls and wait up to `grace_secs` for those that are being served."""
         self._health.enter_graceful_shutdown()
         self._dispatcher.close()  # first, so that cancelled streams see a shutdown and not a client disconnect
+        self._sockets.clear()
         stopped = self._server.stop(grace_secs)
         if self._local is not None:
             self._local.close(grace_secs)

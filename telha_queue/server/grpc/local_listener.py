@@ -16,6 +16,7 @@ import threading
 from collections.abc import Callable
 from contextlib import suppress
 
+from telha_queue._internal.parent_sockets import close_in_forks
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue._internal.unix_socket import SocketFile
 from telha_queue.server.address import Address
@@ -88,7 +89,7 @@ class LocalListener:
                 if self._is_closing.wait(_ACCEPT_RETRY_SECS):
                     return
                 continue
-            frames = FramedSocket(sock, self._dispatcher.max_message_bytes)
+            frames = FramedSocket(close_in_forks(sock), self._dispatcher.max_message_bytes)
             with self._lock, suppress(OSError):  # the client has disconnected
                 if len(self._connections) < self._max_connections:
                     frames.send(self._dispatcher.server_id.encode())

@@ -25,6 +25,7 @@ from http.server import BaseHTTPRequestHandler
 from typing import Any
 
 from telha_queue._internal.extras import MISSING_METRICS_BODY, MissingExtra
+from telha_queue._internal.parent_sockets import close_in_forks
 from telha_queue._internal.platform import require_address_family
 from telha_queue._internal.unix_socket import SocketFile
 from telha_queue.errors import ConfigError, JobError
@@ -130,6 +131,7 @@ class HealthServer:
             else:
                 is_ipv6 = ":" in tcp_address[0]
                 listener = socket.create_server(tcp_address, family=socket.AF_INET6 if is_ipv6 else socket.AF_INET)
+                close_in_forks(listener)
                 host, port = listener.getsockname()[:2]
                 self.address = f"[{host}]:{port}" if is_ipv6 else f"{host}:{port}"
         except (OSError, JobError) as error:

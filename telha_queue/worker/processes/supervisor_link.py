@@ -23,6 +23,7 @@ import threading
 from contextlib import suppress
 from contextvars import ContextVar
 
+from telha_queue._internal.parent_sockets import close_in_forks
 from telha_queue._internal.platform import IS_LINUX, MSG_NOSIGNAL
 from telha_queue.worker.execution.stop_deadline import StopDeadline
 from telha_queue.worker.logs import PROCESS_VARIABLE
@@ -61,7 +62,7 @@ class SupervisorLink:
         descriptor, supervisor_pid, count = map(int, value.split())
         _die_with(supervisor_pid)
         os.set_inheritable(descriptor, False)
-        return cls(socket.socket(fileno=descriptor), int(os.environ[PROCESS_VARIABLE]), count)
+        return cls(close_in_forks(socket.socket(fileno=descriptor)), int(os.environ[PROCESS_VARIABLE]), count)
 
     def fileno(self) -> int:
         return self._sock.fileno()
