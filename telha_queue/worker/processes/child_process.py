@@ -18,7 +18,7 @@ from multiprocessing.connection import Connection
 from queue import SimpleQueue
 from typing import NamedTuple
 
-from telha_queue._internal.platform import HANGUP_SIGNAL, after_fork
+from telha_queue._internal.platform import HANGUP_SIGNAL
 from telha_queue.errors import ConfigError, JobError
 from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
@@ -34,11 +34,10 @@ from telha_queue.worker.monitoring.telemetry import flush_telemetry, is_observed
 from telha_queue.worker.processes import pipe
 from telha_queue.worker.processes.descendants import kill_group_on_close, kill_with_descendants, track_descendants
 from telha_queue.worker.processes.log_forwarding import LogSetup
+from telha_queue.worker.processes.signals import SIGNALS, fork_resets
 from telha_queue.worker.retry_classification import ErrorRules, classify_exception
 from telha_queue.worker.task import AnyTask
 
-SIGNALS = (signal.SIGINT, signal.SIGTERM, HANGUP_SIGNAL)
-"""The parent blocks these signals while spawning; the child unblocks them after installing its handlers."""
 _BURST_SECS, _BURST_BYTES = 0.005, 256 * 1024
 
 
@@ -311,9 +310,9 @@ def _install_signal_handlers() -> None:
         signal.signal(number, lambda number, frame: None)
         if sys.platform != "win32":
             signal.siginterrupt(number, False)
-    after_fork(_restore_signal_handlers)
+    fork_resets[__name__] = _restore_signal_handlers
     if sys.platform != "win32":
-        signal.pthread_sigmask(signal.SIG_UNBLOCK, SIGNALS)
+        signal.pthread_sigmask(signal.SIG_UNBLOCK, SIGNALS)  # the worker blocked them while it started this process
 
 
 def _restore_signal_handlers() -> None:

@@ -41,11 +41,12 @@ from telha_queue.worker.logs import current_job
 from telha_queue.worker.monitoring.telemetry import is_observed
 from telha_queue.worker.output_writer import OutputWriter
 from telha_queue.worker.processes import pipe
-from telha_queue.worker.processes.child_process import SIGNALS, ChildSettings, serve
+from telha_queue.worker.processes.child_process import ChildSettings, serve
 from telha_queue.worker.processes.descendants import kill_with_descendants, process_exists
 from telha_queue.worker.processes.environment import protect_standard_modules, require_importable
 from telha_queue.worker.processes.log_forwarding import LogSetup, deliver
 from telha_queue.worker.processes.log_handlers import has_handlers_to_close
+from telha_queue.worker.processes.signals import SIGNALS
 from telha_queue.worker.retry_classification import ErrorRules, classify_exception
 from telha_queue.worker.task import AnyTask
 
