@@ -1,5 +1,7 @@
 """Text for people says that a job's worker died. Values for programs keep the stored error."""
 
+from contextlib import closing
+
 import pytest
 
 from telha_queue import App, Scope
@@ -18,12 +20,12 @@ def reclaim(queue, note, scope=ACME):
     return queue.reclaim(lease)
 
 
-def test_job_failed_names_the_signal(queue):
-    app = App(queue)
-    handle = app.enqueue("convert", max_attempts=1)
-    reclaim(queue, NOTE, app.scope)
-    with pytest.raises(JobFailed) as raised:
-        handle.result(5)
+def test_job_failed_names_the_signal(tmp_path):
+    with closing(App(tmp_path / "jobs")) as app:
+        handle = app.enqueue("convert", max_attempts=1)
+        reclaim(app.queue, NOTE, app.scope)
+        with pytest.raises(JobFailed) as raised:
+            handle.result(5)
     assert str(raised.value).endswith(f"{STORED} because {NOTE}")
     assert raised.value.error == STORED
 

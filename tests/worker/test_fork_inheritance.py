@@ -33,7 +33,7 @@ def total(job):
 
 with memory_queue() as queue:
     job = queue.enqueue(Scope.SYSTEM, "total")
-    print(Worker(queue, [task("total")(total)], grace_secs=10).run(), queue.find(job.job_id).state)
+    print(Worker(queue, tasks=[task("total")(total)], grace_secs=10).run(), queue.find(job.job_id).state)
 """
 
 
