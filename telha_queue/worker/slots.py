@@ -2,7 +2,7 @@
 
 A running job occupies a slot, which is backed by a permit from one share (see `lanes.py`). With `prefetch`, leased
 jobs that have no slot yet wait in their share's backlog. Slots are assigned and freed for many jobs at once.
-The jobs of `prefetch="auto"` wait in `held` instead, because they have a deadline; see `leasing/auto_prefetch.py`.
+The jobs of `prefetch="auto"` are *held* instead, because they have a deadline; see `leasing/auto_prefetch.py`.
 """
 
 from __future__ import annotations
@@ -12,16 +12,15 @@ import threading
 import time
 from collections import Counter, deque
 from collections.abc import Callable, Iterable, Sequence
-from functools import lru_cache, partial
 from itertools import chain
 from typing import NamedTuple
 
 from telha_queue._internal._worker import result_bytes
 from telha_queue.config import MAX_BATCH_JOBS, SCHEDULE_KIND
-from telha_queue.engines.long_filter import MAX_CACHED_FILTERS
 from telha_queue.errors import ConfigError
 from telha_queue.job import Exact
 from telha_queue.worker.execution.running_job import RunningJob
+from telha_queue.worker.kind_limits import KindLimits
 from telha_queue.worker.lanes import Lane, Permits, Share
 from telha_queue.worker.task import AnyTask
 
@@ -43,69 +42,156 @@ class Load(NamedTuple):
 
 
 class Slots:
-    """Capacity accounting for one worker. Thread-safe: one lock guards all state except the two deques."""
+    """Capacity accounting for one worker. Thread-safe.
+
+    Only its methods change its fields. The constructor names the threads that do so, by their roles:
+
+    - *poller*: the poller's thread.
+    - *writer*: the one thread that is writing outcomes. That is the writer's own thread, or an idle handler thread.
+    - *leaser*: the poller, or the writer during a refill.
+    - *handler*: a pool thread or the event loop, after a handler has returned. For an async job that skips its
+      handler, it is the thread that starts the job.
+    - *monitor*: the lease monitor's thread.
+    - *watcher*: the thread of `AutoPrefetch`.
+    - *owner*: the thread that runs or stops the worker.
+
+    Every change requires the lock, except where the constructor says otherwise. Properties read without it.
+    """
 
     def __init__(
         self, tasks: Sequence[AnyTask], lanes: Iterable[Lane], concurrency: int, prefetch: int, processes: int
     ) -> None:
         if type(prefetch) is not int or not 0 <= prefetch <= MAX_BATCH_JOBS:
             raise ConfigError(f"prefetch must be 'auto' or an integer from 0 to {MAX_BATCH_JOBS}, not {prefetch!r}")
-        self._lock = threading.Lock()
-        self._permits = Permits(concurrency, lanes, [task.kind for task in tasks])
+        permits = Permits(concurrency, lanes, [task.kind for task in tasks])
+
+        # Constant.
+        self.shares: Sequence[Share] = permits.shares
+        self.spare = permits.spare
         self._prefetch = prefetch
-        self.prefetches = prefetch > 0
         self._batch_kinds = {task.kind for task in tasks if task.limits.batch is not None}
-        self._may_refill = self.refills = not (self.prefetches or self._batch_kinds)
-        """Whether slots are freed, and filled again, by the write of their jobs' outcomes."""
-        self.finished: deque[RunningJob] = deque()
-        """The jobs whose handlers have returned and whose slots are not yet free."""
-        self.outcomes: deque[RunningJob] = deque()
-        """The jobs whose outcomes are waiting for the writer."""
-        self.held: deque[RunningJob] = deque()
-        """The jobs that take over the next free slots, if that is before `_held_until`."""
-        self._held_until = 0.0
-        self._unwritten_bytes = 0
-        self.throttled: set[RunningJob] = set()
-        """The jobs whose cooldowns are not yet stored. Nothing may be leased meanwhile."""
-        self._shares_without_prefetch: set[str] = set()
-        self.spare = self._permits.spare
-        self._all_shares = [*self._permits.shares, *filter(None, [self.spare])]
-        self._backlogs: dict[Share, deque[RunningJob]] = {share: deque() for share in self._all_shares}
-        self._limits = _limits_by_kind(tasks, processes)
-        self._reached_limits = {limit for limits in self._limits.values() for limit in limits if not limit.free}
-        self._open_kinds = lru_cache(MAX_CACHED_FILTERS)(partial(_open_kinds, self._limits))
-        """Returns the same tuple of kinds each time, which the queue validates once."""
-        self._running: set[RunningJob] = set()
-        self._leases = 0
-        """The number of leased jobs whose outcomes have not been written or dropped."""
-        self._is_stopping = False
+        self._lock = threading.Lock()
         self._changed = threading.Condition(self._lock)
         self._drained = threading.Condition(self._lock)
-        self._version = 0
+
+        # Changed together. The leaser fills slots. The writer or a handler frees them, and passes them to waiting jobs.
+        # So do the monitor (hung threads, overdue writes), the poller (held jobs, open batches) and the owner (stop).
+        self._permits = permits
+        self._limits = KindLimits.of(tasks, processes)
+        self._running: set[RunningJob] = set()
+        self._backlogs: dict[Share, deque[RunningJob]] = {
+            share: deque() for share in [*self.shares, self.spare] if share is not None
+        }
+
+        self._finished: deque[RunningJob] = deque()
+        """Jobs that have ended but still have slots. Handlers append without the lock; freeing a slot removes."""
+        self._outcomes: deque[RunningJob] = deque()
+        """Jobs with unwritten outcomes. Without the lock, any thread appends, and the writer removes."""
+        # These two calls are made for every job, so they avoid the cost of a Python function.
+        self.add_finished = self._finished.append
+        self.add_outcome = self._outcomes.append
+
+        self._held: deque[RunningJob] = deque()
+        """Jobs for the next free slots. The writer adds, handlers and the leaser start, the watcher and owner clear."""
+        self._held_until = 0.0
+        """No held job starts after this time. The writer sets it."""
+        self._unwritten_bytes = 0
+        """The size of the results that wait for held jobs. Handlers and the leaser add; the writer resets."""
+        self._throttled: set[RunningJob] = set()
+        """Jobs whose cooldowns are not yet stored, which pauses leasing. Handlers add; the writer removes."""
+        self._refills = self._may_refill
+        """The monitor and the owner clear it; the writer sets it again."""
+        self._shares_without_prefetch: set[str] = set()
+        """The poller replaces it."""
+        self._leases = 0
+        """Leased jobs whose outcomes have not been written or dropped. The leaser adds; the writer subtracts."""
+        self._jobs_leased = 0
+        """The leaser adds."""
+        self._jobs_left = _UNLIMITED
+        """The owner sets it; the leaser subtracts."""
         self._is_backlogged = False
-        self.jobs_leased = 0
-        self.jobs_left = _UNLIMITED
-        """How many more jobs the worker may lease before it exits. Ticks of stored schedules do not count."""
-        self.shares: Sequence[Share] = self._permits.shares
+        """Whether leasing waits for a write. The leaser sets it; the writer clears it."""
+        self._is_stopping = False
+        """The owner sets it."""
+        self._version = 0
+        """Any thread increases it."""
         self.suspend_prefetch(set())
+
+    @property
+    def prefetches(self) -> bool:
+        """Whether the worker has a numeric `prefetch`."""
+        return self._prefetch > 0
+
+    @property
+    def jobs_leased(self) -> int:
+        """The number of leases since the worker started."""
+        return self._jobs_leased
+
+    @property
+    def jobs_left(self) -> int:
+        """How many more jobs the worker may lease before it exits. Ticks of stored schedules do not count."""
+        return self._jobs_left
+
+    @property
+    def refills(self) -> bool:
+        """Whether slots are freed, and filled again, by the write of their jobs' outcomes."""
+        return self._refills
+
+    @property
+    def has_finished_jobs(self) -> bool:
+        """Whether any job has ended without yet freeing its slot."""
+        return bool(self._finished)
+
+    @property
+    def has_held_jobs(self) -> bool:
+        """Whether any held job is waiting for a slot."""
+        return bool(self._held)
+
+    @property
+    def has_outcomes(self) -> bool:
+        """Whether any outcome is waiting for the writer."""
+        return bool(self._outcomes)
+
+    @property
+    def needs_refill(self) -> bool:
+        """Whether finished jobs wait for a write to free their slots, because no held job will take them over."""
+        return bool(self._finished) and self._refills and not self._held
+
+    @property
+    def needs_write(self) -> bool:
+        """Whether there are outcomes that do not wait for those of held jobs."""
+        return bool(self._outcomes) and not self._held
+
+    @property
+    def delays_cooldown(self) -> bool:
+        """Whether a cooldown would wait for the held jobs, unless the writer is woken."""
+        return bool(self._throttled and self._held)
+
+    def take_outcomes(self) -> list[RunningJob]:
+        """Remove and return the jobs of the next write. Only the writer may call it."""
+        take = self._outcomes.popleft
+        return [take() for _ in range(min(len(self._outcomes), MAX_BATCH_JOBS))]
+
+    def batch_capacity(self, room: int) -> int:
+        """Return how many jobs may be leased now for a batch that has a slot, and room for that many."""
+        return 0 if self._throttled else min(room, self._jobs_left)
 
     def lease_capacity(self, share: Share) -> tuple[int, tuple[Exact, ...]]:
         """Return how many more jobs the share may lease now, and of which kinds."""
         with self._lock:
-            if self._is_stopping or self.throttled or len(self.outcomes) >= MAX_WAITING_OUTCOMES:
+            if self._is_stopping or self._throttled or len(self._outcomes) >= MAX_WAITING_OUTCOMES:
                 self._is_backlogged = True
                 return 0, ()
-            if self.held and share is not self.spare:
+            if self._held and share is not self.spare:
                 return 0, ()
             count, waiting = self._permits.available(share), len(self._backlogs[share])
             # Refill in batches, once the backlog is half empty.
             if waiting <= self._prefetch // 2 and share.name not in self._shares_without_prefetch:
                 count += self._prefetch - waiting
-            count = min(count, MAX_BATCH_JOBS, self.jobs_left)
+            count = min(count, MAX_BATCH_JOBS, self._jobs_left)
             kinds = share.kinds
             if self._limits:
-                kinds, limits = self._open_kinds(share, frozenset(self._reached_limits))
-                count = min([count, *(limit.free for limit in limits)])
+                count, kinds = self._limits.restrict(share, count)
             return (count, kinds) if count > 0 and kinds else (0, ())
 
     def suspend_prefetch(self, kinds: set[str]) -> None:
@@ -118,35 +204,38 @@ class Slots:
             self._shares_without_prefetch = {share.name for share in self.shares if kinds.intersection(share.kinds)}
 
     def begin_throttle(self, job: RunningJob) -> list[RunningJob]:
-        """Add a job to `throttled`. Returns the leased jobs that have not started."""
+        """Pause leasing until the job's cooldown is stored. Returns the leased jobs that have not started."""
         with self._lock:
-            self.throttled.add(job)
-            holders = chain(self._running, self.held, *self._backlogs.values())
+            self._throttled.add(job)
+            holders = chain(self._running, self._held, *self._backlogs.values())
             return [each for holder in holders for each in holder.jobs if each.is_waiting]
 
     def end_throttles(self, written: Iterable[RunningJob]) -> bool:
-        """Remove jobs from `throttled`. Returns True if none is left."""
+        """Record that these jobs' cooldowns, if any, are stored. Returns True if that lets leasing resume."""
+        if not self._throttled:
+            return False
         with self._lock:
-            self.throttled.difference_update(written)
-            return not self.throttled
+            self._throttled.difference_update(written)
+            return not self._throttled
 
     def count_leases(self, jobs: Sequence[RunningJob]) -> None:
         """Record new leases. Each must later reach `finish_outcomes`."""
         with self._lock:
             self._leases += len(jobs)
-            self.jobs_leased += len(jobs)
-            if self.jobs_left != _UNLIMITED:
-                self.jobs_left = max(self.jobs_left - sum(job.task.kind != SCHEDULE_KIND for job in jobs), 0)
+            self._jobs_leased += len(jobs)
+            if self._jobs_left != _UNLIMITED:
+                self._jobs_left = max(self._jobs_left - sum(job.task.kind != SCHEDULE_KIND for job in jobs), 0)
 
-    def end_leasing(self) -> None:
-        """Allow no further lease, although one in progress may still add jobs. Leased jobs run as usual."""
+    def limit_leases(self, count: int) -> None:
+        """Allow only `count` further leases, although a call in progress may add more. Leased jobs run as usual."""
         with self._lock:
-            self.jobs_left = 0
+            self._jobs_left = count
 
     def add(self, share: Share, jobs: Sequence[RunningJob]) -> list[RunningJob]:
         """Append leased jobs to the share's backlog. Returns the jobs that got a slot, in FIFO order."""
         with self._lock:
-            self._adjust_limits(jobs, -1)
+            if self._limits:
+                self._limits.adjust(jobs, -1)
             self._backlogs[share].extend(jobs)
             started = self._assign_locked(share, self._permits.available(share))
             if (spare := self.spare) is not None and share is not spare and self._backlogs[share]:
@@ -160,23 +249,25 @@ class Slots:
     @property
     def may_hold(self) -> bool:
         """False if held jobs could overtake others, or count toward `jobs_left` without running."""
-        is_limited = self._permits.lanes or self._reached_limits or self.jobs_left != _UNLIMITED
+        is_limited = self._permits.lanes or (self._limits and self._limits.reached) or self._jobs_left != _UNLIMITED
         return self._permits.general.total > 1 and not is_limited
 
     def hold(self, jobs: Sequence[RunningJob], until: float) -> None:
-        """Add leased jobs to `held`, which is empty. None of them gets a slot after the monotonic time `until`."""
+        """Hold leased jobs, while no others are held. None of them gets a slot after the monotonic time `until`."""
         with self._lock:
             self._held_until, self._unwritten_bytes = until, 0
-            self.held.extend(jobs)
+            self._held.extend(jobs)
 
     def hand_over(self, *, is_writing: bool = False) -> list[RunningJob]:
-        """Give the free slots, and those of `finished` jobs, to held jobs, and return these.
+        """Give the free slots, and those of finished jobs, to held jobs, and return these.
 
         It pauses while the unwritten results are too large, until the writer calls it with `is_writing`.
         """
+        if not self._held:
+            return []
         with self._lock:
-            held, general = self.held, self._permits.general
-            self._unwritten_bytes = 0 if is_writing else self._unwritten_bytes + result_bytes(self.finished.copy())
+            held, general = self._held, self._permits.general
+            self._unwritten_bytes = 0 if is_writing else self._unwritten_bytes + result_bytes(self._finished.copy())
             is_paused = self._is_stopping or self._unwritten_bytes > MAX_HELD_BYTES
             if is_paused or not held or time.monotonic() >= self._held_until:
                 return []
@@ -197,15 +288,15 @@ class Slots:
     def take_overdue(self) -> list[RunningJob]:
         """Remove the held jobs if their time has passed. The caller must release those that are returned."""
         with self._lock:
-            if not self.held or time.monotonic() < self._held_until:
+            if not self._held or time.monotonic() < self._held_until:
                 return []
-            overdue = [job for job in self.held if job.claim_outcome()]
-            self.held.clear()
+            overdue = [job for job in self._held if job.claim_outcome()]
+            self._held.clear()
             self._notify_locked()
             return overdue
 
     def release_finished(self) -> list[RunningJob]:
-        """Free the slots of the `finished` jobs. Returns the prefetched jobs that take them over."""
+        """Free the slots of the finished jobs. Returns the prefetched jobs that take them over."""
         with self._lock:
             return self._release_locked(self._take_finished_locked())
 
@@ -216,18 +307,19 @@ class Slots:
 
     def resume_refills(self) -> None:
         """Leave the slots of finished jobs to the writer again, if the worker's settings allow it."""
-        with self._lock:
-            self.refills = self._may_refill and not self._is_stopping
+        if not self._refills:
+            with self._lock:
+                self._refills = self._may_refill and not self._is_stopping
 
     def release_for_refill(self) -> tuple[Share | None, bool]:
-        """Free the slots of the `finished` jobs, without waking the poller.
+        """Free the slots of the finished jobs, without waking the poller.
 
         Returns the first share that has received a permit, if any, and whether other capacity may have been freed.
         """
         with self._lock:
-            free = [share.free for share in self._all_shares]
+            free = [share.free for share in self._backlogs]
             self._free_locked(self._take_finished_locked())
-            freed = [share for share, count in zip(self._all_shares, free, strict=True) if share.free > count]
+            freed = [share for share, count in zip(self._backlogs, free, strict=True) if share.free > count]
             return freed[0] if freed else None, len(freed) > 1 or bool(self._limits)
 
     def release(self, job: RunningJob) -> list[RunningJob] | None:
@@ -253,7 +345,7 @@ class Slots:
         with self._lock:
             self._is_stopping = True
             self._suspend_refills_locked()
-            backlogs = [self.held, *self._backlogs.values()]
+            backlogs = [self._held, *self._backlogs.values()]
             waiting = [job for backlog in backlogs for job in backlog if job.claim_outcome()]
             for backlog in backlogs:
                 backlog.clear()
@@ -303,19 +395,23 @@ class Slots:
         """Return the utilization of each share, by name."""
         with self._lock:
             return {
-                share.name: Load(share.total, share.total - share.free, len(self._backlogs[share]) + len(self.held))
+                share.name: Load(share.total, share.total - share.free, len(self._backlogs[share]) + len(self._held))
                 for share in self.shares
             }
 
+    @property
+    def _may_refill(self) -> bool:
+        return not (self._prefetch or self._batch_kinds)
+
     def _suspend_refills_locked(self) -> None:
-        if self.refills:
-            self.refills = False
+        if self._refills:
+            self._refills = False
             self._release_locked(self._take_finished_locked())
 
     def _take_finished_locked(self, limit: int = _UNLIMITED) -> set[RunningJob]:
         """Omits the jobs that have already lost their slots because they were hung."""
-        take = self.finished.popleft
-        return self._running.intersection([take() for _ in range(min(len(self.finished), limit))])
+        take = self._finished.popleft
+        return self._running.intersection([take() for _ in range(min(len(self._finished), limit))])
 
     def _assign_locked(self, share: Share, permits: int) -> list[RunningJob]:
         backlog = self._backlogs[share]
@@ -327,7 +423,8 @@ class Slots:
 
     def _free_locked(self, jobs: set[RunningJob]) -> None:
         self._running -= jobs
-        self._adjust_limits(jobs, 1)
+        if self._limits:
+            self._limits.adjust(jobs, 1)
         is_divided = self._permits.lanes or (self.spare is not None and not self.spare.free)
         counts = Counter(job.share for job in jobs) if is_divided else {self._permits.general: len(jobs)}
         for share, count in counts.items():
@@ -335,50 +432,14 @@ class Slots:
 
     def _release_locked(self, jobs: set[RunningJob]) -> list[RunningJob]:
         self._free_locked(jobs)
-        started = [job for share in self._all_shares for job in self._assign_locked(share, share.free)]
+        started = [job for share in self._backlogs for job in self._assign_locked(share, share.free)]
         has_room = any(len(self._backlogs[share]) <= self._prefetch // 2 for share in self.shares)
         if self._limits or has_room or any(job.share is self.spare for job in jobs):
             self._notify_locked()
         return started
-
-    def _adjust_limits(self, jobs: Iterable[RunningJob], change: int) -> None:
-        if self._limits:
-            for job in jobs:
-                for limit in self._limits.get(job.task.kind, ()):
-                    limit.free += change
-                    (self._reached_limits.discard if limit.free else self._reached_limits.add)(limit)
 
     def _notify_locked(self) -> None:
         self._version += 1
         self._changed.notify_all()
         if not self._leases:
             self._drained.notify_all()
-
-
-class _KindLimit:
-    """The remaining number of jobs, running or prefetched, allowed under one concurrency limit."""
-
-    __slots__ = ("free",)
-
-    def __init__(self, free: int) -> None:
-        self.free = free
-
-
-def _open_kinds(
-    limits: dict[str, list[_KindLimit]], share: Share, reached: frozenset[_KindLimit]
-) -> tuple[tuple[Exact, ...], set[_KindLimit]]:
-    """Return the share's kinds that have reached no limit, and their limits."""
-    kinds = tuple(kind for kind in share.kinds if reached.isdisjoint(limits.get(kind, ())))
-    return kinds, {limit for kind in kinds for limit in limits.get(kind, ())}
-
-
-def _limits_by_kind(tasks: Sequence[AnyTask], processes: int) -> dict[str, list[_KindLimit]]:
-    """Map each limited kind to its limits: the task's own `concurrency`, and one shared by all process tasks."""
-    shared = _KindLimit(processes)
-    limits: dict[str, list[_KindLimit]] = {}
-    for task in tasks:
-        if task.limits.concurrency is not None:
-            limits.setdefault(task.kind, []).append(_KindLimit(task.limits.concurrency))
-        if task.limits.is_process:
-            limits.setdefault(task.kind, []).append(shared)
-    return limits

@@ -231,10 +231,8 @@ class Worker:
         self._writer = OutcomeWriter(
             queue,
             self._keeper,
-            self._slots.outcomes,
+            self._slots,
             late=policy.late,
-            linger=self._slots.prefetches,
-            has_held_jobs=lambda: bool(self._slots.held),
             begin_refill=lambda: self._poller.begin_refill(),
             end_refill=lambda refill, records: self._poller.end_refill(refill, records),
             on_batch_done=self._on_batch_done,
@@ -530,7 +528,7 @@ class Worker:
             if type(max_jobs) is not int or max_jobs < 1:
                 raise ConfigError(f"max_jobs must be a positive integer, not {max_jobs!r}")
             self._lifecycle.require_new()
-            self._slots.jobs_left = max_jobs
+            self._slots.limit_leases(max_jobs)
         if wait_for_limits:
             if not until_idle:
                 raise ConfigError("wait_for_limits requires until_idle=True")
@@ -597,7 +595,7 @@ class Worker:
         self._slots.finish_outcomes(len(batch))
 
     def _end_throttles(self, jobs: Sequence[RunningJob]) -> None:
-        if self._slots.throttled and self._slots.end_throttles(jobs):
+        if self._slots.end_throttles(jobs):
             self._poller.interrupt()
 
     def _on_tick(self) -> None:

@@ -44,7 +44,7 @@ def test_slots_freed_during_a_write_are_filled_by_one_call(monkeypatch, wait_unt
         monkeypatch.setattr(poller, "_REFILL_WAIT_SECS", 20)
         with worker._writer._writing:
             worker.start()
-            wait_until(lambda: len(worker._slots.finished) == 32)
+            wait_until(lambda: len(worker._slots._finished) == 32)
         assert worker.wait_idle()
         assert worker.stop()
         assert calls[:2] == [(0, 32), (32, 32)]
@@ -151,7 +151,7 @@ def test_results_above_the_batch_limit_are_written_in_parts(monkeypatch, wait_un
         worker = Worker(queue, tasks=[x], concurrency=20)
         with worker._writer._writing:
             worker.start()
-            wait_until(lambda: len(worker._slots.finished) == 20)
+            wait_until(lambda: len(worker._slots._finished) == 20)
         assert worker.wait_idle()
         assert worker.stop()
     assert [outcomes for outcomes, _ in calls if outcomes] == [10, 10]

@@ -235,7 +235,7 @@ def test_results_share_a_write_but_not_their_fate(queue, start_worker, wait_unti
     worker = start_worker(echo)
     with worker._writer._writing:  # the write starts when all three outcomes are waiting
         all_started.wait(20)
-        wait_until(lambda: len(worker._slots.outcomes) == 3)
+        wait_until(lambda: len(worker._slots._outcomes) == 3)
     assert worker.wait_idle()
     expected = [b"0", None if trouble == "lost lease" else b"1", b"2"]
     assert [queue.get(ACME, job.job_id).result for job in jobs] == expected

@@ -181,6 +181,6 @@ def test_stop_does_not_wait_for_the_slots_of_unwritten_jobs(queue, start_worker,
     monkeypatch.setattr("telha_queue.worker.execution.stop_deadline.LOCAL_IDLE_SECS", 3600)
     queue.enqueue_many(ACME, [quick.spec()] * 10)
     worker = start_worker(quick, concurrency=1)
-    wait_until(lambda: worker._slots.jobs_leased == 2 and worker._slots.finished)
+    wait_until(lambda: worker._slots.jobs_leased == 2 and worker._slots._finished)
     worker.hurry()
     assert worker.stop() is False

@@ -59,7 +59,7 @@ class Machine:
         for job in jobs:
             assert (self.stages[job], job.has_outcome) == ("waiting", True)
             self.stages[job] = "over"
-            self.slots.outcomes.append(job)
+            self.slots.add_outcome(job)
 
     def poll(self):
         share = self.rng.choice(self.shares)
@@ -71,7 +71,7 @@ class Machine:
     def refill(self):
         self.slots.resume_refills()
         self.start(self.slots.hand_over(is_writing=True))
-        if self.slots.refills and not self.slots.held:
+        if self.slots.needs_refill:
             share, _ = self.slots.release_for_refill()
             count, kinds = self.slots.lease_capacity(share) if share else (0, ())
             if count:
@@ -88,8 +88,8 @@ class Machine:
                 if self.rng.random() < 0.1:
                     assert set(self.slots.begin_throttle(job)) == set(self.jobs("waiting"))
                     self.throttled.add(job)
-                self.slots.outcomes.append(job)
-            self.slots.finished.append(job)
+                self.slots.add_outcome(job)
+            self.slots.add_finished(job)
 
     def finish_late(self):
         self.finish("hung")
@@ -97,7 +97,7 @@ class Machine:
     def time_out(self):
         if job := self.pick("running"):
             assert job.claim_outcome()
-            self.slots.outcomes.append(job)
+            self.slots.add_outcome(job)
             self.stages[job] = "hung"
             self.start(self.slots.release(job))
 
@@ -110,7 +110,7 @@ class Machine:
         self.give_back(self.slots.take_overdue())
 
     def write(self):
-        batch = [self.slots.outcomes.popleft() for _ in range(len(self.slots.outcomes))]
+        batch = self.slots.take_outcomes()
         self.written.update(batch)
         self.throttled.difference_update(batch)
         self.slots.end_throttles(batch)
@@ -118,9 +118,9 @@ class Machine:
 
     def check(self):
         slots, occupants = self.slots, self.slots.running()
-        waiting = list(chain(slots.held, *slots._backlogs.values()))
+        waiting = list(chain(slots._held, *slots._backlogs.values()))
         assert Counter(waiting) == Counter(self.jobs("waiting"))
-        assert set(occupants) - set(slots.finished) == set(self.jobs("running"))
+        assert set(occupants) - set(slots._finished) == set(self.jobs("running"))
         assert not set(occupants) & set(self.jobs("hung"))
         used = Counter(job.share for job in occupants)
         used[slots.shares[-1]] -= sum(share.lent for share in self.shares)

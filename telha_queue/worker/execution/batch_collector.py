@@ -136,7 +136,7 @@ class BatchCollector:
             self._slots.release(batch)
 
     def _top_up(self, batch: RunningBatch) -> int:
-        limit = 0 if self._slots.throttled else min(batch.room, self._slots.jobs_left)
+        limit = self._slots.batch_capacity(batch.room)
         jobs = self._lease(batch.share, limit, [Exact(batch.task.kind)]) if limit else []
         surplus = [job for job in jobs if not batch.add(job)]
         for job in surplus:  # it needs a batch of its own, and so a slot

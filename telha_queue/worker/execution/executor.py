@@ -258,8 +258,8 @@ class Executor:
         return True
 
     def _run_in_thread(self, holder: RunningJob) -> None:
-        if self._slots.finished and not self._threads.has_standby:  # finished jobs must not wait for this handler
-            self._continue()
+        if not self._threads.has_standby and self._slots.has_finished_jobs:
+            self._continue()  # they must not wait for this handler
         holder.thread_id = threading.get_ident()
         outcomes: list[Outcome] | None
         if not self._may_be_held and holder.start_if_plain(self._plain_tasks):
@@ -360,11 +360,11 @@ class Executor:
                 self._submit_outcome(job, outcome)
                 del self._batch_of[job]
         elif type(outcomes[0]) is Done and holder.finish_if_plain(outcomes[0], self._queue._max_payload_bytes):
-            self._slots.outcomes.append(holder)
+            self._slots.add_outcome(holder)
         else:
             holder.is_finishing = True
             self._submit_outcome(holder, outcomes[0])
-        self._slots.finished.append(holder)
+        self._slots.add_finished(holder)
 
     def _submit_outcome(self, job: RunningJob, outcome: Outcome) -> None:
         if job.is_completed or job._released is not None:
@@ -383,17 +383,16 @@ class Executor:
         if type(outcome) is Failed:  # its exception keeps the handler's variables alive until it is reported
             self._slots.pause_hand_over()
         job.set_outcome(outcome)
-        self._slots.outcomes.append(job)
-        if self._slots.throttled and self._slots.held:  # a cooldown must not wait for them
+        self._slots.add_outcome(job)
+        if self._slots.delays_cooldown:
             self._writer.wake()
 
     def _on_idle(self) -> None:
         """Pass on the finished jobs from a thread that has nothing else to do."""
-        if self._slots.finished:
-            if self._slots.refills and not self._slots.held:
-                self._writer.write_here()
-            else:
-                self._continue()
+        if self._slots.needs_refill:
+            self._writer.write_here()
+        elif self._slots.has_finished_jobs:
+            self._continue()
 
     def _after_coroutines(self, is_idle: bool) -> None:
         if is_idle and self._may_write_on_loop:
@@ -408,8 +407,8 @@ class Executor:
 
     def _hand_off_finished(self) -> list[RunningJob]:
         """Wake the writer, and free the slots unless it does. Returns the prefetched jobs that take them over."""
-        next_jobs = self._slots.hand_over() if self._slots.held else []
-        if next_jobs and not self._slots.finished:
+        next_jobs = self._slots.hand_over()
+        if next_jobs and not self._slots.has_finished_jobs:
             return next_jobs  # the outcomes wait for those of the held jobs
         if not self._slots.refills:
             next_jobs += self._slots.release_finished()

@@ -106,8 +106,8 @@ class AutoPrefetch:
                 self._wake_writer()  # it refills the slots of the jobs that finished after the deadline
             with self._lock:
                 held_secs = time.monotonic() - self._held_at
-                is_over = held_secs > HOLD_SECS and not self._slots.held
-                if held_secs > WORK_SECS and self._slots.outcomes:
+                is_over = held_secs > HOLD_SECS and not self._slots.has_held_jobs
+                if held_secs > WORK_SECS and self._slots.has_outcomes:
                     self._wake_writer()
                 if is_over:
                     self._is_watching = False

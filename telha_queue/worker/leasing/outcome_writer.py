@@ -15,14 +15,12 @@ import logging
 import math
 import threading
 import time
-from collections import deque
 from collections.abc import Callable, Sequence
 from queue import SimpleQueue
 from typing import Any
 
 from telha_queue._internal._worker import set_write_results, split_completions, split_stored
 from telha_queue._internal.skip_locked import LOCKED_RETRY_SECS, skipping_locked
-from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.engines.optional import has_database
 from telha_queue.errors import (
     CorruptionError,
@@ -43,6 +41,7 @@ from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.execution.stop_deadline import StopDeadline
 from telha_queue.worker.leasing.poller import Refill
 from telha_queue.worker.leasing.releasing import release_together
+from telha_queue.worker.slots import Slots
 
 log = logging.getLogger("telha_queue.worker")
 
@@ -61,17 +60,15 @@ WriteFunction = Callable[[Sequence[RunningJob]], object]
 
 
 class OutcomeWriter:
-    """Writes the jobs in `outcomes`, one batch at a time, and sets their `write_result`. Thread-safe."""
+    """Writes the outcomes that wait in `slots`, a batch at a time, and sets each `write_result`. Thread-safe."""
 
     def __init__(
         self,
         queue: Queue,
         keeper: LeaseKeeper,
-        outcomes: deque[RunningJob],
+        slots: Slots,
         *,
         late: str,
-        linger: bool,
-        has_held_jobs: Callable[[], bool],
         begin_refill: Callable[[], Refill | None],
         end_refill: Callable[[Refill, Sequence[JobRecord]], None],
         on_batch_done: Callable[[Sequence[RunningJob]], None],
@@ -80,10 +77,8 @@ class OutcomeWriter:
     ) -> None:
         self._queue = queue
         self._keeper = keeper
-        self._outcomes = outcomes
+        self._slots = slots
         self._late = late
-        self._linger = linger
-        self._has_held_jobs = has_held_jobs
         self._begin_refill = begin_refill
         self._end_refill = end_refill
         self._on_batch_done = on_batch_done
@@ -121,7 +116,7 @@ class OutcomeWriter:
     def put(self, job: RunningJob, outcome: Outcome) -> None:
         """Submit an outcome without blocking. The caller must have claimed it."""
         job.set_outcome(outcome)
-        self._outcomes.append(job)
+        self._slots.add_outcome(job)
         self.wake()
 
     def wake(self) -> None:
@@ -158,9 +153,9 @@ class OutcomeWriter:
 
     def _run(self) -> None:
         is_last = False
-        while not is_last or self._outcomes or self._locked:
+        while not is_last or self._slots.has_outcomes or self._locked:
             was_woken = self._await_work()
-            if self._linger:
+            if self._slots.prefetches:
                 time.sleep(_LINGER_SECS)
             with self._writing:
                 self._is_woken, is_last = False, self._is_stopping
@@ -185,8 +180,7 @@ class OutcomeWriter:
         """Make one call, and leave whatever it does not store to the writer's thread."""
         self._busy_since = time.monotonic()
         refill = self._begin_refill()  # first, so that the batch has the outcome of every job whose slot is refilled
-        take = self._outcomes.popleft
-        batch = [take() for _ in range(min(len(self._outcomes), MAX_BATCH_JOBS))]
+        batch = self._slots.take_outcomes()
         leased: Sequence[JobRecord] = ()
         self._maybe_applied = False
         try:
@@ -197,7 +191,7 @@ class OutcomeWriter:
             self._end_refill(refill, leased)
         stored, self._unstored = split_stored(batch)
         self._conclude(stored)
-        if self._unstored or (self._outcomes and not self._has_held_jobs()):
+        if self._unstored or self._slots.needs_write:
             self.wake()
 
     def _resolve_unstored(self) -> None:

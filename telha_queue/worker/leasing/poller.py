@@ -304,8 +304,8 @@ class Poller:
         with self._leasing:
             if self._slots.prefetches:
                 self._admit(share, [])  # start prefetched jobs first
-            elif self._slots.held:
-                self._start_jobs(self._slots.hand_over())
+            elif started := self._slots.hand_over():
+                self._start_jobs(started)
             limit, kinds = self._slots.lease_capacity(share)
             if not limit or self._stopping.is_set():
                 return 0, (), 0
@@ -351,11 +351,10 @@ class Poller:
 
         Returns None, and leaves the slots to the poller, unless the queue is likely to have jobs for them.
         """
-        if not self._slots.refills:
-            self._slots.resume_refills()
-        if self._slots.held:
-            self._start_jobs(self._slots.hand_over(is_writing=True))
-        if self._slots.held or not (self._slots.refills and self._slots.finished):
+        self._slots.resume_refills()
+        if started := self._slots.hand_over(is_writing=True):
+            self._start_jobs(started)
+        if not self._slots.needs_refill:
             return None
         is_due = self._recovery is not None and self._recovery.is_due()
         if self._refillable and not is_due and self._leasing.acquire(timeout=_REFILL_WAIT_SECS):

@@ -113,7 +113,7 @@ class RunLoop:
         if self.memory is None or (excess := self.memory.describe_excess()) is None:
             return False
         self.lifecycle.is_recycling = True
-        self.slots.end_leasing()
+        self.slots.limit_leases(0)
         self.poller.interrupt()  # partial batches start now
         log.warning("worker %s uses %s; it will finish its jobs and exit to be replaced", self.worker.worker_id, excess)
         return True
