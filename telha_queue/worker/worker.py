@@ -233,8 +233,8 @@ class Worker:
             self._keeper,
             self._slots,
             late=policy.late,
-            begin_refill=lambda: self._poller.begin_refill(),
-            end_refill=lambda refill, records: self._poller.end_refill(refill, records),
+            begin_refill=lambda: self._poller.refills.begin(),
+            end_refill=lambda refill, records: self._poller.refills.end(refill, records),
             on_batch_done=self._on_batch_done,
             on_locked=self._end_throttles,
             on_answer=deadline.note_answer,
@@ -601,7 +601,7 @@ class Worker:
     def _on_tick(self) -> None:
         self._outcome_reporter.failures.flush()
         if self._writer.is_overdue:
-            self._poller.take_over()
+            self._poller.refills.take_over()
 
     def _set_store_error(self, error: StorageError | None) -> None:
         self.store_error = error

@@ -4,13 +4,13 @@ import threading
 
 from telha_queue import JobState, Scope, connect
 from telha_queue.worker import Worker, task
-from telha_queue.worker.leasing import lease_monitor, outcome_writer, poller
+from telha_queue.worker.leasing import lease_monitor, outcome_writer, refills
 
 
 def test_jobs_that_a_slow_write_has_leased_are_run(postgres_url, monkeypatch):
     monkeypatch.setattr(lease_monitor, "_WAIT_SECS", 0.01)
     monkeypatch.setattr(outcome_writer, "_OVERDUE_SECS", 0)
-    monkeypatch.setattr(poller, "_REFILL_WAIT_SECS", 20)
+    monkeypatch.setattr(refills, "_REFILL_WAIT_SECS", 20)
     is_overdue, checks = outcome_writer.OutcomeWriter.is_overdue.fget, threading.Condition()
 
     def check(writer):

@@ -10,7 +10,7 @@ from telha_queue import App, JobState, Scope, connect
 from telha_queue.errors import ConfigError, StorageError
 from telha_queue.testing import memory_queue
 from telha_queue.worker import Lane, Worker, slots, task
-from telha_queue.worker.leasing import auto_prefetch, outcome_writer, poller
+from telha_queue.worker.leasing import auto_prefetch, outcome_writer, refills
 from tests.polling import TIMEOUT_SECS
 
 ACME = Scope.named("acme")
@@ -25,7 +25,7 @@ def untimed(monkeypatch):
         monkeypatch.setattr(auto_prefetch, name, value)
     monkeypatch.setattr(auto_prefetch.AutoPrefetch, "_measure_rate", lambda self: 1000)
     monkeypatch.setattr(outcome_writer, "_OVERDUE_SECS", 1000)
-    monkeypatch.setattr(poller, "_REFILL_WAIT_SECS", TIMEOUT_SECS)
+    monkeypatch.setattr(refills, "_REFILL_WAIT_SECS", TIMEOUT_SECS)
 
 
 @pytest.fixture(params=["def", "async"])
@@ -80,8 +80,8 @@ def test_cancelled_job_does_not_start_after_the_deadline(queue, blocked, caplog)
 
 
 def test_jobs_of_a_slow_lease_are_not_held(queue, start_worker, monkeypatch):
-    refill = poller.Refill
-    monkeypatch.setattr(poller, "Refill", lambda *fields: refill(*fields[:-1], started_at=fields[-1] - 2000))
+    refill = refills.Refill
+    monkeypatch.setattr(refills, "Refill", lambda *fields: refill(*fields[:-1], started_at=fields[-1] - 2000))
     x = task("x")(lambda job: None)
     queue.enqueue_many(ACME, [x.spec()] * 20)
     worker = start_worker(x, concurrency=2, prefetch="auto")
@@ -105,8 +105,8 @@ def test_failed_release_is_retried(queue, blocked, wait_until, monkeypatch):
 
 
 def test_blocked_release_does_not_strand_later_held_jobs(queue, start_worker, wait_until, monkeypatch):
-    unlocked, release_all, refill = threading.Event(), auto_prefetch.release_all, poller.Refill
-    monkeypatch.setattr(poller, "Refill", lambda *fields: refill(*fields[:-1], started_at=fields[-1] - 2000))
+    unlocked, release_all, refill = threading.Event(), auto_prefetch.release_all, refills.Refill
+    monkeypatch.setattr(refills, "Refill", lambda *fields: refill(*fields[:-1], started_at=fields[-1] - 2000))
     monkeypatch.setattr(auto_prefetch, "release_all", lambda *args: unlocked.wait() and release_all(*args))
     x = task("x")(lambda job: None)
     queue.enqueue_many(ACME, [x.spec()] * 40)

@@ -9,7 +9,7 @@ from telha_queue import JobState, QueueConfig, Scope
 from telha_queue.errors import InvalidArgument, StorageError
 from telha_queue.testing import memory_queue
 from telha_queue.worker import Job, Lane, Permanent, Worker, task
-from telha_queue.worker.leasing import lease_monitor, outcome_writer, poller
+from telha_queue.worker.leasing import lease_monitor, outcome_writer, refills
 
 ACME = Scope.named("acme")
 
@@ -41,7 +41,7 @@ def test_slots_freed_during_a_write_are_filled_by_one_call(monkeypatch, wait_unt
         queue.enqueue_many(ACME, [quick.spec()] * 100)
         calls = record_calls(monkeypatch, queue)
         worker = Worker(queue, tasks=[quick, other], concurrency=32 + len(lanes), lanes=lanes)
-        monkeypatch.setattr(poller, "_REFILL_WAIT_SECS", 20)
+        monkeypatch.setattr(refills, "_REFILL_WAIT_SECS", 20)
         with worker._writer._writing:
             worker.start()
             wait_until(lambda: len(worker._slots._finished) == 32)
@@ -64,7 +64,7 @@ def test_results_and_failures_share_a_call_with_the_next_lease(queue, start_work
     x = task("x", keeps_result=True)(async_handler if is_async else handler)
     jobs = [x.enqueue(queue, ACME, payload) for payload in (b"1", b"bad", b"3")]
     calls = record_calls(monkeypatch, queue)
-    monkeypatch.setattr(poller, "_REFILL_WAIT_SECS", 20)
+    monkeypatch.setattr(refills, "_REFILL_WAIT_SECS", 20)
     start_worker(x, concurrency=1)
     wait_until(lambda: len(calls) == 4)
     assert calls == [(0, 1), (1, 1), (1, 1), (1, 0)]
@@ -131,7 +131,7 @@ def test_overdue_refill_releases_its_jobs(queue, start_worker, monkeypatch, wait
         return reply
 
     monkeypatch.setattr(queue, "finish_many", reply_late)
-    monkeypatch.setattr(poller, "_REFILL_WAIT_SECS", 20)
+    monkeypatch.setattr(refills, "_REFILL_WAIT_SECS", 20)
     x = task("x")(lambda job: None)
     jobs = queue.enqueue_many(ACME, [x.spec()] * 3)
     worker = start_worker(x, concurrency=1)

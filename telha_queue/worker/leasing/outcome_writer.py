@@ -39,7 +39,7 @@ from telha_queue.queue import Queue
 from telha_queue.worker.execution.outcome import DONE, REJECTIONS, Done, Failed, Outcome, Requeued, rejection_failure
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.execution.stop_deadline import StopDeadline
-from telha_queue.worker.leasing.poller import Refill
+from telha_queue.worker.leasing.refills import Refill
 from telha_queue.worker.leasing.releasing import release_together
 from telha_queue.worker.slots import Slots
 

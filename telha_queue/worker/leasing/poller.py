@@ -1,7 +1,7 @@
 """Leases jobs into free slots, reserved lanes first. Sleeps while there are no jobs or no free slots.
 
 While the queue has a backlog, the thread stays asleep: each write of outcomes also leases the jobs that take over their
-slots. This is a *refill*.
+slots. See `refills.py`.
 """
 
 from __future__ import annotations
@@ -11,7 +11,6 @@ import math
 import threading
 import time
 from collections.abc import Callable, Sequence
-from typing import Any, NamedTuple
 
 from telha_queue.config import MAX_KINDS, WAKE_KIND
 from telha_queue.errors import (
@@ -24,7 +23,7 @@ from telha_queue.errors import (
     UnsupportedByEngine,
 )
 from telha_queue.facade.throttling import is_metered, kinds_under
-from telha_queue.job import Exact, JobRecord
+from telha_queue.job import Exact
 from telha_queue.keeper import LeaseKeeper
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
@@ -33,9 +32,10 @@ from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.execution.stop_deadline import StopDeadline
 from telha_queue.worker.lanes import Share
 from telha_queue.worker.leasing.auto_prefetch import AutoPrefetch
-from telha_queue.worker.leasing.lease_monitor import UNBOUNDED_SECS, LeaseMonitor
+from telha_queue.worker.leasing.lease_monitor import LeaseMonitor
 from telha_queue.worker.leasing.lease_recovery import LeaseRecovery
-from telha_queue.worker.leasing.releasing import give_back
+from telha_queue.worker.leasing.leaser import Leaser
+from telha_queue.worker.leasing.refills import Refills
 from telha_queue.worker.periodic import PeriodicScheduler
 from telha_queue.worker.slots import Slots
 from telha_queue.worker.task import AnyTask
@@ -47,19 +47,6 @@ POLL_INTERVAL_SECS = 30.0
 _ERROR_RETRY_SECS = 1.0
 _LIMITS_REFRESH_SECS = 1.0
 _SPARE_POLL_SECS = 0.5
-_REFILL_WAIT_SECS = 0.05
-"""The longest that outcomes wait for the poller's own lease, before they are written without a refill."""
-
-
-class Refill(NamedTuple):
-    """A lease that accompanies a write of outcomes."""
-
-    share: Share
-    arguments: dict[str, Any]
-    """Keyword arguments of `Queue.finish_many`."""
-    needs_poll: bool
-    """Whether other capacity was freed as well."""
-    started_at: float
 
 
 class Poller:
@@ -88,33 +75,41 @@ class Poller:
     ) -> None:
         self._queue = queue
         self._deadline = deadline
-        self._keeper = keeper
-        self._monitor = monitor
         self._slots = slots
         self._tasks = tasks
         self._scope = scope
-        self._worker_id = worker_id
-        self._lease_ttl_secs = lease_ttl_secs
         self._recovery = recovery
-        self._prefetch = prefetch
         self._reaps = reaps
         self._scheduler = scheduler
         self._scheduled_at = self._limits_read_at = float("-inf")
         self._spare_due_at = math.inf
         self._start_jobs = start
-        self._leasing = threading.Lock()
-        """Held from reading a share's capacity until the leased jobs have their slots."""
-        self._open_refills: list[Refill] = []
-        """At most one. The thread that removes it releases `_leasing`."""
-        self._refillable: set[Share] = set()
-        """The shares whose last lease got all the jobs that it asked for. Only these are refilled."""
-        has_batches = any(task.limits.batch is not None for task in tasks.values())
-        self._batches = BatchCollector(slots, self._lease, start, release) if has_batches else None
-        self._on_leased = on_leased
-        self._on_error = on_error
         self._stopping = threading.Event()
-        self._is_abandoned = False
-        """True if the worker has stopped while a call was blocked, so that nothing would run its jobs."""
+        self._leaser = Leaser(
+            queue,
+            keeper,
+            monitor,
+            slots,
+            tasks,
+            scope=scope,
+            worker_id=worker_id,
+            lease_ttl_secs=lease_ttl_secs,
+            on_leased=on_leased,
+            deadline=deadline,
+        )
+        self.refills = Refills(
+            slots,
+            self._leaser,
+            prefetch,
+            recovery,
+            stopping=self._stopping,
+            start=start,
+            on_capacity=self.on_capacity,
+            on_shortfall=self._end_saturation,
+        )
+        has_batches = any(task.limits.batch is not None for task in tasks.values())
+        self._batches = BatchCollector(slots, self._leaser.lease, start, release) if has_batches else None
+        self._on_error = on_error
         self._is_asleep = False
         self._wakes_on_capacity = False
         self._poll_finished = threading.Condition()
@@ -164,7 +159,7 @@ class Poller:
 
     def abandon(self) -> None:
         """Make the blocked call release any jobs that it still leases."""
-        self._is_abandoned = True
+        self._leaser.abandon()
         log.warning("the queue does not respond; stopping without waiting for it")
 
     @property
@@ -205,8 +200,7 @@ class Poller:
         try:
             self._poll_until_stopped()
         finally:
-            with self._leasing:  # also waits for a refill in progress
-                self._refillable.clear()
+            self.refills.close()
             if self._batches is not None:
                 self._batches.release_all()
 
@@ -224,7 +218,7 @@ class Poller:
                 if self._is_store_up:
                     log.error("cannot lease jobs; retrying every second: %s", error)
                 self._is_store_up = False
-                self._refillable.clear()
+                self.refills.reset()
                 self._on_error(error if isinstance(error, StorageError) else StorageError(str(error) or "no memory"))
                 if self._batches is not None:
                     self._batches.start_due()
@@ -266,7 +260,7 @@ class Poller:
         for share in self._slots.shares:
             leased = 0
             while True:
-                limit, kinds, count = self._fill(share)
+                limit, kinds, count = self.refills.fill(share, self._admit)
                 found_jobs = found_jobs or count > 0
                 if count < limit:
                     unfilled.append(kinds)
@@ -288,7 +282,7 @@ class Poller:
         if now < self._spare_due_at:
             self._spare_due_at = min(self._spare_due_at, now + _SPARE_POLL_SECS)
             return False
-        limit, _, count = self._fill(spare)
+        limit, _, count = self.refills.fill(spare, self._admit)
         if count < limit:
             self._spare_due_at = now + _SPARE_POLL_SECS
         return count > 0
@@ -298,21 +292,6 @@ class Poller:
         if filters != self._last_union[0]:
             self._last_union = filters, tuple(dict.fromkeys(kind for kinds in filters for kind in kinds))
         return self._last_union[1]
-
-    def _fill(self, share: Share) -> tuple[int, Sequence[Exact], int]:
-        """Make one lease for a share. Returns how many jobs it asked for, of which kinds, and how many it got."""
-        with self._leasing:
-            if self._slots.prefetches:
-                self._admit(share, [])  # start prefetched jobs first
-            elif started := self._slots.hand_over():
-                self._start_jobs(started)
-            limit, kinds = self._slots.lease_capacity(share)
-            if not limit or self._stopping.is_set():
-                return 0, (), 0
-            jobs = self._lease(share, limit, kinds)
-            (self._refillable.add if len(jobs) == limit else self._refillable.discard)(share)
-            self._admit(share, jobs)
-            return limit, kinds, len(jobs)
 
     def _interval_secs(self) -> float:
         return _ERROR_RETRY_SECS if self._scheduler.has_refused_ticks else POLL_INTERVAL_SECS
@@ -343,117 +322,14 @@ class Poller:
         finally:
             self._is_asleep = self._wakes_on_capacity = False
 
+    def _end_saturation(self) -> None:
+        self._is_saturated = False
+
     def _must_stay_awake(self) -> bool:
         return self._stopping.is_set() or self._poll_requested
-
-    def begin_refill(self) -> Refill | None:
-        """Free the slots of finished jobs, and return the lease that fills them. It must be passed to `end_refill`.
-
-        Returns None, and leaves the slots to the poller, unless the queue is likely to have jobs for them.
-        """
-        self._slots.resume_refills()
-        if started := self._slots.hand_over(is_writing=True):
-            self._start_jobs(started)
-        if not self._slots.needs_refill:
-            return None
-        is_due = self._recovery is not None and self._recovery.is_due()
-        if self._refillable and not is_due and self._leasing.acquire(timeout=_REFILL_WAIT_SECS):
-            share, needs_poll = self._slots.release_for_refill()
-            if share is not None and share in self._refillable and not self._stopping.is_set():
-                limit, kinds = self._slots.lease_capacity(share)
-                if limit:
-                    n = min(limit, share.free)  # only the poller borrows, after offering each lane its permits
-                    arguments = {**self._lease_options(), "scope": self._scope, "n": n, "kinds": kinds}
-                    if self._prefetch is not None and share is not self._slots.spare:
-                        arguments |= self._prefetch.arguments(n)
-                    self._open_refills.append(refill := Refill(share, arguments, needs_poll, time.monotonic()))
-                    return refill
-            self._leasing.release()
-        self._slots.release_finished()
-        self.on_capacity()
-        return None
-
-    def end_refill(self, refill: Refill, records: Sequence[JobRecord]) -> None:
-        """Start the jobs that a refill has leased, and wake the poller if slots remain free."""
-        if not self._close_refill():
-            self._give_back(records)
-            return
-        share, is_full = refill.share, False
-        if self._prefetch is not None:
-            self._prefetch.note_stall((time.monotonic() - refill.started_at) * share.free / max(share.total, 1))
-        try:
-            if self._stopping.is_set():
-                self._give_back(records)
-            else:
-                self._admit_refill(refill, self._track(share, records))
-                is_full = len(records) >= refill.arguments["n"]
-        except JobError:  # the next poll hits the same error and reports it
-            self._give_back(records)
-        finally:
-            if not is_full:
-                self._refillable.discard(share)
-                self._is_saturated = False
-            self._leasing.release()
-        if refill.needs_poll or share.free:
-            self._slots.notify()
-            self.on_capacity()
-
-    def take_over(self) -> None:
-        """Lease without the writer until its next write, because this one is overdue."""
-        if self._close_refill():
-            self._leasing.release()
-        if self._slots.refills:
-            self._slots.suspend_refills()
-            self.on_capacity()
-
-    def _close_refill(self) -> bool:
-        try:
-            self._open_refills.pop()
-        except IndexError:
-            return False
-        return True
-
-    def _give_back(self, records: Sequence[JobRecord]) -> None:
-        if not records:
-            return
-        give_back(self._queue, records)
-        self._deadline.note_answer()
-
-    def _admit_refill(self, refill: Refill, jobs: Sequence[RunningJob]) -> None:
-        """Start the first `n` jobs. The others are held before that, so that no finished job misses them."""
-        n = refill.arguments["n"]
-        started = self._slots.add(refill.share, jobs[:n])
-        if self._prefetch is not None and len(jobs) > n:
-            self._prefetch.hold(jobs[n:], refill.started_at)
-            started += self._slots.hand_over()
-        self._start_jobs(started)
 
     def _admit(self, share: Share, jobs: Sequence[RunningJob]) -> None:
         if self._batches is not None:
             self._batches.admit(share, jobs)
         elif started := self._slots.add(share, jobs):
             self._start_jobs(started)
-
-    def _lease(self, share: Share, limit: int, kinds: Sequence[Exact]) -> list[RunningJob]:
-        records = self._queue.lease_many(self._scope, limit, kinds, **self._lease_options())
-        if records:
-            self._deadline.note_answer()
-        if self._is_abandoned:
-            self._give_back(records)
-            return []
-        return self._track(share, records)
-
-    def _lease_options(self) -> dict[str, Any]:
-        """Computed for each lease, because a stored setting can change the TTL."""
-        return {"worker_id": self._worker_id, "lease_ttl_secs": self._lease_ttl_secs()}
-
-    def _track(self, share: Share, records: Sequence[JobRecord]) -> list[RunningJob]:
-        """Start renewing and monitoring new leases."""
-        if not records:
-            return []
-        holds = self._keeper.hold(records, timeout_secs=UNBOUNDED_SECS)
-        jobs = RunningJob.of_leases(self._queue, records, holds, self._tasks, share, self._queue.now_us())
-        self._monitor.register(holds, jobs)
-        self._on_leased(jobs)
-        self._slots.count_leases(jobs)
-        return jobs
