@@ -167,6 +167,10 @@ class Slots:
         """Whether a cooldown would wait for the held jobs, unless the writer is woken."""
         return bool(self._throttled and self._held)
 
+    def add_outcomes(self, jobs: Sequence[RunningJob]) -> None:
+        """Like `add_outcome`, for several jobs at once."""
+        self._outcomes.extend(jobs)
+
     def take_outcomes(self) -> list[RunningJob]:
         """Remove and return the jobs of the next write. Only the writer may call it."""
         take = self._outcomes.popleft

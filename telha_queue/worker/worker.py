@@ -240,7 +240,7 @@ class Worker:
             on_answer=deadline.note_answer,
         )
         self._prefetch = (
-            AutoPrefetch(queue, self._slots, tasks, self._writer.put, self._writer.wake)
+            AutoPrefetch(self._slots, tasks, self._writer.put_releases, self._writer.wake)
             if settings.prefetch == "auto"
             else None
         )

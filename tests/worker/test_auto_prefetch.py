@@ -105,9 +105,10 @@ def test_failed_release_is_retried(queue, blocked, wait_until, monkeypatch):
 
 
 def test_blocked_release_does_not_strand_later_held_jobs(queue, start_worker, wait_until, monkeypatch):
-    unlocked, release_all, refill = threading.Event(), auto_prefetch.release_all, refills.Refill
+    unlocked, release, refill = threading.Event(), outcome_writer.release_together, refills.Refill
     monkeypatch.setattr(refills, "Refill", lambda *fields: refill(*fields[:-1], started_at=fields[-1] - 2000))
-    monkeypatch.setattr(auto_prefetch, "release_all", lambda *args: unlocked.wait() and release_all(*args))
+    monkeypatch.setattr(outcome_writer, "release_together", lambda *args: unlocked.wait() and release(*args))
+    monkeypatch.setattr(outcome_writer, "_OVERDUE_SECS", 0.25)
     x = task("x")(lambda job: None)
     queue.enqueue_many(ACME, [x.spec()] * 40)
     start_worker(x, concurrency=2, prefetch="auto")

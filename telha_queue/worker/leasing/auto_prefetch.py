@@ -13,11 +13,8 @@ from typing import Any
 
 from telha_queue._internal._worker import longest_run_secs
 from telha_queue.config import CONTROL_KINDS, MAX_BATCH_JOBS, MIN_PREFETCH_ATTEMPTS
-from telha_queue.job import Exact, JobRecord
-from telha_queue.queue import Queue
-from telha_queue.worker.execution.outcome import Requeued
+from telha_queue.job import Exact
 from telha_queue.worker.execution.running_job import RunningJob
-from telha_queue.worker.leasing.releasing import release_all
 from telha_queue.worker.slots import MAX_HELD_BYTES, Slots
 from telha_queue.worker.task import AnyTask
 
@@ -38,15 +35,13 @@ class AutoPrefetch:
 
     def __init__(
         self,
-        queue: Queue,
         slots: Slots,
         tasks: Sequence[AnyTask],
-        put_outcome: Callable[[RunningJob, Requeued], None],
+        release: Callable[[Sequence[RunningJob]], None],
         wake_writer: Callable[[], None],
     ) -> None:
-        self._queue = queue
         self._slots = slots
-        self._put_outcome = put_outcome
+        self._release = release
         self._wake_writer = wake_writer
         self._kinds = tuple(Exact(task.kind) for task in tasks if _may_hold(task))
         self._short_jobs = 0
@@ -102,8 +97,9 @@ class AutoPrefetch:
         while True:
             time.sleep(_TICK_SECS)
             if overdue := self._slots.take_overdue():
-                self._give_back(overdue)
-                self._wake_writer()  # it refills the slots of the jobs that finished after the deadline
+                self._give_back(
+                    overdue
+                )  # that write also refills the slots of the jobs that finished after the deadline
             with self._lock:
                 held_secs = time.monotonic() - self._held_at
                 is_over = held_secs > HOLD_SECS and not self._slots.has_held_jobs
@@ -114,18 +110,8 @@ class AutoPrefetch:
                     return
 
     def _give_back(self, jobs: Sequence[RunningJob]) -> None:
-        """Release the jobs in their own thread, so that a slow queue blocks neither the writer nor `_watch`."""
         self._short_jobs = 0
-        try:
-            threading.Thread(target=self._release, args=[jobs], name="telha-release", daemon=True).start()
-        except RuntimeError:
-            self._release(jobs)
-
-    def _release(self, jobs: Sequence[RunningJob]) -> None:
-        """The writer retries the releases that fail."""
-        for job, result in zip(jobs, release_all(self._queue, [job.record for job in jobs]), strict=True):
-            job.write_result = result if isinstance(result, JobRecord) else None
-            self._put_outcome(job, Requeued())
+        self._release(jobs)
 
 
 def _may_hold(task: AnyTask) -> bool:

@@ -119,6 +119,13 @@ class OutcomeWriter:
         self._slots.add_outcome(job)
         self.wake()
 
+    def put_releases(self, jobs: Sequence[RunningJob]) -> None:
+        """Like `put`, for jobs that have not started. They are submitted together, so that one call releases them."""
+        for job in jobs:
+            job.set_outcome(Requeued())
+        self._slots.add_outcomes(jobs)
+        self.wake()
+
     def wake(self) -> None:
         """Make the writer's thread write the next batch."""
         if not self._is_woken:
