@@ -17,6 +17,13 @@ cdef extern from "cache/clock.hpp" nogil:
     int64_t monotonic_ns "telha::monotonic_clock_ns"() noexcept
 
 
+cpdef enum Phase:  # described in _worker.pyi
+    LEASED = 0
+    STARTING = 1
+    RUNNING = 2
+    FINISHING = 3
+
+
 cdef class JobBase:
     """The attributes of `telha_queue.worker.Job`. Those that few handlers use are None until then."""
 
@@ -37,6 +44,14 @@ cdef class JobBase:
     def __init__(self, JobRecord record not None, queue=None, task=None):
         self.record, self._queue, self._task = record, queue, task
 
+    @property
+    def _has_committed(self):
+        return has_committed(self)
+
+
+cdef inline bint has_committed(JobBase job) noexcept:
+    return job.is_completed or job._released is not None
+
 
 cdef class RunningJobBase(JobBase):
     """The attributes of `RunningJob`, which are described in _worker.pyi."""
@@ -48,6 +63,7 @@ cdef class RunningJobBase(JobBase):
     cdef public object write_result
     cdef public object _throttle
     cdef readonly object outcome
+    cdef readonly Phase phase
     cdef readonly int64_t started_ns
     cdef public size_t thread_id
     cdef public double progressed_at
@@ -55,10 +71,8 @@ cdef class RunningJobBase(JobBase):
     cdef public bint has_outcome
     cdef public bint has_progress
     cdef public bint is_cancelled
-    cdef public bint is_finishing
     cdef public bint is_hung
     cdef public bint is_interrupted
-    cdef public bint is_starting
     cdef Py_ssize_t _result_bytes
     cdef int64_t _run_ns
     cdef int64_t _wait_us  # from enqueue to lease on the first attempt; -1 on retries
@@ -82,6 +96,13 @@ cdef class RunningJobBase(JobBase):
     def task(self):
         return self._task
 
+    def advance(self, int phase):  # `cpdef` would look for an override in each call from C
+        self._advance(<Phase>phase)
+
+    cdef inline void _advance(self, Phase phase) noexcept:
+        if phase > self.phase:
+            self.phase = phase
+
     def start_clock(self):
         self.started_ns = monotonic_ns()
 
@@ -91,6 +112,7 @@ cdef class RunningJobBase(JobBase):
         if self.record is None or not is_nil(self.record.view().headers):
             return False
         self.started_ns = monotonic_ns()
+        self._advance(Phase.RUNNING)
         return True
 
     def running_secs(self):
@@ -108,10 +130,10 @@ cdef class RunningJobBase(JobBase):
         self.outcome = outcome
 
     def finish_if_plain(self, done, Py_ssize_t max_result_bytes):
-        self.is_finishing = True
+        self._advance(Phase.FINISHING)
         if (result := done.result) is not None:
             self._result_bytes = len(result)
-            if self._result_bytes > max_result_bytes or self.is_completed or self._released is not None or self._lost:
+            if self._result_bytes > max_result_bytes or has_committed(self) or self._lost:
                 return False
         if self.has_progress or not self.claim_outcome():
             return False
@@ -161,7 +183,7 @@ def split_completions(jobs, done_type):
     cdef list done = [], records = [], results = [], others = []
     for item in jobs:
         job = <RunningJobBase?>item
-        if job.is_completed or job._released is not None:
+        if has_committed(job):
             continue
         if type(job.outcome) is done_type:
             done.append(job)

@@ -2,6 +2,7 @@
 
 import inspect
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from enum import IntEnum
 from threading import Event
 from typing import Any, Self, TypeVar, final
 
@@ -11,8 +12,24 @@ from telha_queue.job import JobRecord
 
 _Job = TypeVar("_Job", bound=RunningJobBase)
 
+class Phase(IntEnum):
+    """How far a handler has got. Cancellation and the claim of the outcome can occur in any phase."""
+
+    LEASED = 0
+    """The job waits for a slot or a thread."""
+    STARTING = 1
+    """A job with a timeout waits for its child process or for the event loop. Other jobs skip this phase."""
+    RUNNING = 2
+    FINISHING = 3
+    """The handler has returned or was skipped. In a batch, only the holder enters this phase, and no other."""
+
 @disjoint_base
 class JobBase:
+    """The handler's side of a job. Its fields are changed by the thread that runs the handler, or calls the `Job`.
+
+    The exception is `_lost`, which any thread may create and set.
+    """
+
     record: JobRecord
     """The job's record at the time of the lease."""
     is_completed: bool
@@ -32,41 +49,59 @@ class JobBase:
     _output: Any
     """The writer of the job's output, while a handler that declares output runs."""
     def __init__(self, record: JobRecord, queue: Any = None, task: Any = None) -> None: ...
+    @property
+    def _has_committed(self) -> bool:
+        """Whether the handler has stored its own outcome, with `completing` or `releasing`."""
 
 @disjoint_base
 class RunningJobBase(JobBase):
+    """The worker's side of a job, grouped by the threads that change it. `Slots` defines their roles."""
+
+    # The leaser, before the job has a slot.
     task: Any
     held: Any
     share: Any
-    outcome: Any
-    write_result: Any
-    """After the write of the outcome, the updated record or the error."""
-    timeouts: tuple[float, float] | None
-    """The monotonic time at which `timeout_secs` elapses, and `progress_secs`. Either may be infinite."""
-    kill_process: Callable[[], object] | None
-    """Kills the handler's child process, if it has one."""
+
+    # The thread that runs the handler. For an async job, the thread that starts it, and then the event loop.
+    phase: Phase
+    """Changed only by `advance`."""
     started_ns: int
     """The monotonic time of `start_clock`, or 0."""
     thread_id: int
     """The thread that runs the handler, or 0."""
+    kill_process: Callable[[], object] | None
+    """Kills the handler's child process, if it has one."""
+    is_hung: bool
+    """True while a cancelled coroutine keeps running past the cancellation timeout."""
+
+    # The thread that reports progress.
     progressed_at: float
     """The monotonic time of the last progress. It replaces the keeper's once the lease is lost."""
     has_progress: bool
+    _throttle: Any
+
+    # The handler's thread, the monitor or the owner, through `LeaseMonitor.set_timeouts`.
+    timeouts: tuple[float, float] | None
+    """The monotonic time at which `timeout_secs` elapses, and `progress_secs`. Either may be infinite."""
+
+    # The first thread to call `claim_outcome`: the handler's, the monitor, or one that releases the job.
     has_outcome: bool
-    """True once the handler, a timeout or shutdown has claimed the outcome."""
-    is_finishing: bool
-    """True once the handler has returned."""
+    """True once the outcome is claimed."""
+    outcome: Any
+    """`LimitedOutcomes` may leave it for another thread to set. Once submitted, only the writer replaces it."""
+
+    # The writer.
+    write_result: Any
+    """After the write of the outcome, the updated record or the error."""
+
+    # The thread of `CancellationWatcher`.
     checked_at: float
     """When its lease was last checked for a cancellation, on the monotonic clock."""
-    is_cancelled: bool
-    """The job was cancelled during this lease, or no longer exists."""
     is_interrupted: bool
     """`on_cancel` has been applied to the handler."""
-    is_hung: bool
-    """True while a cancelled coroutine keeps running past the cancellation timeout."""
-    is_starting: bool
-    """True while a job with a timeout waits for its child process or for the event loop."""
-    _throttle: Any
+    is_cancelled: bool
+    """The job was cancelled during this lease, or no longer exists. Also set by a thread that finds the lease lost."""
+
     @classmethod
     def of_leases(
         cls,
@@ -79,9 +114,12 @@ class RunningJobBase(JobBase):
     ) -> list[Self]:
         """Create a job for each new lease and its hold. `tasks` has a task for each kind."""
 
+    def advance(self, phase: Phase) -> None:
+        """Enter a phase, unless the job is already past it."""
+
     def start_clock(self) -> None: ...
     def start_if_plain(self, plain_tasks: frozenset[Any]) -> bool:
-        """Call `start_clock` and return True if the job has one of these tasks, a valid lease and no headers."""
+        """If the job has one of these tasks, a valid lease and no headers, start its clock and enter `RUNNING`."""
 
     def running_secs(self) -> float: ...
     def claim_outcome(self) -> bool:
@@ -91,7 +129,7 @@ class RunningJobBase(JobBase):
         """Set or replace the outcome. The first call ends the job's run time."""
 
     def finish_if_plain(self, done: Any, max_result_bytes: int) -> bool:
-        """Set `is_finishing`. Claim and set a `Done`, and return True, unless it needs any further handling."""
+        """Enter `FINISHING`. Claim and set a `Done`, and return True, unless it needs any further handling."""
 
 def longest_run_secs(jobs: Iterable[RunningJobBase]) -> float: ...
 def pack_leases(jobs: Iterable[RunningJobBase]) -> bytes:

@@ -226,7 +226,7 @@ class OutputWriter:
     def close(self) -> None:
         """Store the rest, unless the handler has ended its lease."""
         self.stop()
-        if not (self._job.is_completed or self._job._released):
+        if not self._job._has_committed:
             try:
                 self.is_closing = True
                 self.flush()

@@ -15,7 +15,7 @@ from collections.abc import Callable, Iterable, Sequence
 from itertools import chain
 from typing import NamedTuple
 
-from telha_queue._internal._worker import result_bytes
+from telha_queue._internal._worker import Phase, result_bytes
 from telha_queue.config import MAX_BATCH_JOBS, SCHEDULE_KIND
 from telha_queue.errors import ConfigError
 from telha_queue.job import Exact
@@ -332,7 +332,7 @@ class Slots:
         Returns None, and does nothing, if the job has no slot or its handler has returned.
         """
         with self._lock:
-            return self._release_locked({job}) if job in self._running and not job.is_finishing else None
+            return self._release_locked({job}) if job in self._running and job.phase is not Phase.FINISHING else None
 
     def finish_outcomes(self, count: int) -> None:
         """Record that `count` outcomes were written or dropped."""
@@ -393,7 +393,9 @@ class Slots:
     def wait_for_finishing(self, timeout_secs: float) -> bool:
         """Block until every job whose handler has returned has freed its slot. Returns False on timeout."""
         with self._lock:
-            return self._changed.wait_for(lambda: not any(job.is_finishing for job in self._running), timeout_secs)
+            return self._changed.wait_for(
+                lambda: not any(job.phase is Phase.FINISHING for job in self._running), timeout_secs
+            )
 
     def load(self) -> dict[str, Load]:
         """Return the utilization of each share, by name."""

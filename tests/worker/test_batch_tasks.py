@@ -13,6 +13,7 @@ import hook_tasks
 import pytest
 
 from telha_queue import JobState, QueueConfig, Scope
+from telha_queue._internal._worker import Phase
 from telha_queue.errors import ConfigError, InvalidType
 from telha_queue.testing import WorkerLost, memory_queue, run_due
 from telha_queue.worker import JSON, TYPED, ErrorRules, Job, Lane, Permanent, Worker, task
@@ -236,7 +237,7 @@ def test_hung_handler_is_stopped(queue, clock, start_worker, wait_until, mode, e
     hang = hook_tasks.hang if mode == "process" else task("hang", batch=2)(on_loop if mode == "async" else in_thread)
     jobs = enqueue(queue, "hang", 2)
     worker = start_worker(hang, timeout_secs=200)
-    wait_until(lambda: has_started(queue, jobs[0]) and not worker._slots.running()[0].jobs[1].is_starting)
+    wait_until(lambda: has_started(queue, jobs[0]) and worker._slots.running()[0].jobs[1].phase is not Phase.STARTING)
     if ending == "stop":
         assert not worker.stop(grace_secs=0)
         assert [(job.attempts, job.events[-1].transition) for job in stored(queue, jobs)] == [(0, "released")] * 2

@@ -10,6 +10,7 @@ import pytest
 from doomed_worker import spin
 
 from telha_queue import AsyncFlow, Flow, JobState, Queue, Scope
+from telha_queue._internal._worker import Phase
 from telha_queue.errors import ConfigError, StorageError, UnsupportedByEngine
 from telha_queue.server.access import Permission
 from telha_queue.testing import memory_queue
@@ -136,7 +137,7 @@ def test_cancellation_during_an_outage_of_reads_interrupts_afterwards(queue, run
         else:
             clock.advance(secs=150)
             assert job.lost.wait(TIMEOUT_SECS)
-    wait_until(lambda: job.is_finishing)
+    wait_until(lambda: job.phase is Phase.FINISHING)
     assert len(queue.list(state=JobState.LEASED)) == (then == "retry")
 
 

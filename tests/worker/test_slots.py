@@ -8,6 +8,7 @@ from itertools import chain
 import pytest
 
 from telha_queue import Scope
+from telha_queue._internal._worker import Phase
 from telha_queue.config import WAKE_KIND
 from telha_queue.testing import memory_queue
 from telha_queue.worker import Lane, task
@@ -81,7 +82,7 @@ class Machine:
 
     def finish(self, stage="running"):
         if job := self.pick(stage):
-            job.is_finishing = True
+            job.advance(Phase.FINISHING)
             self.stages[job] = "over"
             assert self.slots.release(job) is None
             if job.claim_outcome():

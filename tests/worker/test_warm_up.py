@@ -7,6 +7,7 @@ import pytest
 from pydantic_core import core_schema
 
 from telha_queue import JobState, Scope
+from telha_queue._internal._worker import Phase
 from telha_queue.testing import memory_queue
 from telha_queue.worker import TYPED, Job, Worker, task
 from telha_queue.worker.leasing.lease_monitor import LeaseMonitor
@@ -42,7 +43,7 @@ def test_validators_are_built_before_the_timer_starts(monkeypatch, tmp_path, mod
     built, set_timeouts = [], LeaseMonitor.set_timeouts
 
     def record(monitor, job, *limits):
-        if not job.is_starting:
+        if job.phase is not Phase.STARTING:
             built.append(sorted(os.listdir(tmp_path)))
         set_timeouts(monitor, job, *limits)
 

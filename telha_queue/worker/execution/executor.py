@@ -15,6 +15,7 @@ from contextlib import ExitStack, suppress
 from functools import partial
 from traceback import FrameSummary
 
+from telha_queue._internal._worker import Phase
 from telha_queue.queue import Queue
 from telha_queue.worker.execution.backoff import with_backoff
 from telha_queue.worker.execution.batch_collector import RunningBatch
@@ -165,11 +166,17 @@ class Executor:
             return  # the handler has returned in time, and the queue is slow
         else:
             self._limited.give_up(job)
+        # Read before the claim, which makes a starting job skip its handler and finish.
+        starting = {each for each in holder.jobs if each.phase is Phase.STARTING}
         expired = self._claim_outcomes(_expired_jobs(holder, job, reason))
-        stack = self._stack(holder) if expired and not job.is_starting else []
+        stack = self._stack(holder) if expired and job not in starting else []
         for each in expired:
             self.telemetry.of(each).stack = stack
-        self._limited.put(holder, {each: self._timeout_failure(each, reason, len(expired) > 1) for each in expired})
+        failures = {
+            each: self._timeout_failure(each, "startup" if each in starting else reason, len(expired) > 1)
+            for each in expired
+        }
+        self._limited.put(holder, failures)
         for each in expired:
             each.lost.set(reason)
         should_stop = bool(expired) if holder is job else _should_stop_batch(holder, reason)
@@ -194,7 +201,7 @@ class Executor:
     def _timeout_failure(self, job: RunningJob, reason: str, is_shared: bool) -> Outcome:
         """A timeout that several jobs share is always retried, in smaller batches, since one may have caused it."""
         limits = job.task.limits
-        if job.is_starting:
+        if reason == "startup":
             obstacle = "its process is still loading the task" if limits.is_process else "the event loop is blocked"
             detail = f"did not start within {_startup_secs(job)} s: {obstacle}"
         elif reason == "timeout":
@@ -220,7 +227,9 @@ class Executor:
         The outcome is left to the handler, so the slot stays occupied until it has really ended.
         """
         holder.is_interrupted = True
-        if not (holder.has_outcome or holder.is_finishing):  # a second cancellation would cut its clean-up short
+        if not (
+            holder.has_outcome or holder.phase is Phase.FINISHING
+        ):  # a second cancellation would cut its clean-up short
             self._stop_handler(holder, may_abandon=False)
 
     def share_lock(self, lock_file: LockFile) -> None:
@@ -298,8 +307,8 @@ class Executor:
     def _on_handler_start(self, holder: RunningJob) -> None:
         """Replace the startup limit with the task's own timeouts."""
         for job in holder.jobs:
-            if job.is_starting and not job.has_outcome:
-                job.is_starting = False
+            if job.phase is Phase.STARTING and not job.has_outcome:
+                job.advance(Phase.RUNNING)
                 self._monitor.set_timeouts(job, job.task.limits.timeout_secs, job.task.limits.progress_secs)
 
     def _prepare(self, holder: RunningJob) -> list[Outcome] | None:
@@ -336,11 +345,13 @@ class Executor:
             limits = job.task.limits
             if limits.default_max_attempts is not None and (exhausted := exhausted_outcome(job.task, job.record)):
                 return exhausted
-            if limits.timeout_secs is not None or limits.progress_secs is not None:
-                job.is_starting = limits.is_process or limits.is_async
-                if job.is_starting:
-                    self._monitor.set_timeouts(job, _startup_secs(job), None)
-                else:
+            is_timed = limits.timeout_secs is not None or limits.progress_secs is not None
+            if is_timed and (limits.is_process or limits.is_async):
+                job.advance(Phase.STARTING)
+                self._monitor.set_timeouts(job, _startup_secs(job), None)
+            else:
+                job.advance(Phase.RUNNING)
+                if is_timed:
                     self._monitor.set_timeouts(job, limits.timeout_secs, limits.progress_secs)
         except Exception as error:  # noqa: BLE001  # a storage error or malformed tick header fails the attempt
             return failure_of(error)
@@ -355,19 +366,19 @@ class Executor:
     def _finish(self, holder: RunningJob, outcomes: list[Outcome]) -> None:
         """Record that a handler has returned. No other thread acts on it before `_continue` or `_on_idle`."""
         if type(holder) is RunningBatch:
-            holder.is_finishing = True
+            holder.advance(Phase.FINISHING)
             for job, outcome in zip(holder.jobs, outcomes, strict=True):
                 self._submit_outcome(job, outcome)
                 del self._batch_of[job]
         elif type(outcomes[0]) is Done and holder.finish_if_plain(outcomes[0], self._queue._max_payload_bytes):
             self._slots.add_outcome(holder)
         else:
-            holder.is_finishing = True
+            holder.advance(Phase.FINISHING)
             self._submit_outcome(holder, outcomes[0])
         self._slots.add_finished(holder)
 
     def _submit_outcome(self, job: RunningJob, outcome: Outcome) -> None:
-        if job.is_completed or job._released is not None:
+        if job._has_committed:
             log_ignored_error(job, outcome)
             outcome = DONE
         elif job.task.output is not None and job.lost:
@@ -479,8 +490,8 @@ def _expired_jobs(holder: RunningJob, job: RunningJob, reason: str) -> Sequence[
 
 def _should_stop_batch(batch: RunningJob, reason: str) -> bool:
     """Whether the running handler has exceeded a time limit, and none of its unfinished jobs still has a lease."""
-    if batch.has_outcome or batch.is_finishing:
+    if batch.has_outcome or batch.phase is Phase.FINISHING:
         return False
-    reasons = [job.lost.reason for job in batch.jobs if not job.is_completed and job._released is None]
+    reasons = [job.lost.reason for job in batch.jobs if not job._has_committed]
     has_timed_out = reason != "lost" or "stalled" in reasons
     return has_timed_out and all(reasons)

@@ -7,6 +7,7 @@ import time
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 
+from telha_queue._internal._worker import Phase
 from telha_queue.config import MAX_CHECKED_LEASES
 from telha_queue.errors import JobError, UnsupportedByEngine
 from telha_queue.queue import Queue
@@ -44,7 +45,7 @@ class CancellationWatcher:
                 self._check()
 
     def _check(self) -> None:
-        holders = [holder for holder in self._slots.running() if not holder.is_finishing]
+        holders = [holder for holder in self._slots.running() if holder.phase is not Phase.FINISHING]
         jobs = [job for holder in holders for job in _unfinished(holder) if _needs_check(job)]
         if jobs and time.monotonic() >= self._next_read_at:
             self._read(sorted(jobs, key=lambda job: job.checked_at)[:MAX_CHECKED_LEASES])
@@ -75,4 +76,4 @@ def _needs_check(job: RunningJob) -> bool:
 
 
 def _unfinished(holder: RunningJob) -> list[RunningJob]:
-    return [job for job in holder.jobs if not (job.is_completed or job.is_finishing) and job._released is None]
+    return [job for job in holder.jobs if not job._has_committed and job.phase is not Phase.FINISHING]

@@ -12,6 +12,7 @@ import threading
 from collections.abc import Callable
 from contextlib import suppress
 
+from telha_queue._internal._worker import Phase
 from telha_queue.errors import JobError, StorageError, UnsupportedByEngine
 from telha_queue.facade.throttling import LimitSpec, record_limit_key
 from telha_queue.queue import Queue
@@ -70,7 +71,9 @@ class LimitedOutcomes:
 
     def put(self, holder: RunningJob, outcomes: dict[RunningJob, Outcome]) -> None:
         """Submit the claimed outcomes of a holder's jobs, or withhold them if the handler occupies a limit."""
-        running = [job for job in outcomes if job.started_ns and not job.is_starting and job._released is None]
+        running = [
+            job for job in outcomes if job.started_ns and job.phase is not Phase.STARTING and job._released is None
+        ]
         limited = self._limited(running) if running else []
         for job, outcome in outcomes.items():
             if job not in limited:
@@ -78,7 +81,7 @@ class LimitedOutcomes:
                 continue
             self._monitor.set_timeouts(job, self._hold_secs, None)
             self.jobs[job] = outcome
-            if holder.is_finishing:  # the handler has returned meanwhile
+            if holder.phase is Phase.FINISHING:  # the handler has returned meanwhile
                 self.submit(job)
 
     def submit(self, job: RunningJob) -> bool:

@@ -210,9 +210,9 @@ class OutcomeWriter:
         unwritten = [
             job
             for job in batch
-            if job.write_result is None and type(job.outcome) is not Requeued and not job.is_completed
+            if job.write_result is None and type(job.outcome) is not Requeued and not job._has_committed
         ]
-        self._write([job for job in unwritten if job._released is None], self._finish, self._maybe_applied)
+        self._write(unwritten, self._finish, self._maybe_applied)
         self._write([job for job in batch if _is_plain_release(job)], self._release_together)
         for job in batch:
             if job.is_completed and type(job.write_result) is not JobRecord:
@@ -367,7 +367,7 @@ def requeue(queue: Queue, record: JobRecord, outcome: Requeued) -> JobRecord:
 
 
 def _is_plain_release(job: RunningJob) -> bool:
-    return job.outcome == Requeued() and job._released is None and not job.is_completed
+    return job.outcome == Requeued() and not job._has_committed
 
 
 def _may_have_applied(error: BaseException) -> bool:

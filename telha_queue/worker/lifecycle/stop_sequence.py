@@ -6,6 +6,7 @@ import logging
 import time
 from dataclasses import dataclass, field
 
+from telha_queue._internal._worker import Phase
 from telha_queue.keeper import LeaseKeeper
 from telha_queue.worker.execution.executor import Executor
 from telha_queue.worker.execution.outcome import Requeued
@@ -95,7 +96,7 @@ class StopSequence:
         return not unfinished and all_written
 
     def _unfinished(self) -> list[RunningJob]:
-        return [job for job in self.slots.running() if not job.is_finishing]
+        return [job for job in self.slots.running() if job.phase is not Phase.FINISHING]
 
     def _note_read(self) -> None:
         """Count a read as an answer only while no write is due, since reads also succeed when writes are stuck."""
