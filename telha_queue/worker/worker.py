@@ -450,11 +450,12 @@ class Worker:
     def _prepare_exit(self, code: int) -> ExitPlan:
         """Apply the deadline of `stop` to closing the queue too. For a command that exits next, with `code`."""
         self.queue._limit_close(self._stop_sequence.deadline.remaining_secs())
-        if self.abandoned or code == EXIT_NOT_DRAINED:
+        if self.abandoned or (self._lifecycle.is_started and not self._lifecycle.is_drained):
             return ExitPlan(code, time.monotonic(), has_abandoned_work=True)
         # A cancelled coroutine may have left a hung call in a pool of its own.
         may_wait = code == EXIT_DRAINED and self._run_loop.has_run_out and not self._executor.has_cancelled
-        return ExitPlan(code, None if may_wait else self._stop_sequence.grace_ends_at, has_abandoned_work=False)
+        exit_at = None if may_wait else self._stop_sequence.grace_ends_at
+        return ExitPlan(code, exit_at, has_abandoned_work=self._executor._loop.has_cancelled_calls)
 
     def wait_idle(self, timeout_secs: float | timedelta = 60, *, wait_for_limits: bool = False) -> bool:
         """Block until no job is running and a new poll finds no due job for this worker.

@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import gzip
+import zipfile
+
 import pytest
 
 from telha_queue import Queue, Scope
@@ -87,3 +90,51 @@ def test_forced_exit_flushes_open_files_but_no_blocked_pipe(telha_process, path,
     _, errors = process.communicate(timeout=60)
     assert "exiting without waiting" in errors
     assert [(tmp_path / name).read_text() for name in ("text", "binary", "updated")] == ["done"] * 3
+
+
+GIVEN_UP = """
+import gzip, sys, zipfile
+
+class Finalized:
+    def __del__(self, write=os.write):
+        write(1, b"finalized")
+
+sys.witness = Finalized()
+compressed, archive = gzip.open("rows.gz", "wt"), zipfile.ZipFile("rows.zip", "w")
+compressed.write("done")
+archive.writestr("row", "done")
+
+@task("running")
+def running(job):
+    os.kill(os.getpid(), signal.SIGTERM)
+    time.sleep(100)
+
+@task("blocking")
+async def blocking(job):
+    running.function(job)
+
+@task("to_thread", timeout_secs=0.2)
+async def to_thread(job):
+    await asyncio.to_thread(time.sleep, 100)
+
+@task("returning")
+def returning(job):
+    os.kill(os.getpid(), signal.SIGTERM)
+    threading.main_thread().join()
+"""
+
+
+@pytest.mark.parametrize(("kind", "code"), [("running", 6), ("blocking", 6), ("to_thread", 0), ("returning", 6)])
+def test_interpreter_is_not_finalized_under_a_handler(telha_process, path, tmp_path, kind, code):
+    """That would abort the process if the handler were in a C++ library."""
+    (tmp_path / "tasks.py").write_text(MODULE + GIVEN_UP)
+    with Queue.open(path) as queue:
+        queue.enqueue(Scope.SYSTEM, kind)
+    process = telha_process("worker", "tasks", "--grace-secs", 0, "--batch", cwd=tmp_path)
+    output, errors = process.communicate(timeout=60)
+    assert process.returncode == code, errors
+    assert output == "atexit in MainThread\n" + ("finalized" if kind == "returning" else "")
+    if kind != "returning":  # otherwise it is left to the interpreter
+        assert gzip.decompress((tmp_path / "rows.gz").read_bytes()) == b"done"
+        with zipfile.ZipFile(tmp_path / "rows.zip") as archive:
+            assert archive.read("row") == b"done"

@@ -312,8 +312,13 @@ class EventLoop(LoopThread, Generic[T, R]):
         return self._executor.count_hung(CANCEL_TIMEOUT_SECS)
 
     @property
+    def has_cancelled_calls(self) -> bool:
+        """True if any cancelled `asyncio.to_thread` call is still running, hung or not."""
+        return self._executor.count_hung(0) > 0
+
+    @property
     def is_stuck(self) -> bool:
-        """True if so many of those calls are hung that no more threads are replaced."""
+        """True if so many cancelled calls are hung that no more threads are replaced."""
         return self.hung_threads >= self._executor.max_threads
 
     def submit(self, items: Sequence[T]) -> None:

@@ -1,4 +1,4 @@
-"""Ends the process of a worker command, although handlers have left threads that Python would wait for."""
+"""Ends the process of a worker command, although handlers have left threads that Python would wait for or abort in."""
 
 from __future__ import annotations
 
@@ -10,12 +10,13 @@ import multiprocessing
 import os
 import signal
 import stat
+import sys
 import threading
 import time
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from multiprocessing.util import Finalize
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from telha_queue._internal.green import green_library
 from telha_queue.worker.execution.forks import flush_output
@@ -25,6 +26,10 @@ log = logging.getLogger("telha_queue.worker")
 _MIN_WAIT_SECS = 1.0
 _MAX_WAIT_SECS = min(1e8, threading.TIMEOUT_MAX)  # macOS rejects a longer timer
 _BUFFERED_TYPES = (io.TextIOWrapper, io.BufferedWriter, io.BufferedRandom)
+_COMPRESSED_TYPES = {"gzip": "GzipFile", "bz2": "BZ2File", "lzma": "LZMAFile", "zipfile": "ZipFile"}
+"""Class names by module. Such a file is unreadable unless it is closed."""
+_IDLE_EXIT_SECS = 0.2
+"""How long the idle threads of a stopped worker get to exit."""
 
 
 class ExitPlan(NamedTuple):
@@ -48,6 +53,9 @@ class ExitPlan(NamedTuple):
             # finished, which other threads may be waiting for.
             vars(threading)["_shutdown"]()
         if self.has_abandoned_work:
+            # Finalization ends a daemon thread by unwinding its stack, which aborts the process inside a C++ library.
+            if _has_running_threads():
+                self._exit_now()
             _kill_children_at_exit()
 
     def _exit_now(self) -> None:
@@ -56,7 +64,7 @@ class ExitPlan(NamedTuple):
             _kill_children_at_exit()
             atexit._run_exitfuncs()
             flush_output()
-            _flush_files()
+            _save_files()
         finally:
             os._exit(self.code)
 
@@ -79,17 +87,37 @@ def _alarm(secs: float, action: Callable[[], None]) -> Iterator[None]:
         yield
 
 
-def _flush_files() -> None:
-    """Flush the open regular files, whose buffers may hold the output of completed jobs. A pipe or socket could block.
+def _has_running_threads() -> bool:
+    """Return whether any other thread outlasts a short wait."""
+    deadline = time.monotonic() + _IDLE_EXIT_SECS
+    while threading.active_count() > 1 and time.monotonic() < deadline:
+        time.sleep(0.005)  # a thread that was started from C cannot be joined
+    return threading.active_count() > 1
 
-    They are not closed, because the remaining threads may still use them.
+
+def _save_files() -> None:
+    """Write out the open regular files, which may hold the output of completed jobs. A pipe or socket could block.
+
+    Only the compressed ones are closed, because the remaining threads may still use the others.
     """
     gc.unfreeze()  # `get_objects` omits frozen objects
+    compressed_types = tuple(getattr(sys.modules.get(module), name, ()) for module, name in _COMPRESSED_TYPES.items())
+    buffered, compressed = _regular_files(_BUFFERED_TYPES), _regular_files(compressed_types)
+    flushes, closes = [file.flush for file in buffered], [file.close for file in compressed]
+    for step in (*flushes, *closes, *flushes):  # a compressor may have a buffer on either side
+        with suppress(Exception):
+            step()
+
+
+def _regular_files(types: tuple[Any, ...]) -> list[Any]:
+    files = []
     for each in gc.get_objects():
-        if issubclass(type(each), _BUFFERED_TYPES):  # `isinstance` would evaluate lazy proxies
+        if issubclass(type(each), types):  # `isinstance` would evaluate lazy proxies
             with suppress(Exception):  # it may be closed, or wrap any object
-                if stat.S_ISREG(os.fstat(each.fileno()).st_mode):
-                    each.flush()
+                stream = each if isinstance(each, io.IOBase) else each.fp  # a ZipFile is no stream
+                if stat.S_ISREG(os.fstat(stream.fileno()).st_mode):
+                    files.append(each)
+    return files
 
 
 def _kill_children_at_exit() -> None:
