@@ -237,6 +237,10 @@ class WorkerSchedule(NamedTuple):
     """Timestamps of up to four recent and upcoming runs, by which monitors look up their jobs."""
 
 
+DRAINING_KIND = "telha.draining"
+"""The only kind of a worker that has stopped leasing. An empty list cannot be announced, and None means all kinds."""
+
+
 class WorkerInfo(NamedTuple):
     """A live worker, as of its last announcement. `worker_id` and `started_at` together identify it.
 
@@ -248,7 +252,7 @@ class WorkerInfo(NamedTuple):
     scope: Scope | None
     """The scope that it leases from, or None for all scopes."""
     kinds: tuple[str, ...] | None
-    """Sorted `Exact` kinds and prefixes, or None for all kinds."""
+    """Sorted `Exact` kinds and prefixes, or None for all kinds. Only "telha.draining" once it has stopped leasing."""
     concurrency: int
     """The number of jobs that it can run at once."""
     running: int | None

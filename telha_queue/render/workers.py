@@ -15,7 +15,7 @@ from telha_queue.job import Exact, JobRecord, JobState
 from telha_queue.limits import Limit
 from telha_queue.render import kinds, scopes
 from telha_queue.render.source import Source
-from telha_queue.reports import WORKER_HEARTBEAT_SECS, WorkerInfo
+from telha_queue.reports import DRAINING_KIND, WORKER_HEARTBEAT_SECS, WorkerInfo
 from telha_queue.scope import SCOPE_BYTES, Scope
 
 UNSERVED_AFTER_SECS = 2 * WORKER_HEARTBEAT_SECS
@@ -112,6 +112,7 @@ def unserved_kinds(queue: Source, scope: Scope | None = None) -> list[UnservedKi
     `queue` is a `Queue` or a server `Session`. A kind is unserved if no listed worker leases it in its scope, and a
     job has been due for `UNSERVED_AFTER_SECS` (ten seconds), even if a limit holds it back. Paused, delayed and blocked
     jobs are not due. An unexpired lease or a completion in that period shows that the kind has an unlisted worker.
+    A draining worker, which has stopped leasing, serves no kind, and its leases do not count.
 
     The call uses `counts_by_kind` and `oldest_ready`, which are cheap to poll at any queue size. It lists the first
     pending jobs instead for a limited kind with no worker and no ready job, and for all but the largest 10 to 200
@@ -139,7 +140,7 @@ def unserved_among(queue: Source, scope: Scope | None, by_kind: _ByKind) -> list
 def lacks_worker(queue: Source, scope: Scope, kind: str) -> bool:
     """Return whether no worker is listed for a kind in a scope, and none shows itself as in `unserved_kinds`."""
     try:
-        if _is_served(kind, queue.workers(scope)):
+        if _is_served(kind, workers := queue.workers(scope)):
             return False
     except UnsupportedByEngine:  # an older release lists no workers
         return False
@@ -147,16 +148,22 @@ def lacks_worker(queue: Source, scope: Scope, kind: str) -> bool:
     since_us = max(now_us - UNSERVED_AFTER_SECS * 1_000_000, 0)
     completed = queue.list(scope, state=JobState.COMPLETED, since=since_us, limit=_SAMPLED_JOBS)
     leased = queue.list(scope, state=JobState.LEASED, kinds=Exact(kind), limit=_SAMPLED_JOBS)
-    return all(job.kind != kind for job in completed) and all((job.lease_deadline or 0) <= now_us for job in leased)
+    return all(job.kind != kind for job in completed) and not _has_active_holder(leased, workers, now_us)
+
+
+def _has_active_holder(leased: Iterable[JobRecord], workers: Iterable[WorkerInfo], now_us: int) -> bool:
+    """Return whether an unexpired lease belongs to a worker that may lease again."""
+    draining = {worker.worker_id for worker in workers if worker.kinds == (DRAINING_KIND,)}
+    return any((job.lease_deadline or 0) > now_us and job.worker_id not in draining for job in leased)
 
 
 def _without_listed_worker(
-    queue: Source, scope: Scope | None, totals: _ByKind
+    queue: Source, scope: Scope | None, totals: _ByKind, listed: list[WorkerInfo]
 ) -> Iterator[tuple[str, Scope | None, dict[JobState, int]]]:
     """Yield the kinds that have pending jobs and no listed worker, each with the affected scope and its counts."""
     everywhere: list[WorkerInfo] = []  # workers that serve the whole selection
     by_scope: dict[Scope, list[WorkerInfo]] = {}
-    for worker in queue.workers(scope):
+    for worker in listed:
         if worker.scope is None or scope is not None:
             everywhere.append(worker)
         else:
@@ -191,7 +198,9 @@ def _distinct(workers: Iterable[WorkerInfo]) -> list[WorkerInfo]:
 
 def _waiting(queue: Source, selection: Scope | None, totals: _ByKind, now_us: int) -> Iterator[UnservedKind]:
     """Describe the kinds that have no listed worker, unless no job has waited long enough or one is running."""
-    entries = sorted(_without_listed_worker(queue, selection, totals), key=lambda entry: -entry[2][JobState.PENDING])
+    workers = queue.workers(selection)
+    candidates = _without_listed_worker(queue, selection, totals, workers)
+    entries = sorted(candidates, key=lambda entry: -entry[2][JobState.PENDING])
     scope_count = len(queue.scopes()) if selection is None and len(entries) > _FEW_KINDS else 1
     measured = min(max(_MEASURED_SCOPES // (scope_count or 1), _FEW_KINDS), _MEASURED_KINDS)
     limits = queue.limits() if entries else []
@@ -207,7 +216,7 @@ def _waiting(queue: Source, selection: Scope | None, totals: _ByKind, now_us: in
             continue
         if counts[JobState.LEASED]:  # the leases of a dead worker remain until a reaper runs
             leased = queue.list(scope, state=JobState.LEASED, kinds=Exact(kind), limit=_SAMPLED_JOBS)
-            if not leased or any((job.lease_deadline or 0) > now_us for job in leased):
+            if not leased or _has_active_holder(leased, workers, now_us):
                 continue
         if due_us is None:
             unknown.setdefault(scope, {})[kind] = pending

@@ -263,6 +263,7 @@ class Worker:
             worker_id=self.worker_id,
             concurrency=settings.concurrency,
             is_healthy=lambda: self.is_healthy,
+            is_draining=lambda: self._lifecycle.is_stopped or not self._slots.jobs_left,
             on_heartbeat=self._backlog.warn_of_oversized,
         )
         self._executor: Executor = Executor(

@@ -2,6 +2,7 @@
 
 import logging
 import threading
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 from datetime import datetime
 
@@ -12,9 +13,11 @@ from telha_queue.errors import PermissionDenied, ServerUnreachable, UnsupportedB
 from telha_queue.render import schedules as render
 from telha_queue.render.schedules import schedules
 from telha_queue.render.text import microseconds
+from telha_queue.render.workers import UNSERVED_AFTER_SECS, lacks_worker, unserved_kinds
 from telha_queue.testing import ManualClock, memory_queue, run_due
 from telha_queue.worker import Job, Permanent, Worker, periodic, task
 from telha_queue.worker.monitoring import announcer
+from telha_queue.worker.processes import memory_limit
 from telha_queue.worker.scheduling.cron import Cron, Interval, ticks_around
 
 ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
@@ -66,6 +69,33 @@ def test_worker_is_listed_while_idle_and_busy_until_it_stops(queue, start_worker
     finish.set()
     worker.stop()
     wait_until(lambda: not queue.workers())
+
+
+@pytest.mark.parametrize("cause", ["stop", "max_jobs", pytest.param("memory", marks=pytest.mark.linux)])
+def test_draining_worker_is_listed_but_serves_no_kind(
+    queue, clock, wait_until, frequent_heartbeats, monkeypatch, cause
+):
+    sizes, finish = {"self": 1}, threading.Event()
+    monkeypatch.setattr(memory_limit, "resident_bytes", sizes.get)
+    monkeypatch.setattr("telha_queue.worker.lifecycle.run_loop._HEALTH_CHECK_SECS", 0.01)
+    slow = task("slow")(lambda job: finish.wait())
+    worker = Worker(queue, tasks=[slow, mail], concurrency=1, max_memory_bytes=2**30 if cause == "memory" else None)
+    slow.enqueue(queue, ACME)
+    with ThreadPoolExecutor() as pool, ExitStack() as cleanup:
+        cleanup.callback(worker.stop)
+        cleanup.callback(finish.set)
+        pool.submit(worker.run, max_jobs=1 if cause == "max_jobs" else None)
+        wait_until(lambda: any(each.running for each in queue.workers()))
+        sizes["self"] = 2**31
+        if cause == "stop":
+            pool.submit(worker.stop)
+        wait_until(lambda: queue.workers()[0].kinds == ("telha.draining",))
+        slow.enqueue(queue, ACME)
+        mail.enqueue(queue, ACME)
+        clock.advance(secs=UNSERVED_AFTER_SECS + 1)
+        assert sorted(each.kind for each in unserved_kinds(queue)) == ["mail", "slow"]
+        assert lacks_worker(queue, ACME, "slow")
+        assert queue.workers()[0].running == 1
 
 
 @pytest.mark.parametrize(

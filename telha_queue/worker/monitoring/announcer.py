@@ -10,7 +10,7 @@ from contextlib import suppress
 from telha_queue.errors import JobError, StorageError, UnsupportedByEngine
 from telha_queue.job import Exact
 from telha_queue.queue import Queue
-from telha_queue.reports import WORKER_HEARTBEAT_SECS
+from telha_queue.reports import DRAINING_KIND, WORKER_HEARTBEAT_SECS
 from telha_queue.scope import Scope
 from telha_queue.worker.execution.stop_deadline import StopDeadline
 from telha_queue.worker.periodic import PeriodicScheduler
@@ -22,7 +22,10 @@ _WITHDRAW_TIMEOUT_SECS = 1.0
 
 
 class Announcer:
-    """A thread that sends the worker's heartbeats and finally withdraws it. No job waits for it or fails with it."""
+    """A thread that sends the worker's heartbeats and finally withdraws it. No job waits for it or fails with it.
+
+    A draining worker stays listed without its kinds, because a deploy script may wait for it to leave the list.
+    """
 
     def __init__(
         self,
@@ -35,6 +38,7 @@ class Announcer:
         worker_id: str,
         concurrency: int,
         is_healthy: Callable[[], bool],
+        is_draining: Callable[[], bool],
         on_heartbeat: Callable[[], None],
     ) -> None:
         self._queue = queue
@@ -45,6 +49,7 @@ class Announcer:
         self._worker_id = worker_id
         self._concurrency = concurrency
         self._is_healthy = is_healthy
+        self._is_draining = is_draining
         self._on_heartbeat = on_heartbeat
         self._started_at = 0
         self._wakeup = threading.Event()
@@ -84,7 +89,7 @@ class Announcer:
         try:
             self._queue.announce_worker(
                 self._scope,
-                self._kinds,
+                Exact(DRAINING_KIND) if self._is_draining() else self._kinds,
                 worker_id=self._worker_id,
                 started_at=self._started_at,
                 concurrency=self._concurrency,
