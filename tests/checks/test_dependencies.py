@@ -23,6 +23,7 @@ EXTRAS = {
     "worker/codecs/typed": "typed",
     "worker/monitoring/tracing": "otel",
     "workflows/failures": "typed",
+    "workflows/values": "typed",
 }
 # The modules that import asyncpg and PyInstaller load only in programs that already use them.
 UNDECLARED = ("telha_queue", "annotationlib", "asyncpg", "PyInstaller")
