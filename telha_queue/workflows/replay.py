@@ -519,7 +519,7 @@ class Replay:
             raise InvalidStep(f"the workflow returned before step {self._active!r} ended; put timeouts inside a step")
         self._failures.explain_missing_attribute(error)
         self._progress.restore()
-        if self._check is not None and not (self.job.is_completed or self.job._released):
+        if self._check is not None and not self.job._has_committed:
             if error is None:
                 self._store_failure()
             self._check_replay("returned" if error is None else f"raised {summarize(error)}", value_digest(value))

@@ -91,6 +91,8 @@ def _write(text: str) -> None:
 def build_status(worker: WorkerView, queue: Queue, running: Sequence[RunningJob]) -> dict[str, Any]:
     """Build the `/status` document. It contains no payloads. Releases may add fields but never change them."""
     oldest = sorted((job for job in running if job.started_ns), key=lambda job: job.started_ns)
+    # Each row reads the clock, so the youngest goes first: a delay then cannot put the times out of order.
+    rows = [_describe_job(job) for job in reversed(oldest[:MAX_LIST_ITEMS])][::-1]
     return {
         "worker": worker.worker_id,
         "ready": worker.is_ready,
@@ -99,7 +101,7 @@ def build_status(worker: WorkerView, queue: Queue, running: Sequence[RunningJob]
         "lanes": {name: load._asdict() for name, load in worker.load().items()},
         "kinds": describe_kinds(worker.counters),
         "scopes": dict(Counter(str(job.record.scope) for job in running).most_common(MAX_LIST_ITEMS)),
-        "running": [_describe_job(job) for job in oldest[:MAX_LIST_ITEMS]],
+        "running": rows,
         "paused": _list_pauses(queue),
     }
 
