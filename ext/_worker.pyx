@@ -141,6 +141,13 @@ cdef class RunningJobBase(JobBase):
         return True
 
 
+def has_crashes(records):
+    for record in records:
+        if (<JobRecord?>record).view().crashes:
+            return True
+    return False
+
+
 def longest_run_secs(jobs):
     cdef int64_t longest_ns = 0
     for job in jobs:

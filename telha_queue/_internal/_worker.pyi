@@ -131,6 +131,9 @@ class RunningJobBase(JobBase):
     def finish_if_plain(self, done: Any, max_result_bytes: int) -> bool:
         """Enter `FINISHING`. Claim and set a `Done`, and return True, unless it needs any further handling."""
 
+def has_crashes(records: Iterable[JobRecord]) -> bool:
+    """Return whether any of the jobs has crashed before."""
+
 def longest_run_secs(jobs: Iterable[RunningJobBase]) -> float: ...
 def pack_leases(jobs: Iterable[RunningJobBase]) -> bytes:
     """Return the entries of a worker's lock file."""

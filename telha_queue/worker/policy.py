@@ -108,6 +108,12 @@ def warn_of_ignored_attempts(warnings: WarnOnce, task: AnyTask, record: JobRecor
         )  # fmt: skip
 
 
+def is_last_attempt(task: AnyTask, record: JobRecord, config: QueueConfig) -> bool:
+    """Whether a job that has failed before would die of a crash in this attempt."""
+    max_attempts = record.max_attempts or task.limits.default_max_attempts or config.max_attempts
+    return record.attempts + 1 >= max_attempts or 0 < config.max_crashes - 1 <= record.crashes
+
+
 def exhausted_outcome(task: AnyTask, record: JobRecord) -> Failed | None:
     """Return the failure of a job that has used up its task's attempts, or None if it may run.
 

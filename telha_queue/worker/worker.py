@@ -58,6 +58,7 @@ from telha_queue.worker.leasing.outcome_writer import OutcomeWriter
 from telha_queue.worker.leasing.permissions import require_feature
 from telha_queue.worker.leasing.poller import Poller
 from telha_queue.worker.leasing.reclaimer import Reclaimer
+from telha_queue.worker.leasing.suspects import Suspects
 from telha_queue.worker.lifecycle.run_loop import DONE_CHECK_SECS, RunLoop
 from telha_queue.worker.lifecycle.run_loop import EXIT_DRAINED as EXIT_DRAINED
 from telha_queue.worker.lifecycle.run_loop import EXIT_NOT_DRAINED as EXIT_NOT_DRAINED
@@ -286,6 +287,9 @@ class Worker:
         self._cancellations = CancellationWatcher(queue, self._slots, self._executor.interrupt)
         recovery = LeaseRecovery(queue, scope, tasks) if settings.reaper and policy.recovers_leases else None
         self._reclaimer = Reclaimer(queue, settings.reaper, recovery.note_reclaimed if recovery else None)
+        self._suspects = Suspects(
+            queue, tasks, start=self._executor.start, put_outcome=self._writer.put, poll_again=self._slots.notify
+        )
         self._poller: Poller = Poller(
             queue,
             self._keeper,
@@ -299,7 +303,8 @@ class Worker:
             recovery=recovery,
             prefetch=self._prefetch,
             reaps=settings.reaps(queue),
-            start=self._executor.start,
+            suspects=self._suspects,
+            start=self._suspects.start,
             release=self._executor.requeue,
             on_leased=self._reclaimer.note_leased,
             on_error=self._set_store_error,
@@ -339,6 +344,7 @@ class Worker:
             announcer=self._announcer,
             keeper=self._keeper,
             reclaimer=self._reclaimer,
+            suspects=self._suspects,
             health=self._health,
         )
 
@@ -461,17 +467,20 @@ class Worker:
     def wait_idle(self, timeout_secs: float | timedelta = 60, *, wait_for_limits: bool = False) -> bool:
         """Block until no job is running and a new poll finds no due job for this worker.
 
-        It waits for partial batches, but not for jobs that are delayed, in backoff or paused indefinitely. With
-        `wait_for_limits`, it also waits for throttled jobs, and for those that a limit, a cooldown or a timed pause
-        holds back, unless they are oversized; a token then needs `read:work_item`. Returns False on timeout or if the
-        worker is not running.
+        It waits for partial batches and for the suspects of a crash that it has released, but not for other jobs that
+        are delayed, in backoff or paused indefinitely. With `wait_for_limits`, it also waits for throttled jobs, and
+        for those that a limit, a cooldown or a timed pause holds back, unless they are oversized; a token then needs
+        `read:work_item`. Returns False on timeout or if the worker is not running.
         """
         deadline = time.monotonic() + to_secs(timeout_secs)
         while self._poller.is_alive and self._slots.wait_drained(deadline - time.monotonic(), self._should_abort):
+            self._suspects.wait()
             jobs_leased, remaining_secs = self._slots.jobs_leased, deadline - time.monotonic()
             if remaining_secs <= 0:
                 return False
             found_jobs = self._poller.poll_now(remaining_secs)
+            if self._suspects.are_waiting:
+                continue
             if wait_for_limits and not found_jobs and self._await_limited_job(deadline):
                 continue
             # An earlier poll may have leased a job since the slots were drained, before or after the count was read.
@@ -588,6 +597,7 @@ class Worker:
 
     def _on_batch_done(self, batch: Sequence[RunningJob]) -> None:
         self._monitor.unregister(batch)
+        self._suspects.note_written(batch)
         if self._prefetch is not None:
             self._prefetch.note_finished(batch)
         self._outcome_reporter.report(batch)

@@ -22,7 +22,7 @@ from tests.torture.load import backlog, soak
 from tests.torture.model import sequences
 from tests.torture.native import sanitizers
 from tests.torture.postgres import clock_skew, cuts, partitions, patroni, promotion
-from tests.torture.process import forks_and_exits
+from tests.torture.process import crashing_jobs, forks_and_exits
 from tests.torture.producers import faults as producer_faults
 from tests.torture.server import malformed_requests, shared_frames
 from tests.torture.suite import reruns
@@ -58,6 +58,8 @@ HARNESSES: tuple[Harness, ...] = (
     workflow_kills.SHARED,
     workflow_kills.POSTGRES_OUTPUT,
     workflow_kills.SHARED_OUTPUT,
+    crashing_jobs.POSTGRES,
+    crashing_jobs.SHARED,
     soak.HARNESS,
     backlog.TOMBSTONES,
     jumps.HARNESS,

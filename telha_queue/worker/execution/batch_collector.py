@@ -17,6 +17,7 @@ from telha_queue.config import QueueConfig
 from telha_queue.job import Exact, JobRecord
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.lanes import Share
+from telha_queue.worker.policy import is_last_attempt
 from telha_queue.worker.slots import Slots
 from telha_queue.worker.task import AnyTask
 
@@ -26,8 +27,7 @@ def batch_size(task: AnyTask, record: JobRecord, config: QueueConfig) -> int:
     size = task.limits.batch or 1
     if not record.attempts:
         return size
-    max_attempts = record.max_attempts or task.limits.default_max_attempts or config.max_attempts
-    if record.attempts + 1 >= max_attempts or 0 < config.max_crashes - 1 <= record.crashes:
+    if is_last_attempt(task, record, config):
         return 1
     return max(size >> 2 * record.attempts, 1)
 

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from functools import partial
 from typing import Any
 
+from telha_queue._internal._worker import has_crashes
 from telha_queue.job import Exact, JobRecord
 from telha_queue.keeper import LeaseKeeper
 from telha_queue.queue import Queue
@@ -14,6 +16,7 @@ from telha_queue.worker.execution.stop_deadline import StopDeadline
 from telha_queue.worker.lanes import Share
 from telha_queue.worker.leasing.lease_monitor import UNBOUNDED_SECS, LeaseMonitor
 from telha_queue.worker.leasing.releasing import give_back
+from telha_queue.worker.leasing.suspects import Suspects
 from telha_queue.worker.slots import Slots
 from telha_queue.worker.task import AnyTask
 
@@ -33,6 +36,7 @@ class Leaser:
         worker_id: str,
         lease_ttl_secs: Callable[[], float | None],
         on_leased: Callable[[Sequence[RunningJob]], None],
+        suspects: Suspects,
         deadline: StopDeadline,
     ) -> None:
         self._queue = queue
@@ -44,6 +48,7 @@ class Leaser:
         self._worker_id = worker_id
         self._lease_ttl_secs = lease_ttl_secs
         self._on_leased = on_leased
+        self._suspects = suspects
         self._deadline = deadline
         self._is_abandoned = False
 
@@ -66,7 +71,12 @@ class Leaser:
         return {**self._lease_options(), "scope": self._scope, "n": n, "kinds": kinds}
 
     def track(self, share: Share, records: Sequence[JobRecord]) -> list[RunningJob]:
-        """Start renewing and monitoring new leases."""
+        """Start renewing and monitoring new leases, except those of suspects that must wait, which are released."""
+        if has_crashes(records):
+            return self._suspects.admit(records, partial(self._track_all, share))
+        return self._track_all(share, records)
+
+    def _track_all(self, share: Share, records: Sequence[JobRecord]) -> list[RunningJob]:
         if not records:
             return []
         holds = self._keeper.hold(records, timeout_secs=UNBOUNDED_SECS)

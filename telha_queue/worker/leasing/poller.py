@@ -36,6 +36,7 @@ from telha_queue.worker.leasing.lease_monitor import LeaseMonitor
 from telha_queue.worker.leasing.lease_recovery import LeaseRecovery
 from telha_queue.worker.leasing.leaser import Leaser
 from telha_queue.worker.leasing.refills import Refills
+from telha_queue.worker.leasing.suspects import Suspects
 from telha_queue.worker.periodic import PeriodicScheduler
 from telha_queue.worker.slots import Slots
 from telha_queue.worker.task import AnyTask
@@ -71,6 +72,7 @@ class Poller:
         release: Callable[[RunningJob], None],
         on_leased: Callable[[Sequence[RunningJob]], None],
         on_error: Callable[[StorageError | None], None],
+        suspects: Suspects,
         deadline: StopDeadline,
     ) -> None:
         self._queue = queue
@@ -95,6 +97,7 @@ class Poller:
             worker_id=worker_id,
             lease_ttl_secs=lease_ttl_secs,
             on_leased=on_leased,
+            suspects=suspects,
             deadline=deadline,
         )
         self.refills = Refills(

@@ -17,6 +17,7 @@ from telha_queue.worker.leasing.limited_outcomes import LimitedOutcomes
 from telha_queue.worker.leasing.outcome_writer import OutcomeWriter
 from telha_queue.worker.leasing.poller import Poller
 from telha_queue.worker.leasing.reclaimer import Reclaimer
+from telha_queue.worker.leasing.suspects import Suspects
 from telha_queue.worker.lifecycle.state import ControlledWorker
 from telha_queue.worker.monitoring.announcer import Announcer
 from telha_queue.worker.monitoring.failure_log import FailureLog
@@ -48,6 +49,7 @@ class StopSequence:
     announcer: Announcer
     keeper: LeaseKeeper
     reclaimer: Reclaimer
+    suspects: Suspects
     health: HealthServer | None
     grace_ends_at: float = field(default=0.0, init=False)
     """The monotonic time at which the full grace period ends, even if the worker stops sooner."""
@@ -130,6 +132,7 @@ class StopSequence:
 
     def close_components(self, *, has_leases: bool) -> None:
         """The last step, and the only one for a worker that never started."""
+        self.suspects.close()
         self.cancellations.stop()
         self.announcer.stop()  # first, so that closing the resources cannot use up its time
         self.keeper._close_within(self.deadline.remaining_secs())

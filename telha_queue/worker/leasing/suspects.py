@@ -1,0 +1,243 @@
+"""Runs the jobs that may have crashed a worker one call at a time, so that the job at fault dies alone.
+
+A crash uses an attempt of every job that the process has leased. These jobs then share a backoff, and would crash
+together until all are dead. So one call of *suspects* has the process's *turn*, from its lease until its outcome is
+stored. Other suspects wait in the queue, where a crash costs them nothing.
+"""
+
+from __future__ import annotations
+
+import random
+import threading
+import time
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from itertools import pairwise
+from uuid import UUID
+
+from telha_queue._internal.platform import after_fork
+from telha_queue.config import CONTROL_KINDS
+from telha_queue.errors import JobError, UnsupportedByEngine
+from telha_queue.facade.throttling import is_metered, record_limit_key
+from telha_queue.job import JobRecord
+from telha_queue.queue import Queue
+from telha_queue.scope import Scope
+from telha_queue.worker.execution.batch_collector import batch_size
+from telha_queue.worker.execution.outcome import Outcome, Requeued
+from telha_queue.worker.execution.running_job import RunningJob
+from telha_queue.worker.leasing.releasing import release_all
+from telha_queue.worker.policy import is_last_attempt
+from telha_queue.worker.task import AnyTask
+
+MIN_DELAY_SECS, MAX_DELAY_SECS = 1.5, 2.5
+"""Each release has a random delay, so that suspects return singly, and not in step with a crash."""
+MAX_WAIT_SECS = 300
+MAX_RELEASES = 120
+"""The wait is read from the event trail, which must have room for two events per release."""
+QUIET_SECS = 0.1
+"""The backoffs of one crash end moments apart. A call starts once no suspect has come out of one for this long."""
+_MAX_START_DELAY_SECS = 1.0
+_POLL_SECS = 0.05
+
+
+class _Turn:
+    """The state that all workers of a process share. `lock` guards changes, and is never held during a queue call."""
+
+    def __init__(self) -> None:
+        self.reset()
+
+    def reset(self) -> None:
+        self.lock = threading.Lock()
+        self.holders: dict[JobRecord, Suspects] = {}
+        """The leased suspects that will run or have run, and their workers."""
+        self.batch_room = 0
+        """How many more suspects may join the holders, whose batch has not started."""
+        self.quiet_at = 0.0
+
+
+_turn = _Turn()
+after_fork(_turn.reset)
+
+
+class Suspects:
+    """The suspects of one worker. Thread-safe."""
+
+    def __init__(
+        self,
+        queue: Queue,
+        tasks: Sequence[AnyTask],
+        *,
+        start: Callable[[Sequence[RunningJob]], None],
+        put_outcome: Callable[[RunningJob, Outcome], None],
+        poll_again: Callable[[], None],
+    ) -> None:
+        self._queue = queue
+        self._tasks = {task.kind: task for task in tasks}
+        self._start = start
+        self._put_outcome = put_outcome
+        self._poll_again = poll_again
+        self._admitted: dict[RunningJob, JobRecord] = {}
+        """This worker's holders of the turn, with their keys in it. A handler's calls can replace `job.record`."""
+        self._delayed: set[RunningJob] = set()
+        """Those of them that wait for `quiet_at`."""
+        self._due_us: dict[tuple[Scope, UUID], int] = {}
+        """When each released suspect is due, at the latest. Like the fields above, it changes under the turn's lock."""
+
+    def admit(
+        self, records: Sequence[JobRecord], track: Callable[[Sequence[JobRecord]], list[RunningJob]]
+    ) -> list[RunningJob]:
+        """Release the suspects that must wait, and return the other new leases as jobs, which `track` creates."""
+        suspects = [*filter(self._is_suspect, records)]
+        if not suspects:
+            return track(records)
+        able_to_wait = self._able_to_wait(suspects)
+        waiting = self._assign_turn(suspects, able_to_wait)
+        jobs: list[RunningJob] = []
+        try:
+            if waiting:
+                self._release([*waiting], track)
+            jobs = track([record for record in records if record not in waiting])
+        finally:
+            with _turn.lock:
+                for job in jobs:
+                    if job.record in _turn.holders:
+                        self._admitted[job] = job.record
+                        self._due_us.pop((job.record.scope, job.job_id), None)
+                self._delayed.update(job for job in jobs if job.record in able_to_wait)
+                for untracked in set(suspects).difference(job.record for job in jobs):
+                    _turn.holders.pop(untracked, None)
+                if any(map(_follows_backoff, suspects)):
+                    _turn.quiet_at = time.monotonic() + QUIET_SECS
+        return jobs
+
+    def start(self, holders: Sequence[RunningJob]) -> None:
+        """Start calls that have a slot. One with a suspect first lets the worker lease and release the others."""
+        if not self._delayed:
+            self._start(holders)
+            return
+        for holder in holders:
+            if self._delayed.isdisjoint(holder.jobs):
+                self._start([holder])
+                continue
+            with _turn.lock:
+                _turn.batch_room = 0
+            try:
+                threading.Thread(
+                    target=self._start_when_quiet, args=[holder], name="telha-suspect", daemon=True
+                ).start()
+            except RuntimeError:  # out of threads
+                self._start([holder])
+
+    def note_written(self, jobs: Sequence[RunningJob]) -> None:
+        """End the turn of jobs whose outcomes are stored or dropped. Until then, another crash would repeat them."""
+        if self._admitted:
+            with _turn.lock:
+                for job in self._admitted.keys() & jobs:
+                    _turn.holders.pop(self._admitted.pop(job), None)
+                    self._delayed.discard(job)
+
+    def close(self) -> None:
+        """Leave the turn to the process's other workers, even if an outcome is unwritten."""
+        self.note_written([*self._admitted])
+
+    @property
+    def are_waiting(self) -> bool:
+        """True from the release of a suspect until it is leased again, or `wait` finds that it is due."""
+        return bool(self._due_us)
+
+    def wait(self) -> None:
+        """Wait briefly if any released suspect is not yet due. The caller must poll afterwards."""
+        if not self._due_us:
+            return
+        before_us = self._queue.now_us()
+        time.sleep(_POLL_SECS)
+        now_us = self._queue.now_us()
+        with _turn.lock:
+            self._forget_due(now_us)
+            if now_us != before_us or _turn.holders or not self._due_us:
+                return
+            (scope, job_id), _ = self._due_us.popitem()
+        with suppress(JobError):  # on a manual clock, the delay would never end
+            self._queue.reschedule(scope, job_id, delay_secs=0)
+
+    def _is_suspect(self, record: JobRecord) -> bool:
+        task = self._tasks[record.kind]
+        if task.limits.is_process or record.kind in CONTROL_KINDS:  # these run no user code in this process
+            return False
+        return record.crashes >= (1 if is_last_attempt(task, record, self._queue.config) else 2)
+
+    def _able_to_wait(self, suspects: Sequence[JobRecord]) -> set[JobRecord]:
+        """Omit the jobs that have waited enough, could expire, or would use up a rate or budget with each lease."""
+        try:
+            metered = [*filter(is_metered, self._queue._limit_specs())]
+        except UnsupportedByEngine:  # a server without limits
+            metered = []
+        except JobError:  # any of them may be metered
+            return set()
+        return {
+            record
+            for record in suspects
+            if record.expires_at is None
+            and not any(record_limit_key(limit, record) for limit in metered)
+            and not _has_waited_enough(record)
+        }
+
+    def _assign_turn(self, suspects: Sequence[JobRecord], able_to_wait: set[JobRecord]) -> set[JobRecord]:
+        """Give the turn to the suspects that cannot wait, or else to one call if it is free. Returns the others."""
+        waiting = set()
+        config = self._queue.config
+        with _turn.lock:
+            for record in sorted(suspects, key=able_to_wait.__contains__):
+                room = batch_size(self._tasks[record.kind], record, config) - len(_turn.holders)
+                for holder, worker in _turn.holders.items():
+                    room = min(room, _turn.batch_room) if worker is self and holder.kind == record.kind else 0
+                if room > 0 or record not in able_to_wait:
+                    _turn.holders[record] = self
+                    _turn.batch_room = room - 1 if record in able_to_wait else 0
+                else:
+                    waiting.add(record)
+        return waiting
+
+    def _release(self, records: Sequence[JobRecord], track: Callable[[Sequence[JobRecord]], list[RunningJob]]) -> None:
+        """Release jobs in the leasing thread, so that few suspects are leased at any time. The writer retries."""
+        results = release_all(self._queue, records, _random_delay_secs)
+        now_us = self._queue.now_us()
+        with _turn.lock:
+            self._forget_due(now_us)
+            for record in records:
+                self._due_us[record.scope, record.job_id] = now_us + round(MAX_DELAY_SECS * 1_000_000)
+        for job in track([each for each, result in zip(records, results, strict=True) if isinstance(result, JobError)]):
+            if job.claim_outcome():
+                self._put_outcome(job, Requeued())
+        self._poll_again()  # their slots are still free, although the queue may have more jobs
+
+    def _forget_due(self, now_us: int) -> None:
+        self._due_us = {job: due_us for job, due_us in self._due_us.items() if due_us > now_us}
+
+    def _start_when_quiet(self, holder: RunningJob) -> None:
+        deadline = time.monotonic() + _MAX_START_DELAY_SECS
+        while time.monotonic() < min(_turn.quiet_at, deadline):
+            time.sleep(min(QUIET_SECS, _POLL_SECS))
+        if not holder.has_outcome:  # otherwise a stop has released it
+            self._start([holder])
+
+
+def _random_delay_secs() -> float:
+    return random.SystemRandom().uniform(MIN_DELAY_SECS, MAX_DELAY_SECS)  # the program may have seeded `random`
+
+
+def _follows_backoff(leased: JobRecord) -> bool:
+    return all(event.transition != "released" for event in leased.events[-2:])
+
+
+def _has_waited_enough(leased: JobRecord) -> bool:
+    """Add up the time from each release to the next lease, back to the crash that made the job a suspect."""
+    crashes_left, waits_us = max(leased.crashes - 1, 1), []
+    events = [event for event in leased.events if event.transition in ("leased", "released", "reaped", "retried")]
+    for later, event in pairwise(reversed(events)):
+        crashes_left -= event.transition == "reaped"
+        if not crashes_left or event.transition == "retried":
+            break
+        if event.transition == "released":
+            waits_us.append(later.at - event.at)
+    return len(waits_us) >= MAX_RELEASES or sum(waits_us) / 1_000_000 + MAX_DELAY_SECS > MAX_WAIT_SECS
