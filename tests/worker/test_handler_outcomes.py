@@ -1,12 +1,14 @@
 """The outcome of each way in which a handler can end, by type of function and by hook."""
 
 import asyncio
+import sys
 from collections.abc import Iterable
 from contextlib import suppress
 
 import pytest
 
 from telha_queue import App, JobState
+from telha_queue.worker import ErrorRules
 
 
 def resource():
@@ -46,7 +48,7 @@ NO_RESULT = JobState.COMPLETED, ""
 GENERATOR = JobState.DEAD, "the function returned a generator, so its body did not run"
 COROUTINE = JobState.DEAD, "the function returned a coroutine"
 UNSTORABLE = JobState.DEAD, "the return value cannot be stored"
-RAISED = JobState.PENDING, "CancelledError"
+EXITED = JobState.PENDING, "SystemExit"
 CANCELLED = JobState.PENDING, "the handler was cancelled"
 TABLE = {  # the body, its annotation (None to keep no result), and the outcomes with def and with async def
     "value": (lambda: [0, 1], list[int], ITEMS, ITEMS),
@@ -56,7 +58,7 @@ TABLE = {  # the body, its annotation (None to keep no result), and the outcomes
     "unused generator": (generator, None, GENERATOR, NO_RESULT),
     "coroutine": (coroutine, int, COROUTINE, UNSTORABLE),
     "unused coroutine": (coroutine, None, COROUTINE, NO_RESULT),
-    "cancelled": (cancelled, int, RAISED, CANCELLED),
+    "exit while encoding": (lambda: map(sys.exit, [1]), Iterable[int], EXITED, EXITED),
 }
 both_functions = pytest.mark.parametrize("is_async", [False, True], ids=["def", "async"])
 
@@ -85,6 +87,13 @@ def outcome_of(body, annotation, is_async, **hooks):
 def test_hooks_do_not_change_the_outcome(ending, hooks, is_async):
     body, annotation, *expected = TABLE[ending]
     assert outcome_of(body, annotation, is_async, **HOOKS[hooks]) == expected[is_async]
+
+
+@both_functions
+@pytest.mark.parametrize("hooks", HOOKS)
+def test_rules_classify_a_cancellation_only_in_a_def_task_without_hooks(hooks, is_async):
+    expected = CANCELLED if is_async or HOOKS[hooks] else (JobState.DEAD, "CancelledError")
+    assert outcome_of(cancelled, int, is_async, rules=ErrorRules(unknown="dead"), **HOOKS[hooks]) == expected
 
 
 @both_functions

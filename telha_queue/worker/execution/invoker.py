@@ -196,10 +196,12 @@ class Invoker:
             del error
 
     def _outcome(self, task: AnyTask, job: Job, value: object = None, error: BaseException | None = None) -> Outcome:
-        """Convert the value or exception that has passed through a job's middleware. Hooks play no part in this."""
+        """Convert the value or exception that has passed through a job's middleware."""
         if error is not None:
             self.telemetry.set_error(job, error)
-            if isinstance(error, asyncio.CancelledError) and (task.limits.is_async or task.limits.batch is not None):
+            # For compatibility, the rules classify a cancellation only in a single synchronous job without hooks.
+            retries_cancellation = task.limits.is_async or task.limits.batch is not None or self._has_hooks
+            if retries_cancellation and isinstance(error, asyncio.CancelledError):
                 return CANCELLED
             return classify_exception(error, self._rules)
         # An awaited handler has run, whatever it returns. That says nothing about the items of a batch.
@@ -209,8 +211,10 @@ class Invoker:
             return DONE
         try:
             result = task.encoded(value)
-        except BaseException as rejection:  # noqa: BLE001  # the codec and the value are user code
+        except Exception as rejection:  # noqa: BLE001  # the codec and the value are user code
             return failure_of(rejection, retryable=False).prefixed("the return value cannot be stored: ")
+        except BaseException as interruption:  # noqa: BLE001  # SystemExit and its like say nothing about the value
+            return self._outcome(task, job, error=interruption)
         return _NULL if result == _NULL.result else limit_result_size(Done(result), HARD_PAYLOAD_BYTES)
 
 
