@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import gzip
+import shelve
 import zipfile
 
 import pytest
@@ -93,7 +94,7 @@ def test_forced_exit_flushes_open_files_but_no_blocked_pipe(telha_process, path,
 
 
 GIVEN_UP = """
-import gzip, sys, zipfile
+import gzip, shelve, sys, tempfile, zipfile
 
 class Finalized:
     def __del__(self, write=os.write):
@@ -103,6 +104,8 @@ sys.witness = Finalized()
 compressed, archive = gzip.open("rows.gz", "wt"), zipfile.ZipFile("rows.zip", "w")
 compressed.write("done")
 archive.writestr("row", "done")
+scratch, shelf = tempfile.NamedTemporaryFile(dir=".", prefix="scratch"), shelve.open("shelf", writeback=True)
+shelf.setdefault("rows", []).append("done")
 
 @task("running")
 def running(job):
@@ -138,3 +141,6 @@ def test_interpreter_is_not_finalized_under_a_handler(telha_process, path, tmp_p
         assert gzip.decompress((tmp_path / "rows.gz").read_bytes()) == b"done"
         with zipfile.ZipFile(tmp_path / "rows.zip") as archive:
             assert archive.read("row") == b"done"
+        with shelve.open(str(tmp_path / "shelf")) as shelf:
+            assert shelf["rows"] == ["done"]
+        assert not [*tmp_path.glob("scratch*")]

@@ -28,6 +28,8 @@ _MAX_WAIT_SECS = min(1e8, threading.TIMEOUT_MAX)  # macOS rejects a longer timer
 _BUFFERED_TYPES = (io.TextIOWrapper, io.BufferedWriter, io.BufferedRandom)
 _COMPRESSED_TYPES = {"gzip": "GzipFile", "bz2": "BZ2File", "lzma": "LZMAFile", "zipfile": "ZipFile"}
 """Class names by module. Such a file is unreadable unless it is closed."""
+_SELF_CLOSING_TYPES = {"shelve": "Shelf", "dbm.dumb": "_Database", "tempfile": "_TemporaryFileWrapper"}
+"""Finalization would close these, which saves or deletes their files. One may write to the next."""
 _IDLE_EXIT_SECS = 0.2
 """How long the idle threads of a stopped worker get to exit."""
 
@@ -98,25 +100,36 @@ def _has_running_threads() -> bool:
 def _save_files() -> None:
     """Write out the open regular files, which may hold the output of completed jobs. A pipe or socket could block.
 
-    Only the compressed ones are closed, because the remaining threads may still use the others.
+    Only those that need it are closed, because the remaining threads may still use the others.
     """
     gc.unfreeze()  # `get_objects` omits frozen objects
-    compressed_types = tuple(getattr(sys.modules.get(module), name, ()) for module, name in _COMPRESSED_TYPES.items())
-    buffered, compressed = _regular_files(_BUFFERED_TYPES), _regular_files(compressed_types)
+    buffered, compressed = _regular_files(_BUFFERED_TYPES), _regular_files(_imported(_COMPRESSED_TYPES))
     flushes, closes = [file.flush for file in buffered], [file.close for file in compressed]
     for step in (*flushes, *closes, *flushes):  # a compressor may have a buffer on either side
         with suppress(Exception):
             step()
+    for class_ in _imported(_SELF_CLOSING_TYPES):
+        for each in _instances((class_,)):
+            with suppress(Exception):
+                each.close()
 
 
-def _regular_files(types: tuple[Any, ...]) -> list[Any]:
+def _imported(names: dict[str, str]) -> tuple[type, ...]:
+    """Return the named classes of the modules that the program has imported."""
+    return tuple(filter(None, (getattr(sys.modules.get(module), name, None) for module, name in names.items())))
+
+
+def _instances(types: tuple[type, ...]) -> list[Any]:
+    return [each for each in gc.get_objects() if issubclass(type(each), types)]  # `isinstance` evaluates lazy proxies
+
+
+def _regular_files(types: tuple[type, ...]) -> list[Any]:
     files = []
-    for each in gc.get_objects():
-        if issubclass(type(each), types):  # `isinstance` would evaluate lazy proxies
-            with suppress(Exception):  # it may be closed, or wrap any object
-                stream = each if isinstance(each, io.IOBase) else each.fp  # a ZipFile is no stream
-                if stat.S_ISREG(os.fstat(stream.fileno()).st_mode):
-                    files.append(each)
+    for each in _instances(types):
+        with suppress(Exception):  # it may be closed, or wrap any object
+            stream = each if isinstance(each, io.IOBase) else each.fp  # a ZipFile is no stream
+            if stat.S_ISREG(os.fstat(stream.fileno()).st_mode):
+                files.append(each)
     return files
 
 
