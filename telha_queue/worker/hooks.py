@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import inspect
 import logging
-from collections.abc import AsyncIterator, Callable, Iterable, Iterator, Mapping
+from collections.abc import AsyncGenerator, AsyncIterator, Callable, Generator, Iterable, Iterator, Mapping
 from contextlib import (
     AbstractAsyncContextManager,
     AbstractContextManager,
@@ -61,8 +61,14 @@ def validate_hooks(middleware: Iterable[Middleware], lifespan: Mapping[str, Reso
 
 
 # Decorating a function costs more than running a middleware, so it is done only once.
-_generator_manager: Callable[[object], Manager] = contextmanager(lambda generator: generator)
-_async_generator_manager: Callable[[object], Manager] = asynccontextmanager(lambda generator: generator)
+@contextmanager
+def _generator_manager(generator: Generator[object]) -> Generator[object]:
+    return generator
+
+
+@asynccontextmanager
+def _async_generator_manager(generator: AsyncGenerator[object]) -> AsyncGenerator[object]:
+    return generator
 
 
 def create_manager(factory: Callable[..., object], *arguments: object) -> Manager:

@@ -8,9 +8,7 @@ import threading
 from contextlib import ExitStack, closing, suppress
 from dataclasses import dataclass, field
 
-from telha_queue.errors import (
-    JobError,
-)
+from telha_queue.errors import JobError
 from telha_queue.worker.execution.stop_deadline import StopDeadline
 from telha_queue.worker.leasing.poller import Poller
 from telha_queue.worker.lifecycle.state import ControlledWorker, Lifecycle

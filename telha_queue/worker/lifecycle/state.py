@@ -6,10 +6,7 @@ import os
 import threading
 from typing import Protocol
 
-from telha_queue.errors import (
-    ConfigError,
-    JobError,
-)
+from telha_queue.errors import ConfigError, JobError
 from telha_queue.worker.monitoring.status import WorkerView
 
 

@@ -8,13 +8,7 @@ from contextlib import suppress
 from traceback import format_list
 
 from telha_queue._internal.warn_once import WarnOnce
-from telha_queue.errors import (
-    LeaseConflict,
-    PermissionDenied,
-    StorageError,
-    StoreClosed,
-    Unauthenticated,
-)
+from telha_queue.errors import LeaseConflict, PermissionDenied, StorageError, StoreClosed, Unauthenticated
 from telha_queue.job import JobRecord, JobState
 from telha_queue.worker.execution.outcome import Failed, Requeued, free_locals
 from telha_queue.worker.execution.running_job import RunningJob
