@@ -193,3 +193,31 @@ def test_lease_only_token_suffices(make_app, jobs):
     first, *others = crashed(jobs, count=3)
     with Worker(make_app("own", ACME, [Permission.LEASE]).queue, tasks=[quick], scope=ACME, concurrency=4):
         assert [ending(jobs, job) for job in [*others, first]] == ["released", "released", "completed"]
+
+
+@pytest.fixture
+def slow_releases(clock, monkeypatch):
+    def slow(*args):
+        clock.advance(0.2)
+        return original(*args)
+
+    original = suspects.release_all
+    monkeypatch.setattr(suspects, "release_all", slow)
+
+
+def test_many_suspects_on_a_slow_queue_do_not_starve_newer_jobs(queue, end_turn, slow_releases):
+    crashed(queue, count=20)
+    job = queue.enqueue(ACME, "quick")
+    assert Worker(queue, tasks=[quick], concurrency=1).run(max_jobs=1) == 0
+    assert [each.job_id for each in queue.list(state=JobState.COMPLETED)] == [job.job_id]
+
+
+def test_longer_delay_stays_within_the_total_wait(queue, clock, start_worker, slow_releases, request):
+    [job] = crashed(queue, priority=200)
+    deadline_us = queue.now_us() + 301_000_000
+    release(queue, clock, 293)
+    crashed(queue, "other", count=10)
+    request.getfixturevalue("end_turn")
+    start_worker(quick, task("other")(lambda job: None), concurrency=1)
+    assert ending(queue, job) == "released"
+    assert queue.get(ACME, job.job_id).not_before <= deadline_us

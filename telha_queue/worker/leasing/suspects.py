@@ -12,7 +12,9 @@ import threading
 import time
 from collections.abc import Callable, Sequence
 from contextlib import suppress
+from functools import partial
 from itertools import pairwise
+from typing import NamedTuple
 from uuid import UUID
 
 from telha_queue._internal.platform import after_fork
@@ -31,6 +33,13 @@ from telha_queue.worker.task import AnyTask
 
 MIN_DELAY_SECS, MAX_DELAY_SECS = 1.5, 2.5
 """Each release has a random delay, so that suspects return singly, and not in step with a crash."""
+_DELAY_PER_COST = 8
+"""Suspects return ahead of newer jobs, which would starve if the first were due before the last had been released.
+
+So the delay grows to this multiple of the time that it took to release all that are waiting.
+"""
+_MAX_COST_SECS = 0.25
+"""A longer call is a stall, which says nothing about the next one."""
 MAX_WAIT_SECS = 300
 MAX_RELEASES = 120
 """The wait is read from the event trail, which must have room for two events per release."""
@@ -38,6 +47,13 @@ QUIET_SECS = 0.1
 """The backoffs of one crash end moments apart. A call starts once no suspect has come out of one for this long."""
 _MAX_START_DELAY_SECS = 1.0
 _POLL_SECS = 0.05
+
+
+class _Release(NamedTuple):
+    due_us: int
+    """When the job is due, at the latest."""
+    cost_secs: float
+    """The job's part of the duration of the call."""
 
 
 class _Turn:
@@ -80,8 +96,8 @@ class Suspects:
         """This worker's holders of the turn, with their keys in it. A handler's calls can replace `job.record`."""
         self._delayed: set[RunningJob] = set()
         """Those of them that wait for `quiet_at`."""
-        self._due_us: dict[tuple[Scope, UUID], int] = {}
-        """When each released suspect is due, at the latest. Like the fields above, it changes under the turn's lock."""
+        self._released: dict[tuple[Scope, UUID], _Release] = {}
+        """The suspects that wait in the queue. Like the fields above, it changes under the turn's lock."""
 
     def admit(
         self, records: Sequence[JobRecord], track: Callable[[Sequence[JobRecord]], list[RunningJob]]
@@ -102,7 +118,7 @@ class Suspects:
                 for job in jobs:
                     if job.record in _turn.holders:
                         self._admitted[job] = job.record
-                        self._due_us.pop((job.record.scope, job.job_id), None)
+                        self._released.pop((job.record.scope, job.job_id), None)
                 self._delayed.update(job for job in jobs if job.record in able_to_wait)
                 for untracked in set(suspects).difference(job.record for job in jobs):
                     _turn.holders.pop(untracked, None)
@@ -143,20 +159,20 @@ class Suspects:
     @property
     def are_waiting(self) -> bool:
         """True from the release of a suspect until it is leased again, or `wait` finds that it is due."""
-        return bool(self._due_us)
+        return bool(self._released)
 
     def wait(self) -> None:
         """Wait briefly if any released suspect is not yet due. The caller must poll afterwards."""
-        if not self._due_us:
+        if not self._released:
             return
         before_us = self._queue.now_us()
         time.sleep(_POLL_SECS)
         now_us = self._queue.now_us()
         with _turn.lock:
             self._forget_due(now_us)
-            if now_us != before_us or _turn.holders or not self._due_us:
+            if now_us != before_us or _turn.holders or not self._released:
                 return
-            (scope, job_id), _ = self._due_us.popitem()
+            (scope, job_id), _ = self._released.popitem()
         with suppress(JobError):  # on a manual clock, the delay would never end
             self._queue.reschedule(scope, job_id, delay_secs=0)
 
@@ -179,7 +195,7 @@ class Suspects:
             for record in suspects
             if record.expires_at is None
             and not any(record_limit_key(limit, record) for limit in metered)
-            and not _has_waited_enough(record)
+            and _wait_left_secs(record) >= MAX_DELAY_SECS
         }
 
     def _assign_turn(self, suspects: Sequence[JobRecord], able_to_wait: set[JobRecord]) -> set[JobRecord]:
@@ -200,19 +216,25 @@ class Suspects:
 
     def _release(self, records: Sequence[JobRecord], track: Callable[[Sequence[JobRecord]], list[RunningJob]]) -> None:
         """Release jobs in the leasing thread, so that few suspects are leased at any time. The writer retries."""
-        results = release_all(self._queue, records, _random_delay_secs)
-        now_us = self._queue.now_us()
+        started_us = self._queue.now_us()
         with _turn.lock:
-            self._forget_due(now_us)
+            self._forget_due(started_us)
+            round_secs = sum(release.cost_secs for release in self._released.values())
+        longest_secs = min(max(MAX_DELAY_SECS, round_secs * _DELAY_PER_COST), *map(_wait_left_secs, records))
+        results = release_all(self._queue, records, partial(_random_delay_secs, longest_secs))
+        now_us = self._queue.now_us()
+        cost_secs = min(abs(now_us - started_us) / 1_000_000, _MAX_COST_SECS) / len(records)
+        release = _Release(now_us + round(longest_secs * 1_000_000), cost_secs)
+        with _turn.lock:
             for record in records:
-                self._due_us[record.scope, record.job_id] = now_us + round(MAX_DELAY_SECS * 1_000_000)
+                self._released[record.scope, record.job_id] = release
         for job in track([each for each, result in zip(records, results, strict=True) if isinstance(result, JobError)]):
             if job.claim_outcome():
                 self._put_outcome(job, Requeued())
         self._poll_again()  # their slots are still free, although the queue may have more jobs
 
     def _forget_due(self, now_us: int) -> None:
-        self._due_us = {job: due_us for job, due_us in self._due_us.items() if due_us > now_us}
+        self._released = {job: release for job, release in self._released.items() if release.due_us > now_us}
 
     def _start_when_quiet(self, holder: RunningJob) -> None:
         deadline = time.monotonic() + _MAX_START_DELAY_SECS
@@ -222,16 +244,17 @@ class Suspects:
             self._start([holder])
 
 
-def _random_delay_secs() -> float:
-    return random.SystemRandom().uniform(MIN_DELAY_SECS, MAX_DELAY_SECS)  # the program may have seeded `random`
+def _random_delay_secs(longest_secs: float) -> float:
+    shortest_secs = longest_secs * MIN_DELAY_SECS / MAX_DELAY_SECS
+    return random.SystemRandom().uniform(shortest_secs, longest_secs)  # the program may have seeded `random`
 
 
 def _follows_backoff(leased: JobRecord) -> bool:
     return all(event.transition != "released" for event in leased.events[-2:])
 
 
-def _has_waited_enough(leased: JobRecord) -> bool:
-    """Add up the time from each release to the next lease, back to the crash that made the job a suspect."""
+def _wait_left_secs(leased: JobRecord) -> float:
+    """Deduct the time from each release to the next lease, back to the crash that made the job a suspect."""
     crashes_left, waits_us = max(leased.crashes - 1, 1), []
     events = [event for event in leased.events if event.transition in ("leased", "released", "reaped", "retried")]
     for later, event in pairwise(reversed(events)):
@@ -240,4 +263,4 @@ def _has_waited_enough(leased: JobRecord) -> bool:
             break
         if event.transition == "released":
             waits_us.append(later.at - event.at)
-    return len(waits_us) >= MAX_RELEASES or sum(waits_us) / 1_000_000 + MAX_DELAY_SECS > MAX_WAIT_SECS
+    return 0 if len(waits_us) >= MAX_RELEASES else MAX_WAIT_SECS - sum(waits_us) / 1_000_000
