@@ -8,7 +8,6 @@ clean-up. Other jobs cost no read. docs/internals/format.md specifies the rows t
 from __future__ import annotations
 
 import json
-import re
 from collections.abc import Callable
 from contextlib import suppress
 from typing import Any, NamedTuple
@@ -18,7 +17,7 @@ from telha_queue.config import SIGNAL_KIND, WAKE_KIND
 from telha_queue.data import Data
 from telha_queue.errors import CorruptRecord, JobNotFound, PermissionDenied, UnsupportedByEngine
 from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec, JobState, shown_error
-from telha_queue.model.record import RecordFields
+from telha_queue.model.workflow_rows import Place, RowKeys, is_uncollected, place_of, step_fields
 
 # Why a workflow cancels a child. These texts are stored, so they must not change.
 PARENT_ENDED = "its workflow has ended"
@@ -36,32 +35,8 @@ ALREADY_ENDED = "they had ended before their workflows were exported"
 IMPORTED_HEADER = "telha-imported"
 """Holds the original id of an imported workflow, which has steps before its first lease."""
 
-_KEY = re.compile(
-    r"child ([0-9]{1,9}) of ([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}) step ([0-9]{1,9}) lease ([0-9]+)"
-)
-_REWIND, _OPEN_STEP = 0, 2**32 - 1
 _UNREADABLE = (CorruptRecord, JobNotFound, PermissionDenied, UnsupportedByEngine)
 _CACHED_STEPS = 100
-
-
-class Place(NamedTuple):
-    """Where a workflow enqueued a child, or the job of a `start` or `defer`."""
-
-    workflow_id: UUID
-    step: int
-    generation: int
-    position: int
-
-    @property
-    def key(self) -> str:
-        """The job's idempotency key. Every release must derive the same key."""
-        return f"child {self.position} of {self.workflow_id} step {self.step} lease {self.generation}"
-
-
-def place_of(job: JobRecord | JobSpec | RecordFields) -> Place | None:
-    """Return the place of a job that a step has enqueued, or None."""
-    match = _KEY.fullmatch(job.idempotency_key or "")
-    return None if match is None else Place(UUID(match[2]), int(match[3]), int(match[4]), int(match[1]))
 
 
 def moved_to(job: JobSpec, workflow_id: UUID) -> JobSpec:
@@ -90,18 +65,6 @@ def is_deferred(job: JobRecord) -> bool:
 def cancelled_for(job: JobRecord, *reasons: str) -> bool:
     """Whether a job was cancelled for one of these reasons."""
     return job.dead_reason == "cancelled" and (shown_error(job) or "").endswith(reasons)
-
-
-def is_uncollected(place: Place, scope: bytes, read_row: Callable[[bytes], bytes | None]) -> bool:
-    """Whether a job belongs to its workflow's open step, which has not stored its outcome. Retention keeps such a job.
-
-    ext/ops/owned_rows.hpp has the same rule.
-    """
-    workflow = scope + place.workflow_id.bytes
-    if _fields(read_row(workflow + b"s" + _OPEN_STEP.to_bytes(4)) or b"").get("generation") != place.generation:
-        return False
-    outcome = workflow + b"r" + place.step.to_bytes(4) + place.position.to_bytes(4)
-    return read_row(outcome) is None and read_row(outcome + b"dead") is None
 
 
 class _Origin(NamedTuple):
@@ -200,20 +163,18 @@ class Membership:
 
     def _read_origin(self, place: Place, job_id: UUID) -> _Origin:
         workflow = self._find(place.workflow_id)
-        rewind = self._row(workflow, _REWIND)
+        keys = RowKeys(workflow.scope.key, workflow.job_id)
+        rewind = self._steps.get(keys.rewind)
         if not rewind or place.step < int.from_bytes(rewind[:4]):
-            for number in _OPEN_STEP, place.step:  # in this order, a step that ends meanwhile is still found
-                step = _fields(row := self._row(workflow, number))
+            for key in keys.open_step, keys.step(place.step):  # in this order, a step that ends meanwhile is found
+                step = step_fields(row := self._steps.get(key) or b"")
                 # Once a `start` or `defer` has ended, it holds its job's id instead of the generation.
                 has_job = step.get("generation") == place.generation or row.endswith(f'\n"{job_id}"'.encode())
                 if has_job and step.get("number") == place.step:
-                    is_open = number == _OPEN_STEP and workflow.state is not JobState.COMPLETED
+                    is_open = key == keys.open_step and workflow.state is not JobState.COMPLETED
                     return _Origin(workflow, step, is_open, -1)
-        first = _fields(self._row(workflow, 1))
+        first = step_fields(self._steps.get(keys.step(1)))
         return _Origin(workflow, {}, False, _integer(first, "ended_at", -1) if first.get("type") == "restart" else -1)
-
-    def _row(self, workflow: JobRecord, number: int) -> bytes:
-        return self._steps.get(_prefix(workflow) + b"s" + number.to_bytes(4)) or b""
 
 
 def _is_clean_up(job: JobRecord) -> bool:
@@ -223,18 +184,6 @@ def _is_clean_up(job: JobRecord) -> bool:
 
 def _may_have_rewound(workflow: JobRecord) -> bool:
     return workflow.events_dropped > 0 or any(event.transition == "retried" for event in workflow.events)
-
-
-def _prefix(workflow: JobRecord) -> bytes:
-    return workflow.scope.key + workflow.job_id.bytes
-
-
-def _fields(row: bytes) -> dict[str, Any]:
-    """Any program can write the rows, so a malformed one counts as missing."""
-    try:
-        return dict(json.loads(row.partition(b"\n")[0]))
-    except (ValueError, TypeError, RecursionError):
-        return {}
 
 
 def _integer(fields: dict[str, Any], name: str, default: int) -> int:

@@ -9,10 +9,10 @@ from typing import Any
 from telha_queue import JobRecord, Queue, Scope
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.facade.batching import batches
+from telha_queue.model.workflow_rows import Rows
 from telha_queue.testing import ManualClock, run_due
 from telha_queue.worker import JSON, Job, Permanent, task
 from telha_queue.workflows import CONTROL_TASKS, Flow, Step, TaskSpec, run_workflow, send_signal
-from telha_queue.workflows.rows import Rows
 from telha_queue.workflows.steps import encode_step
 
 ACME = Scope.named("acme")

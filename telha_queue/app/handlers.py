@@ -12,6 +12,7 @@ from types import UnionType
 from typing import Annotated, Any, Union, get_args, get_origin
 
 from telha_queue.errors import ConfigError, JobError
+from telha_queue.model.workflow_rows import Rows
 from telha_queue.worker.codecs import BadPayload
 from telha_queue.worker.codecs.signatures import evaluate, is_async_handler, signature_of
 from telha_queue.worker.decorated import awaiting
@@ -20,7 +21,6 @@ from telha_queue.worker.task import Task
 from telha_queue.worker.typed import TypedCodec
 from telha_queue.workflows import AsyncFlow, Flow, read_steps, run_workflow, run_workflow_async
 from telha_queue.workflows.restarts import decode_arguments
-from telha_queue.workflows.rows import Rows
 from telha_queue.workflows.starts import is_from_workflow
 from telha_queue.workflows.steps import read_restart
 

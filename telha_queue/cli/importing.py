@@ -50,9 +50,9 @@ from telha_queue.membership import (
     SUPERSEDED,
     Membership,
     moved_to,
-    place_of,
     workflow_id_of,
 )
+from telha_queue.model.workflow_rows import place_of
 from telha_queue.render import scopes
 from telha_queue.render.text import plural
 from telha_queue.schedules.changes import merge_schedule

@@ -22,25 +22,23 @@ from telha_queue.facade import arguments as check
 from telha_queue.facade.batching import batches
 from telha_queue.job import FINISHED_STATES, MAX_DEPENDENCIES, JobRecord, JobSpec, JobState, shown_error
 from telha_queue.membership import DEADLINE_PASSED, IMPORTED_HEADER, RACE_LOST, moved_to
+from telha_queue.model.workflow_rows import PORTABLE_TYPES, RowKeys, Rows, step_fields
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.worker.codecs.job_fields import job_of
 from telha_queue.workflows.children import child_of
 from telha_queue.workflows.control import barrier
-from telha_queue.workflows.rows import Rows
 from telha_queue.workflows.steps import IMPORT_EVENT, Step, decode_step, encode_step, last_retry
 
-_ROW_TYPES = b"s", b"r", b"d", b"c", b"k", b"m"
-"""The others describe leases, the checkpoint and the output, none of which a copy has."""
 _PARKED_US = 5 * 365 * 86_400 * 1_000_000
 
 
 def read(queue: Queue, workflow: JobRecord) -> dict[str, Any] | None:
     """Return the progress of an unfinished workflow, if any. Raises InvalidArgument if it cannot be restored."""
-    keys, prefix = Rows(queue, workflow.scope, workflow.job_id), workflow.scope.key + workflow.job_id.bytes
+    keys = Rows(queue, workflow.scope, workflow.job_id)
     if not (rows := dict(keys.scan(keys.steps))):
         return None
-    rows.update(row for row_type in _ROW_TYPES[1:] for row in keys.scan(prefix + row_type))
+    rows.update(row for row_type in PORTABLE_TYPES[1:] for row in keys.scan(keys.prefix + row_type))
     if IMPORTED_HEADER in workflow.headers and any(key.startswith(keys.receipts) for key in rows):
         rows[keys.earlier_ids + workflow.headers[IMPORTED_HEADER].encode()] = b""  # an import replaces the header
     jobs = _collect(queue, workflow, decode_step(rows[keys.open_step]), rows) if keys.open_step in rows else []
@@ -56,7 +54,7 @@ def read(queue: Queue, workflow: JobRecord) -> dict[str, Any] | None:
     jobs.sort(key=lambda pair: pair[0].job_id)  # dependencies first
     known = {workflow.job_id, *(job.job_id for job, _ in jobs)}
     return {
-        "rows": {key.removeprefix(prefix).hex(): b64encode(row).decode() for key, row in rows.items()},
+        "rows": {key.removeprefix(keys.prefix).hex(): b64encode(row).decode() for key, row in rows.items()},
         "jobs": [_describe(queue, job, error, known) for job, error in jobs],
     }
 
@@ -148,12 +146,13 @@ def parse(job_id: UUID, spec: JobSpec, progress: Any) -> Carried:
 
 def _check_rows(rows: dict[bytes, bytes]) -> None:
     """Reject rows that would kill the copy, whose key would then keep out a corrected line."""
-    if not any(suffix.startswith(b"s") for suffix in rows):
+    keys = RowKeys(b"", UUID(int=0))  # the copy does not exist yet
+    if not any((keys.prefix + suffix).startswith(keys.steps) for suffix in rows):
         raise ValueError("it has no steps")
     for suffix, row in rows.items():
-        if not suffix.startswith(_ROW_TYPES):
+        if not suffix.startswith(PORTABLE_TYPES):
             raise ValueError("a row has an unknown type")
-        if suffix.startswith(b"s") and any(suffix[1:]):  # number 0 is the request to rewind
+        if (key := keys.prefix + suffix).startswith(keys.steps) and key > keys.rewind:
             decode_step(row)
 
 
@@ -202,10 +201,12 @@ def restore(queue: Queue, copy: JobRecord, original: Carried) -> None:
         record = queue.enqueue(copy.scope, **spec._asdict())
         new_ids[job.job_id] = record.job_id
         restore(queue, record, job)
+    keys = RowKeys(copy.scope.key, copy.job_id)
     for batch in batches(original.rows.items(), lambda pair: len(pair[1])):
         with queue.transaction() as tx:
             for suffix, row in batch:
-                tx.put(STEPS_FAMILY, copy.scope.key + copy.job_id.bytes + suffix, _with_ids(suffix, row, new_ids))
+                key = keys.prefix + suffix
+                tx.put(STEPS_FAMILY, key, _with_ids(keys, key, row, new_ids))
     if original.error is None:
         queue.reschedule(copy.scope, copy.job_id, not_before=original.spec.not_before or queue.now_us())
     else:
@@ -221,9 +222,9 @@ def nested_copies(queue: Queue, copy: JobRecord, original: Carried) -> Iterator[
             yield from nested_copies(queue, nested, job)
 
 
-def _with_ids(suffix: bytes, row: bytes, new_ids: dict[UUID, UUID]) -> bytes:
+def _with_ids(keys: RowKeys, key: bytes, row: bytes, new_ids: dict[UUID, UUID]) -> bytes:
     """Replace the ids in the rows that name deferred jobs. The application's values stay as they are."""
-    if suffix.startswith(b"c") or (suffix.startswith(b"s") and b'"type":"defer"' in row.partition(b"\n")[0]):
+    if key.startswith(keys.deferred) or (key.startswith(keys.steps) and step_fields(row).get("type") == "defer"):
         for old, new in new_ids.items():
             row = row.replace(str(old).encode(), str(new).encode())
     return row

@@ -2,15 +2,12 @@
 
 from __future__ import annotations
 
-import json
-from contextlib import suppress
 from typing import NamedTuple
 
 from telha_queue.data import Data
 from telha_queue.job import FINISHED_STATES, JobRecord, JobState
+from telha_queue.model.workflow_rows import RowKeys, step_fields
 
-_OPEN_STEP = b"s\xff\xff\xff\xff"
-"""The end of the key `Rows.open_step`. This layer cannot import the workflows, which need the worker."""
 _MAX_STEP_BYTES = 64 * 1024
 """Holds a wait for the most and longest names. Any program can write a longer row."""
 _ATTEMPT_ENDS = ("released", "failed", "reaped", "retried")
@@ -34,15 +31,14 @@ def suspension_of(job: JobRecord, steps: Data) -> Suspension | None:
     """Return a workflow's wait for signals or children, or None. Reads one row of `STEPS_FAMILY` for a released job."""
     if job.state != JobState.PENDING or not job.lease_generation or last_interruption(job) != "released":
         return None
-    row = steps.get(job.scope.key + job.job_id.bytes + _OPEN_STEP) or b"{}"
-    with suppress(ValueError, RecursionError):
-        match json.loads(row[:_MAX_STEP_BYTES].partition(b"\n")[0]):
-            case {"error": str()}:
-                return None
-            case {"type": "gather", **rest}:
-                return Suspension([], _valid_time(rest.get("until")))
-            case {"type": "wait", "signals": [*names], **rest} if {*map(type, names)} == {str}:
-                return Suspension(names, _valid_time(rest.get("until")))
+    row = steps.get(RowKeys(job.scope.key, job.job_id).open_step) or b""
+    match step_fields(row[:_MAX_STEP_BYTES]):
+        case {"error": str()}:
+            return None
+        case {"type": "gather", **rest}:
+            return Suspension([], _valid_time(rest.get("until")))
+        case {"type": "wait", "signals": [*names], **rest} if {*map(type, names)} == {str}:
+            return Suspension(names, _valid_time(rest.get("until")))
     return None
 
 

@@ -9,9 +9,9 @@ from typing import Self
 from telha_queue._internal.warn_once import WarnOnce
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import InvalidArgument
+from telha_queue.model.workflow_rows import Rows
 from telha_queue.transaction import Transaction, checkpoint_hooks
 from telha_queue.worker import Job
-from telha_queue.workflows.rows import Rows
 
 _DIGEST_BYTES = 8
 _DISCARDED = bytes(4)

@@ -14,7 +14,8 @@ from telha_queue.errors import InvalidTransition, JobFailed, JobNotFound
 from telha_queue.facade.batching import batches
 from telha_queue.facade.repeated_keys import ComparableSpec
 from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec
-from telha_queue.membership import PARENT_ENDED, Place, cancelled_for, place_of
+from telha_queue.membership import PARENT_ENDED, cancelled_for
+from telha_queue.model.workflow_rows import Place, place_of
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.worker import Permanent

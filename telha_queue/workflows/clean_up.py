@@ -19,11 +19,11 @@ from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import JobNotFound
 from telha_queue.facade.batching import batches
 from telha_queue.job import FINISHED_STATES, JobRecord, JobState
+from telha_queue.model.workflow_rows import Rows
 from telha_queue.queue import MAX_LIST
 from telha_queue.worker import Job
 from telha_queue.workflows.children import cancel_children, child_of, parent_id
 from telha_queue.workflows.control_calls import find_job, make_due
-from telha_queue.workflows.rows import Rows
 from telha_queue.workflows.steps import decode_step
 
 BARRIER_HEADER = "telha-barrier"

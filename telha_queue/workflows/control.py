@@ -19,13 +19,13 @@ from telha_queue.facade.unfinished import last_interruption
 from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec, JobState, Unique
 from telha_queue.membership import DEADLINE_PASSED, RACE_LOST
 from telha_queue.model.key_ownership import owns_idempotency_key
+from telha_queue.model.workflow_rows import MAX_NAME_BYTES, Rows
 from telha_queue.worker import JSON, BadPayload, Job, Permanent, task
 from telha_queue.worker.leasing.stop_reports import STOPPED_HEADER
 from telha_queue.workflows.children import cancel_children, child_of
 from telha_queue.workflows.clean_up import BARRIER_HEADER, record_stop, run_barrier
 from telha_queue.workflows.control_calls import find_job, make_due
 from telha_queue.workflows.retention import sweep
-from telha_queue.workflows.rows import MAX_NAME_BYTES, Rows
 from telha_queue.workflows.signal_keys import encode_receipt, has_imported_receipt, has_receipt, key_of
 from telha_queue.workflows.steps import Step, decode_step, encode_step, last_retry, read_open_step
 

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from itertools import islice
 
 from telha_queue._internal.platform import after_fork
-from telha_queue.workflows.rows import Rows
+from telha_queue.model.workflow_rows import Rows
 from telha_queue.workflows.steps import Step, decode_step
 
 PAGE_STEPS = 100

@@ -18,6 +18,7 @@ from telha_queue.facade import arguments as check
 from telha_queue.facade.batching import batches
 from telha_queue.job import FINISHED_STATES, JobSpec
 from telha_queue.membership import IMPORTED_HEADER
+from telha_queue.model.workflow_rows import MAX_NAME_BYTES, Rows
 from telha_queue.transaction import Transaction
 from telha_queue.worker import Job, Permanent, Released, Retry
 from telha_queue.worker.execution.outcome import DONE, Outcome, summarize
@@ -36,7 +37,6 @@ from telha_queue.workflows.inputs import Call, split_digest, value_digest
 from telha_queue.workflows.ordered_sets import SetOrderer
 from telha_queue.workflows.replay_check import ReplayCheck
 from telha_queue.workflows.reporting import Progress, output_of
-from telha_queue.workflows.rows import MAX_NAME_BYTES, Rows
 from telha_queue.workflows.step_failures import StepFailures
 from telha_queue.workflows.steps import Step, decode_step, encode_step, last_retry, read_restart, read_steps
 from telha_queue.workflows.versions import Declarations

@@ -10,8 +10,8 @@ from telha_queue.config import SIGNAL_KIND, WAKE_KIND
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import JobError, JobNotFound
 from telha_queue.job import Exact, JobRecord, JobState
+from telha_queue.model.workflow_rows import Rows
 from telha_queue.worker import Job
-from telha_queue.workflows.rows import Rows
 from telha_queue.workflows.signal_keys import encode_receipt, key_of, recipient
 
 KEPT_JOBS = 100

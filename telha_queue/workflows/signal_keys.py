@@ -13,8 +13,8 @@ from telha_queue.config import MAX_IDEMPOTENCY_KEY_BYTES, SIGNAL_KIND, QueueConf
 from telha_queue.errors import IdempotencyConflict
 from telha_queue.job import JobRecord, JobSpec
 from telha_queue.membership import IMPORTED_HEADER, workflow_id_of
+from telha_queue.model.workflow_rows import Rows
 from telha_queue.workflows.inputs import child_digest
-from telha_queue.workflows.rows import Rows
 
 _RECEIPT = struct.Struct(">16s8sQ")
 """The id and digest of the signal's job, and when its key expires, or 0."""

@@ -21,6 +21,7 @@ from telha_queue.errors import (
 )
 from telha_queue.facade import arguments as check
 from telha_queue.job import JobRecord, JobState
+from telha_queue.model.workflow_rows import MAX_NAME_BYTES, Rows
 from telha_queue.scope import Scope
 from telha_queue.worker import JSON
 from telha_queue.worker.codecs.numpy_values import from_numpy
@@ -28,7 +29,6 @@ from telha_queue.worker.typed import explain, format_of
 from telha_queue.workflows.control import deliver
 from telha_queue.workflows.older_releases import sent_by_0_2
 from telha_queue.workflows.ordered_sets import sort_key
-from telha_queue.workflows.rows import MAX_NAME_BYTES, Rows
 from telha_queue.workflows.signal_keys import has_imported_receipt, has_receipt, signal_key
 from telha_queue.workflows.values import fields_of
 

@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Any
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import CorruptRecord, InvalidArgument
 from telha_queue.job import FINISHED_STATES, JobRecord, JobState
+from telha_queue.model.workflow_rows import MAX_NAME_BYTES, Rows
 from telha_queue.render.text import clipped
 from telha_queue.render.workflows import (
     CHILD_STATES,
@@ -31,7 +32,6 @@ from telha_queue.render.workflows import (
 )
 from telha_queue.workflows.children import child_of
 from telha_queue.workflows.control import is_released
-from telha_queue.workflows.rows import MAX_NAME_BYTES, Rows
 from telha_queue.workflows.steps import Step, decode_step, last_retry
 from telha_queue.workflows.waits import MAX_SIGNALS
 

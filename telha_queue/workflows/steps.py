@@ -12,8 +12,8 @@ from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import CorruptRecord, InvalidArgument, InvalidTransition, InvalidType, short_repr
 from telha_queue.job import JobRecord, JobState
 from telha_queue.membership import IMPORTED_HEADER
+from telha_queue.model.workflow_rows import Rows, step_fields
 from telha_queue.scope import Scope
-from telha_queue.workflows.rows import Rows
 
 if TYPE_CHECKING:
     from telha_queue.render.source import Source
@@ -93,8 +93,8 @@ def encode_step(step: Step) -> bytes:
 def decode_step(row: bytes) -> Step:
     """Decode a row, ignoring the fields of later releases. Raises CorruptRecord."""
     header, _, value = row.partition(b"\n")
+    stored = step_fields(header)
     try:
-        stored = json.loads(header)
         fields = {name: each for name, each in stored.items() if name in _FIELDS}
         if "first" in stored:
             fields["type"] = "first"
@@ -103,7 +103,7 @@ def decode_step(row: bytes) -> Step:
         if fields.get("name", "").endswith(_EXCLUSION):
             fields.update(name=fields["name"].removesuffix(_EXCLUSION), excludes_0_2=True)
         step = Step(**fields, value=value)
-    except (ValueError, TypeError, AttributeError, RecursionError):
+    except (ValueError, TypeError, AttributeError):
         step = None
     if step is None or not _is_valid(step):
         raise CorruptRecord(f"a row of {STEPS_FAMILY} is not a step: {short_repr(header)}; only workflows may write it")

@@ -12,12 +12,12 @@ from telha_queue.config import SIGNAL_KIND
 from telha_queue.errors import ConfigError, InvalidArgument
 from telha_queue.facade import arguments as check
 from telha_queue.job import Exact, JobRecord, JobState, position_at
+from telha_queue.model.workflow_rows import MAX_NAME_BYTES
 from telha_queue.worker import BadPayload, Job
 from telha_queue.worker.typed import explain, format_of
 from telha_queue.workflows.control import RECHECK_SECS, oldest_signal, wake_after
 from telha_queue.workflows.inputs import value_digest
 from telha_queue.workflows.replay import InvalidStep, Replay, log
-from telha_queue.workflows.rows import MAX_NAME_BYTES
 from telha_queue.workflows.signal_keys import recipient
 from telha_queue.workflows.steps import Step
 from telha_queue.workflows.unset_fields import added_fields, unset

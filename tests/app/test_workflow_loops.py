@@ -5,9 +5,9 @@ import pytest
 from telha_queue import AsyncFlow, Flow, JobSpec, JobState
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import InvalidArgument, JobFailed
+from telha_queue.model.workflow_rows import Rows
 from telha_queue.worker import Permanent
 from telha_queue.workflows import control, replay, retention
-from telha_queue.workflows.rows import Rows
 from tests.output_events import surviving
 from tests.polling import TIMEOUT_SECS, wait_until
 

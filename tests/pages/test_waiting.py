@@ -10,10 +10,10 @@ from telha_queue import JobSpec, Scope
 from telha_queue.config import CONTROL_KINDS
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import InvalidArgument
+from telha_queue.model.workflow_rows import Rows
 from telha_queue.search import JobFilter
 from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
-from telha_queue.workflows.rows import Rows
 from tests.sample_workflow import ACME, Ingest
 
 

@@ -10,11 +10,11 @@ import pytest
 from telha_queue import Queue
 from telha_queue.data import Data
 from telha_queue.errors import InvalidArgument, PermissionDenied, UnsupportedByEngine
+from telha_queue.model.workflow_rows import Rows
 from telha_queue.render import workflows
 from telha_queue.render.text import timestamp
 from telha_queue.testing import ManualClock, memory_queue
 from telha_queue.workflows import Step, retry_from
-from telha_queue.workflows.rows import Rows
 from telha_queue.workflows.status import read_children, read_status, read_value
 from telha_queue.workflows.steps import encode_step
 from tests.sample_workflow import ACME, Ingest, hostile_workflow, long_workflow, put_rows

@@ -6,10 +6,10 @@ from telha_queue import JobSpec, JobState
 from telha_queue.config import SIGNAL_KIND, WAKE_KIND
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import IdempotencyConflict
+from telha_queue.model.workflow_rows import Rows
 from telha_queue.worker import task
 from telha_queue.workflows import retention
 from telha_queue.workflows.control import deliver, wake
-from telha_queue.workflows.rows import Rows
 from tests.workflows.harness import ACME, Run
 
 

@@ -15,10 +15,10 @@ from pydantic import TypeAdapter, ValidationError
 from telha_queue import JobState
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import CorruptRecord, InvalidArgument, InvalidTransition
+from telha_queue.model.workflow_rows import Rows
 from telha_queue.worker import Permanent, Released, Retry
 from telha_queue.workflows import retry_from
 from telha_queue.workflows.failures import describe_error, rebuild_error
-from telha_queue.workflows.rows import Rows
 from tests.workflows.harness import ACME, Calls, Run
 
 

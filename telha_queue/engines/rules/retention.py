@@ -11,9 +11,9 @@ from telha_queue.engines.rules import dependencies, keys, owned_rows, updates
 from telha_queue.engines.rules.store import Store, StoredJob, get
 from telha_queue.errors import CorruptRecord, InvalidTransition, JobAwaited, JobError, JobNotFound
 from telha_queue.job import FINISHED_STATES, JobRecord
-from telha_queue.membership import is_uncollected, place_of
 from telha_queue.model.record import RecordFields
 from telha_queue.model.transitions import log_event
+from telha_queue.model.workflow_rows import is_uncollected, place_of
 
 
 def archive_many(

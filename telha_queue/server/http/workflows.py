@@ -10,6 +10,7 @@ from starlette.responses import JSONResponse, Response
 
 from telha_queue.config import MAX_IDEMPOTENCY_KEY_BYTES
 from telha_queue.errors import InvalidArgument, PermissionDenied
+from telha_queue.model.workflow_rows import MAX_NAME_BYTES
 from telha_queue.render import parse, workflows
 from telha_queue.server.http import models
 from telha_queue.server.http.auth import CurrentSession
@@ -26,7 +27,6 @@ from telha_queue.server.http.work_items import (
     locate_job,
 )
 from telha_queue.workflows import retry_from, send_signal
-from telha_queue.workflows.rows import MAX_NAME_BYTES
 from telha_queue.workflows.status import read_children, read_status, read_value
 
 router = APIRouter(route_class=ApiRoute, prefix="/v1/work-items/{job_id}", tags=["workflows"])

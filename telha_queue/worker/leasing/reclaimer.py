@@ -16,9 +16,9 @@ from typing import BinaryIO
 
 from telha_queue._internal.skip_locked import skipping_locked
 from telha_queue.config import MAX_CHECKED_LEASES
-from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import JobError, JobLocked, JobNotFound, LeaseConflict, PermissionDenied, UnsupportedByEngine
 from telha_queue.job import DeadJob, JobRecord, JobState, Lease
+from telha_queue.model.workflow_rows import Rows
 from telha_queue.queue import MAX_LIST, Queue
 from telha_queue.reaper import log_dead
 from telha_queue.worker.execution.running_job import RunningJob
@@ -164,8 +164,8 @@ class Reclaimer:
             self._queue.release(lease)  # rejected, but it frees the job's slot under a limit
         with suppress(PermissionDenied):
             job = self._queue.get(lease.scope, lease.job_id)
-            is_workflow = self._queue.data(STEPS_FAMILY).scan(lease.scope.key + lease.job_id.bytes + b"s", limit=1)
-            report_stop(self._queue, job, lease.lease_generation, is_workflow=bool(is_workflow))
+            rows = Rows(self._queue, lease.scope, lease.job_id)
+            report_stop(self._queue, job, lease.lease_generation, is_workflow=any(rows.scan(rows.steps, page_rows=1)))
 
     def _end_lease(self, lease: Lease, note: str) -> None:
         self._queue.stats(lease, note)

@@ -10,7 +10,7 @@ from contextlib import suppress
 from telha_queue.config import WAKE_KIND
 from telha_queue.errors import JobError
 from telha_queue.job import JobRecord
-from telha_queue.membership import place_of
+from telha_queue.model.workflow_rows import place_of
 from telha_queue.queue import Queue
 from telha_queue.worker.codecs import JSON
 
