@@ -99,7 +99,7 @@ class Slots:
         """The size of the results that wait for held jobs. Handlers and the leaser add; the writer resets."""
         self._throttled: set[RunningJob] = set()
         """Jobs whose cooldowns are not yet stored, which pauses leasing. Handlers add; the writer removes."""
-        self._refills = self._may_refill
+        self._refills = not prefetch
         """The monitor and the owner clear it; the writer sets it again."""
         self._shares_without_prefetch: set[str] = set()
         """The poller replaces it."""
@@ -254,7 +254,7 @@ class Slots:
     def may_hold(self) -> bool:
         """False if held jobs could overtake others, or count toward `jobs_left` without running."""
         is_limited = self._permits.lanes or (self._limits and self._limits.reached) or self._jobs_left != _UNLIMITED
-        return self._permits.general.total > 1 and not is_limited
+        return self._permits.general.total > 1 and not (is_limited or self._batch_kinds)
 
     def hold(self, jobs: Sequence[RunningJob], until: float) -> None:
         """Hold leased jobs, while no others are held. None of them gets a slot after the monotonic time `until`."""
@@ -313,7 +313,7 @@ class Slots:
         """Leave the slots of finished jobs to the writer again, if the worker's settings allow it."""
         if not self._refills:
             with self._lock:
-                self._refills = self._may_refill and not self._is_stopping
+                self._refills = not (self._prefetch or self._is_stopping)
 
     def release_for_refill(self) -> tuple[Share | None, bool]:
         """Free the slots of the finished jobs, without waking the poller.
@@ -404,10 +404,6 @@ class Slots:
                 share.name: Load(share.total, share.total - share.free, len(self._backlogs[share]) + len(self._held))
                 for share in self.shares
             }
-
-    @property
-    def _may_refill(self) -> bool:
-        return not (self._prefetch or self._batch_kinds)
 
     def _suspend_refills_locked(self) -> None:
         if self._refills:

@@ -9,7 +9,7 @@ from telha_queue import JobState, QueueConfig, Scope
 from telha_queue.errors import InvalidArgument, StorageError
 from telha_queue.testing import memory_queue
 from telha_queue.worker import Job, Lane, Permanent, Worker, task
-from telha_queue.worker.leasing import lease_monitor, outcome_writer, refills
+from telha_queue.worker.leasing import auto_prefetch, lease_monitor, outcome_writer, refills
 
 ACME = Scope.named("acme")
 
@@ -69,6 +69,44 @@ def test_results_and_failures_share_a_call_with_the_next_lease(queue, start_work
     wait_until(lambda: len(calls) == 4)
     assert calls == [(0, 1), (1, 1), (1, 1), (1, 0)]
     assert [queue.get(ACME, job.job_id).result for job in jobs] == [b"1", None, b"3"]
+
+
+def test_cycle_is_one_call_with_every_feature(queue, start_worker, monkeypatch, wait_until):
+    def hook(*job):
+        yield
+
+    x, embed = task("x", timeout_secs=600)(lambda job: None), task("embed", batch=8)(lambda jobs: None)
+    queue.configure(fairness="fair", purge_after_secs=60)
+    queue.set_limit("tenant", by="scope", running=1)
+    queue.enqueue_many(ACME, [x.spec()] * 3)
+    calls = record_calls(monkeypatch, queue)
+    monkeypatch.setattr(refills, "_REFILL_WAIT_SECS", 20)
+    start_worker(x, embed, concurrency=1, middleware=[hook], lifespan={"model": hook})
+    wait_until(lambda: sum(outcomes for outcomes, _ in calls) == 3)
+    assert calls == [(0, 1), (1, 1), (1, 1), (1, 0)]
+
+
+@pytest.mark.parametrize("size", [3, 8], ids=["partial", "full"])
+def test_batch_that_a_refill_opens_is_filled_and_started(queue, start_worker, monkeypatch, wait_until, size):
+    sizes = []
+    x = task("x")(lambda job: None)
+    embed = task("embed", batch=8, batch_wait_secs=0.01)(lambda jobs: sizes.append(len(jobs)))
+    queue.enqueue_many(ACME, [x.spec()] + [embed.spec()] * size)
+    calls = record_calls(monkeypatch, queue)
+    monkeypatch.setattr(refills, "_REFILL_WAIT_SECS", 20)
+    start_worker(x, embed, concurrency=1)
+    wait_until(lambda: len(calls) == 4)
+    assert (sizes, calls) == ([size], [(0, 1), (1, 1), (0, size - 1), (size, 0)])
+
+
+def test_no_job_is_held_beside_a_batch_task(queue, start_worker, monkeypatch):
+    x, embed = task("x")(lambda job: None), task("embed", batch=8)(lambda jobs: None)
+    monkeypatch.setattr(auto_prefetch, "MIN_SHORT_JOBS", 0)
+    monkeypatch.setattr(auto_prefetch.AutoPrefetch, "_measure_rate", lambda self: 1000)
+    queue.enqueue_many(ACME, [x.spec()] * 20)
+    calls = record_calls(monkeypatch, queue)
+    assert start_worker(x, embed, concurrency=2, prefetch="auto").wait_idle()
+    assert max(leased for _, leased in calls) == 2
 
 
 @pytest.mark.parametrize("error", [InvalidArgument("no such kind"), StorageError("full"), MemoryError()])

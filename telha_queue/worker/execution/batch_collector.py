@@ -1,6 +1,6 @@
 """Collects the jobs of batch tasks into batches.
 
-A batch occupies one slot, however many jobs it has. It opens when the poller leases a job of its kind in the usual
+A batch occupies one slot, however many jobs it has. It opens when the worker leases a job of its kind in the usual
 order, so batches compete fairly with other kinds. Further jobs are leased without a slot, until the batch is full or
 has waited for `batch_wait_secs`.
 
@@ -67,7 +67,10 @@ class RunningBatch(RunningJob):
 
 
 class BatchCollector:
-    """The batches that have a slot and have not started. Used only by the poller's thread."""
+    """The batches that have a slot and have not started.
+
+    Open batches belong to the poller's thread. While there is none, a refill may call `collect` from another thread.
+    """
 
     def __init__(
         self,
@@ -84,6 +87,11 @@ class BatchCollector:
         """At most one per kind."""
 
     @property
+    def is_collecting(self) -> bool:
+        """Whether any batch is open."""
+        return bool(self._open)
+
+    @property
     def open_kinds(self) -> list[Exact]:
         """The kinds for which a new job would join a batch."""
         return [Exact(kind) for kind in self._open]
@@ -94,29 +102,36 @@ class BatchCollector:
         return max(min([wait_secs, *(batch.due_at - now for batch in self._open.values())]), 0)
 
     def admit(self, share: Share, jobs: Sequence[RunningJob]) -> None:
-        """Start or collect jobs that were leased for a share's free slots.
+        """Like `collect`, and lease more jobs for the batches that it opens."""
+        earlier = list(self._open.values())
+        self.collect(share, jobs)
+        for batch in [batch for batch in self._open.values() if batch not in earlier]:
+            self._top_up(batch)
+
+    def collect(self, share: Share, jobs: Sequence[RunningJob]) -> None:
+        """Start or collect jobs that were leased for a share's free slots, without calling the queue.
 
         A new batch always gets a slot, because shares with batch tasks do not prefetch.
         """
         holders: list[RunningJob] = []
         full: list[RunningJob] = []
+        batches = self._open.copy()  # the poller must not see a batch before it has a slot
         for job in jobs:
-            kind = job.task.kind
             if job.task.limits.batch is None:
                 holders.append(job)
                 continue
-            if kind in self._open and not self._open[kind].add(job):
-                full.append(self._open.pop(kind))
-            if kind not in self._open:
-                self._open[kind] = RunningBatch(job)
-                holders.append(self._open[kind])
-            if not self._open[kind].room:
-                full.append(self._open.pop(kind))
+            kind = job.task.kind
+            if kind in batches and not batches[kind].add(job):
+                full.append(batches.pop(kind))
+            if kind not in batches:
+                batches[kind] = RunningBatch(job)
+                holders.append(batches[kind])
+            if not batches[kind].room:
+                full.append(batches.pop(kind))
         admitted = self._slots.add(share, holders)
-        if ready := [job for job in admitted if not isinstance(job, RunningBatch)] + full:
+        self._open = batches
+        if ready := [job for job in admitted if type(job) is not RunningBatch] + full:
             self._start(ready)
-        for batch in [batch for batch in self._open.values() if batch in holders]:
-            self._top_up(batch)
 
     def top_up(self) -> bool:
         """Lease more jobs for each open batch, and start those that are full or due. Returns whether any was leased."""

@@ -100,18 +100,20 @@ class Poller:
             suspects=suspects,
             deadline=deadline,
         )
+        has_batches = any(task.limits.batch is not None for task in tasks.values())
+        self._batches = BatchCollector(slots, self._leaser.lease, start, release) if has_batches else None
         self.refills = Refills(
             slots,
             self._leaser,
             prefetch,
             recovery,
+            self._batches,
             stopping=self._stopping,
             start=start,
             on_capacity=self.on_capacity,
             on_shortfall=self._end_saturation,
+            on_open_batch=self.interrupt,
         )
-        has_batches = any(task.limits.batch is not None for task in tasks.values())
-        self._batches = BatchCollector(slots, self._leaser.lease, start, release) if has_batches else None
         self._on_error = on_error
         self._is_asleep = False
         self._wakes_on_capacity = False

@@ -1,7 +1,8 @@
 """Decides whether the poller or the writer leases the jobs for a free slot.
 
 A *refill* is a lease within a write of outcomes, for the slots of the jobs that have finished. A share is refilled from
-the time that the poller gets all the jobs that it asks for, until a lease gets fewer.
+the time that the poller gets all the jobs that it asks for, until a lease gets fewer. While a batch is open, only the
+poller leases, so that no write delays the batch.
 """
 
 from __future__ import annotations
@@ -11,10 +12,9 @@ import time
 from collections.abc import Callable, Sequence
 from typing import Any, NamedTuple
 
-from telha_queue.errors import (
-    JobError,
-)
+from telha_queue.errors import JobError
 from telha_queue.job import Exact, JobRecord
+from telha_queue.worker.execution.batch_collector import BatchCollector
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.lanes import Share
 from telha_queue.worker.leasing.auto_prefetch import AutoPrefetch
@@ -41,7 +41,8 @@ class Refills:
     """Lets one thread at a time lease for free slots, so that a worker never runs more jobs than it has slots.
 
     The poller calls `fill`, `reset` and `close`; the writer `begin` and `end`; and the lease monitor `take_over`.
-    `on_capacity` tells the poller of free slots, and `on_shortfall` that a refill got too few jobs.
+    `on_capacity` tells the poller of free slots, `on_shortfall` that a refill got too few jobs, and `on_open_batch`
+    that it has begun a batch.
     """
 
     def __init__(
@@ -50,19 +51,23 @@ class Refills:
         leaser: Leaser,
         prefetch: AutoPrefetch | None,
         recovery: LeaseRecovery | None,
+        batches: BatchCollector | None,
         *,
         stopping: threading.Event,
         start: Callable[[Sequence[RunningJob]], None],
         on_capacity: Callable[[], None],
         on_shortfall: Callable[[], None],
+        on_open_batch: Callable[[], None],
     ) -> None:
         self._slots = slots
         self._leaser = leaser
         self._prefetch = prefetch
         self._recovery = recovery
+        self._batches = batches
         self._stopping = stopping
         self._on_capacity = on_capacity
         self._on_shortfall = on_shortfall
+        self._on_open_batch = on_open_batch
         self._start_jobs = start
         self._leasing = threading.Lock()
         """Held from reading a share's capacity until the leased jobs have their slots."""
@@ -110,7 +115,11 @@ class Refills:
         is_due = self._recovery is not None and self._recovery.is_due()
         if self._refillable and not is_due and self._leasing.acquire(timeout=_REFILL_WAIT_SECS):
             share, needs_poll = self._slots.release_for_refill()
-            if share is not None and share in self._refillable and not self._stopping.is_set():
+            if (
+                share is not None
+                and share in self._refillable
+                and not (self._stopping.is_set() or self._has_open_batch)
+            ):
                 limit, kinds = self._slots.lease_capacity(share)
                 if limit:
                     n = min(limit, share.free)  # only the poller borrows, after offering each lane its permits
@@ -145,7 +154,9 @@ class Refills:
                 self._refillable.discard(share)
                 self._on_shortfall()
             self._leasing.release()
-        if refill.needs_poll or share.free:
+        if self._has_open_batch:
+            self._on_open_batch()
+        elif refill.needs_poll or share.free:
             self._slots.notify()
             self._on_capacity()
 
@@ -157,6 +168,10 @@ class Refills:
             self._slots.suspend_refills()
             self._on_capacity()
 
+    @property
+    def _has_open_batch(self) -> bool:
+        return self._batches is not None and self._batches.is_collecting
+
     def _close_refill(self) -> bool:
         try:
             self._open_refills.pop()
@@ -166,6 +181,9 @@ class Refills:
 
     def _admit_refill(self, refill: Refill, jobs: Sequence[RunningJob]) -> None:
         """Start the first `n` jobs. The others are held before that, so that no finished job misses them."""
+        if self._batches is not None:  # such a worker holds no jobs
+            self._batches.collect(refill.share, jobs)
+            return
         n = refill.arguments["n"]
         started = self._slots.add(refill.share, jobs[:n])
         if self._prefetch is not None and len(jobs) > n:
