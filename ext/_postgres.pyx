@@ -139,6 +139,7 @@ cdef class JobWrites:
     cdef readonly list checked
     cdef readonly list leased
     cdef readonly list unleased_ids
+    cdef readonly dict releases
     cdef readonly bint has_pending
     cdef readonly bint has_finished
     cdef list _replaced
@@ -149,6 +150,7 @@ cdef class JobWrites:
     def __cinit__(self):
         self.inserted, self.updated, self.deleted, self.checked = [], [], [], []
         self.leased, self.unleased_ids, self._replaced, self._counts = [], [], [], {}
+        self.releases = {}
 
     def __init__(self, int64_t version):
         self.version = version
@@ -233,7 +235,7 @@ cdef class JobWrites:
                 return None
             view = _view_of(row.job)
             memcpy(key, row.job._row.key(), keys.KEY_BYTES)
-            if view.has_dependents >= 0 or (token.scope_key != NULL and memcmp(token.scope_key, key, keys.SCOPE_BYTES)):
+            if token.scope_key != NULL and memcmp(token.scope_key, key, keys.SCOPE_BYTES):
                 return None
             if command is not last_command:
                 read_command(command, &parsed)
@@ -255,6 +257,8 @@ cdef class JobWrites:
             record._row, record._source = row_of(key, _span(value.data(), value.size())), row.job._source
             JobWrites.update(self, row, record, c_command.operation == FAIL)
             records[row.id] = record
+            if after.has_dependents > 0 and (after.state == keys.COMPLETED or after.state == keys.DEAD):
+                self.releases[row.id] = now_us
         return list(records.values())
 
     def versions(self):

@@ -40,6 +40,8 @@ class JobWrites:
     """The stored jobs that are leased, with their new version."""
     unleased_ids: list[bytes]
     """The ids of the other updated jobs."""
+    releases: dict[bytes, int | None]
+    """The rows of `pending_release`: finish times by job id. None deletes a row."""
     has_pending: bool
     has_finished: bool
 
@@ -77,7 +79,7 @@ class JobWrites:
     ) -> list[JobRecord] | None:
         """Apply one fenced command per token, and return the updated jobs. The caller stores large results.
 
-        Returns None if a job is missing, repeated, rejected or has dependents. The write must then be discarded.
+        Returns None if a job is missing, repeated or rejected. The write must then be discarded.
         """
 
     def versions(self) -> list[bytes]:

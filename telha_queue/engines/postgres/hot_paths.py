@@ -1,4 +1,4 @@
-"""Enqueueing and fenced operations in one round trip, for jobs without keys or dependencies.
+"""Writes that need no read: fenced operations on cached leases, and new jobs without keys or dependencies.
 
 Everything else goes through `Operations`, which reads first. So does every rejection, because the cached row that it
 is based on may be out of date.
@@ -53,7 +53,7 @@ class HotPaths(Leasing):
     def enqueue_many(self, scope: bytes, jobs: Sequence[NewJob], atomic: bool, now_us: int) -> Outcomes:
         if not _are_plain(jobs):
             return self.enqueue_with_rules(scope, jobs, atomic, now_us)
-        if stored := self._insert(((scope, jobs),), len(jobs), now_us):
+        if stored := self._insert(Write(now_us), ((scope, jobs),), len(jobs)):
             return [*stored[0]]
         return self.enqueue_with_rules(scope, jobs, atomic, now_us, is_nearly_full=True)
 
@@ -112,28 +112,35 @@ class HotPaths(Leasing):
     def transact(
         self, changes: Sequence[JobUpdate], groups: Sequence[JobGroup], puts: Sequence[DataWrite], now_us: int
     ) -> TransactionResult:
-        if changes and not groups and all(change.command.worker_id for change in changes):  # as in a workflow's step
-            scopes, job_ids, commands, results = zip(*changes, strict=True)
+        new_jobs = [job for group in groups for job in group.jobs]
+        if (_are_plain(new_jobs) if groups else changes) and all(change.command.worker_id for change in changes):
             tokens = [
                 LeaseToken(scope, job_id, command.worker_id, command.lease_generation)
-                for scope, job_id, command in zip(scopes, job_ids, commands, strict=True)
+                for scope, job_id, command, _ in changes
             ]
+            commands, results = [change.command for change in changes], [change.result for change in changes]
             write = Write(now_us)
             write.data.update(puts)
-            if jobs := self._commit_cached(write, tokens, commands, results):
-                return jobs, []
-        elif not changes and not puts:
-            new_jobs = [job for group in groups for job in group.jobs]
-            if _are_plain(new_jobs) and (stored := self._insert(groups, len(new_jobs), now_us)):
-                return [], stored
+            if not groups:
+                if jobs := self._commit_cached(write, tokens, commands, results):
+                    return jobs, []
+            elif (jobs := self._stage(write, tokens, commands, results)) is not None:
+                if stored := self._insert(write, groups, len(new_jobs)):
+                    self.release_dependents(write.releases)
+                    return jobs, stored
+                self._leases.update((), [token.job_id for token in tokens])
         return super().transact(changes, groups, puts, now_us)
 
     def _insert(
-        self, groups: Iterable[tuple[bytes, Sequence[NewJob]]], count: int, now_us: int
+        self, write: Write, groups: Iterable[tuple[bytes, Sequence[NewJob]]], count: int
     ) -> list[JobRecords] | None:
-        """Store `count` plain jobs. Returns None, with nothing written, if they may exceed a `waiting` limit."""
+        """Add `count` plain jobs to a write, and commit it.
+
+        Returns None, with nothing written, if they may exceed a `waiting` limit or if an updated job has changed.
+        """
+        now_us = write.now_us
         first_us = next_us = self._next_created_at(now_us, count)
-        write = Write(min(first_us + count - 1, MAX_TIME_US))
+        write.now_us = min(first_us + count - 1, MAX_TIME_US)
         write.costs = costs = {}
         stored = []
         for scope, jobs in groups:
@@ -145,13 +152,14 @@ class HotPaths(Leasing):
                     costs[record.job_id.bytes] = job.cost
                 if len(job.payload) > MAX_INLINE_BYTES:
                     write.blobs[record.job_id.bytes, False] = job.payload
-        write.is_single_insert = count == 1 and not costs
+        write.is_single_insert = count == 1 and not (costs or write.updated or write.data)
         try:
-            self._commit(write)  # it has no conditions, so it cannot lose a race
+            if self._commit(write):
+                return stored
         except BacklogNearlyFull:
-            self._return_created_at(first_us, count)
-            return None
-        return stored
+            pass
+        self._return_created_at(first_us, count)
+        return None
 
     def _fenced_many(
         self,
@@ -172,6 +180,7 @@ class HotPaths(Leasing):
         """Commit a write with the updates of cached leases. Returns None, with nothing written, if they need a read."""
         if jobs := self._stage(write, tokens, commands, results):
             if self._commit(write):
+                self.release_dependents(write.releases)
                 return jobs
             self._leases.update((), [token.job_id for token in tokens])
         return None
@@ -181,7 +190,8 @@ class HotPaths(Leasing):
     ) -> FinishResult:
         """Apply one command per token and lease, in one statement if the cached rows are current."""
         write = Write(claim.now_us)
-        if jobs := self._stage(write, tokens, commands, results):
+        jobs = self._stage(write, tokens, commands, results)
+        if jobs and not write.releases:  # otherwise the claim must follow the release, to see the dependents
             try:
                 leased = self._commit_and_claim(write, claim)
             except JobError as error:
@@ -191,7 +201,7 @@ class HotPaths(Leasing):
             if leased is not None:
                 return [*jobs], leased
             self._leases.update((), [token.job_id for token in tokens])
-        outcomes = self.update_with_rules(fenced_many(tokens, commands, results), atomic, claim.now_us)
+        outcomes = self._fenced_many(tokens, commands, atomic, claim.now_us, results)
         with suppress(JobError):
             return outcomes, self._lease(claim)
         return outcomes, []

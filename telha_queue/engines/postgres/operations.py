@@ -5,12 +5,11 @@ They use optimistic concurrency control, and then release the dependents of the 
 
 from __future__ import annotations
 
-import heapq
 import logging
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from functools import partial
-from typing import NamedTuple, TypeVar
+from typing import TypeVar
 
 from telha_queue._internal._codec import make_job_id
 from telha_queue._internal.skip_locked import skips_locked
@@ -26,6 +25,7 @@ from telha_queue.engines.interface import (
 from telha_queue.engines.postgres.backlogs import BacklogNearlyFull, LockedBacklogs
 from telha_queue.engines.postgres.base import EngineBase
 from telha_queue.engines.postgres.database import with_unknown_outcome
+from telha_queue.engines.postgres.releases import Release
 from telha_queue.engines.postgres.reserved_slots import free_slots
 from telha_queue.engines.postgres.row_locks import PostponedReleases, RowLocks
 from telha_queue.engines.postgres.working_set import PAGE_JOBS, Context, StaleRead, UnsettledJobs, WorkingSet
@@ -33,8 +33,8 @@ from telha_queue.engines.postgres.write import Write
 from telha_queue.engines.rules import enqueue, retention, updates
 from telha_queue.engines.rules.keys import keys_of
 from telha_queue.engines.rules.store import JobKey
-from telha_queue.errors import CorruptRecord, JobError, JobLocked
-from telha_queue.job import BATCH_REFERENCE_PREFIX, JobEvent, JobRecord, unpack_ids
+from telha_queue.errors import JobError, JobLocked
+from telha_queue.job import BATCH_REFERENCE_PREFIX, JobRecord, unpack_ids
 from telha_queue.model.transitions import Command, Operation
 
 T = TypeVar("T")
@@ -48,16 +48,6 @@ _RELEASE_TIMEOUTS = 10
 _log = logging.getLogger("telha_queue.postgres")
 
 
-class _ReleaseCursor(NamedTuple):
-    """How far the dependents of a job have been updated."""
-
-    after: bytes = b""
-    events: tuple[JobEvent, ...] = ()
-    """The job's trail at the time. If it has changed, the job may have been retried and have finished again."""
-    has_skipped: bool = False
-    """Whether a locked dependent has been left out."""
-
-
 class Operations(EngineBase):
     """Reads rows, applies a rule, and writes the result if the rows are unchanged; otherwise starts again.
 
@@ -67,7 +57,7 @@ class Operations(EngineBase):
     def _reset_process_state(self) -> None:
         super()._reset_process_state()
         self.row_locks = RowLocks(self.database)
-        self._postponed = PostponedReleases(partial(self._release_unlocked, is_retry=True))
+        self._postponed = PostponedReleases(partial(self._release_unlocked, patience=0))
 
     def enqueue_with_rules(
         self, scope: bytes, jobs: Sequence[NewJob], atomic: bool, now_us: int, *, is_nearly_full: bool = False
@@ -121,13 +111,13 @@ class Operations(EngineBase):
     def purge_many(self, scope: bytes | None, jobs: Sequence[bytes | JobRecord]) -> Outcomes:
         return self._run(lambda rows: retention.purge_many(rows, scope, jobs), 0, ids_of(jobs))
 
-    def release_dependents(self, job_ids: Iterable[bytes]) -> None:
+    def release_dependents(self, job_ids: Collection[bytes]) -> None:
         """Update the dependents of jobs whose end has been committed.
 
         The reaper does it instead after a failure, which must not be reported as a failure of the committed operation,
         and after the application's transaction, which should not lock an unbounded number of rows.
         """
-        if self.database.is_borrowed:
+        if not job_ids or self.database.is_borrowed:
             return
         try:
             (self._release_unlocked if skips_locked() else self._release_all)(job_ids)
@@ -234,57 +224,31 @@ class Operations(EngineBase):
 
     def _release_all(self, job_ids: Iterable[bytes]) -> None:
         """Update the dependents of jobs, and of those that die as a result, one page per write."""
-        heap = sorted(job_ids)
-        while heap:
-            self._release_pages(heapq.heappop(heap), heap)
+        release = Release(sorted(job_ids))
+        while release.job_ids:
+            release = self._release_page(release)
 
-    def _release_unlocked(self, job_ids: Iterable[bytes], is_retry: bool = False) -> None:
-        """Like `_release_all`, but postpone a release that meets a lock. Its retries skip the locked dependents."""
-        heap, locks = sorted(job_ids), self.row_locks if is_retry else None
-        while heap:
-            job_id, is_done = heapq.heappop(heap), False
-            for _ in range(1 if is_retry else _RELEASE_TIMEOUTS):
-                with suppress(JobLocked):
-                    is_done = self.row_locks.write_all([job_id], partial(self._release_pages, job_id, heap, locks))
-                    break
-            if not is_done:
-                self._postponed.add(job_id)
+    def _release_unlocked(self, job_ids: Iterable[bytes], patience: int = _RELEASE_TIMEOUTS) -> None:
+        """Like `_release_all`, but after `patience` lock timeouts, skip the locked jobs and postpone their part."""
+        release = Release(sorted(job_ids))
+        while page := release.job_ids[:PAGE_JOBS]:
+            write = partial(self._release_page, release, None if patience else self.row_locks)
+            try:
+                release = self.row_locks.write_all(page if patience else (), write)
+            except JobLocked:
+                if patience:
+                    patience -= 1
+                else:  # the lock was taken after the check
+                    release = Release(release.job_ids[len(page) :], release.skipped.union(page))
+        for job_id in release.skipped:
+            self._postponed.add(job_id)
 
-    def _release_pages(self, job_id: bytes, heap: list[bytes], locks: RowLocks | None = None) -> bool:
-        """Update one job's dependents, and push those that die. Returns False if `locks` has left any out."""
-        cursor, has_more = _ReleaseCursor(), True
-        with suppress(CorruptRecord):  # it stays in pending_release until the row is restored
-            while has_more:
-                (cursor, has_more), rows = self.commit_rule(partial(_release_page, job_id, cursor, locks), 0, [job_id])
-                for finished in rows.finished_ids():
-                    heapq.heappush(heap, finished)
-        return not cursor.has_skipped
+    def _release_page(self, release: Release, locks: RowLocks | None = None) -> Release:
+        return self.commit_rule(partial(release.next_page, PAGE_JOBS, locks), 0, ())[0]
 
     def _new_id(self, now_us: int) -> tuple[bytes, int]:
         created_at = self._next_created_at(now_us)
         return make_job_id(created_at, self._id_bits(62)), created_at
-
-
-def _release_page(
-    job_id: bytes, cursor: _ReleaseCursor, locks: RowLocks | None, rows: WorkingSet
-) -> tuple[_ReleaseCursor, bool]:
-    """Update the next page of a job's dependents. Returns the new cursor, and whether more remain."""
-    finished_us = rows.pending_releases.get(job_id)
-    if finished_us is None:  # another process has done it
-        return _ReleaseCursor(), False
-    job = rows.find(job_id)
-    if job is not None:
-        after = cursor.after if cursor.events == job.fields.events else b""
-        dependents = rows.pending_dependent_ids(job_id, after, PAGE_JOBS)
-        locked = locks.locked_among(dependents) if locks and dependents else set()
-        rows.load(unlocked := [each for each in dependents if each not in locked])
-        updates.settle(rows, job.fields, unlocked, finished_us)
-        cursor = cursor._replace(has_skipped=cursor.has_skipped or bool(locked))
-        if len(dependents) == PAGE_JOBS:
-            return cursor._replace(after=dependents[-1], events=job.fields.events), True
-    if not cursor.has_skipped:
-        rows.end_release(job_id)
-    return cursor, False
 
 
 def _referenced_by(groups: Sequence[JobGroup]) -> tuple[list[bytes], list[JobKey]]:

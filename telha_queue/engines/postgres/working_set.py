@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 from uuid import UUID
 
 from telha_queue._internal._codec import decode_record, encode_record
@@ -25,15 +25,27 @@ if TYPE_CHECKING:
 PAGE_JOBS = 256
 """How many jobs one write handles when an operation has no bound of its own."""
 
-_LOAD = f"""
-    SELECT key_number, job_id, release_at, generation_floor, version, {ROW_COLUMNS}
-    FROM (SELECT *, (found_job).* FROM {{schema}}.load_v1($1, $2, $3, $4)) loaded
+_LOADED_COLUMNS = f"key_number, job_id, release_at, generation_floor, version, {ROW_COLUMNS}"
+_LOAD = f"SELECT {_LOADED_COLUMNS} FROM (SELECT *, (found_job).* FROM {{schema}}.load_v1($1, $2, $3, $4)) loaded"
+# The first row also has the page's links. The subqueries hide the parameters, so that the server keeps one plan.
+_LOAD_DEPENDENTS = f"""
+    SELECT CASE WHEN ordinality = 1 THEN numbers END, CASE WHEN ordinality = 1 THEN dependents END, {_LOADED_COLUMNS}
+    FROM (
+        SELECT array_agg(number) AS numbers, array_agg(dependent) AS dependents, array_agg(DISTINCT dependent) AS ids,
+            CASE WHEN count(*) = $3 THEN max(number) ELSE $3 END AS last_number
+        FROM (
+            SELECT number, dependent FROM unnest((SELECT $1::bytea[])) WITH ORDINALITY finished (id, number),
+                {{schema}}.pending_dependents_v1(id, CASE WHEN number = 1 THEN $2::bytea ELSE '' END, $3) dependent
+            ORDER BY number LIMIT (SELECT $3)
+        ) links
+    ) page, LATERAL (
+        SELECT *, (found_job).* FROM {{schema}}.load_v1($1[:last_number] || ids, NULL, NULL, NULL) WITH ORDINALITY
+    ) loaded
 """
 _PAYLOAD = """
     SELECT (SELECT value FROM {schema}.blob WHERE id = $1 AND NOT is_result)
     FROM {schema}.job WHERE id = $1 AND version = $2
 """
-_PENDING_DEPENDENTS = "SELECT * FROM {schema}.pending_dependents_v1($1, $2, $3)"
 _LOCK_KEYS = """
     SELECT id FROM {schema}.job_key
     WHERE (scope, is_unique, key) IN (SELECT * FROM unnest($1::bytea[], $2::boolean[], $3::bytea[]))
@@ -86,6 +98,8 @@ class WorkingSet:
         self._keys: dict[JobKey, bytes | None] = {}
         self._written: set[bytes] = set()
         self._failed: set[bytes] = set()
+        self._stepped_at: dict[bytes, int] = {}
+        """Keeps each trail in time order when one attempt applies dependencies that ended at different times."""
 
     # Loading
 
@@ -95,11 +109,28 @@ class WorkingSet:
         new_keys = list({key for key in keys if key not in self._loaded_keys})
         if not new_ids and not new_keys:
             return
-        rows = self._context.database.read(_LOAD, (new_ids, *_key_columns(new_keys)), prepare=True)
+        self._add_loaded(self._context.database.read(_LOAD, (new_ids, *_key_columns(new_keys)), prepare=True), new_keys)
+
+    def load_dependents(self, job_ids: list[bytes], after: bytes, limit: int) -> dict[bytes, list[bytes]]:
+        """Read up to `limit` jobs and their pending dependents in one round trip, and return the dependents' ids.
+
+        Those of each job are in id order, and those of the first start after `after`. Once the result has `limit`
+        dependents, it omits the remaining jobs, and its last job may have more.
+        """
+        rows = self._context.database.read(_LOAD_DEPENDENTS, (job_ids, after, limit), prepare=True)
+        self._add_loaded(row[2:] for row in rows)
+        links = sorted(zip(rows[0][0] or (), rows[0][1] or (), strict=True))
+        covered = job_ids[: links[-1][0]] if len(links) == limit else job_ids
+        dependents: dict[bytes, list[bytes]] = {job_id: [] for job_id in covered}
+        for number, dependent in links:
+            dependents[job_ids[number - 1]].append(dependent)
+        return dependents
+
+    def _add_loaded(self, rows: Iterable[Sequence[Any]], keys: Sequence[JobKey] = ()) -> None:
         for key_number, job_id, release_at, generation_floor, version, *values in rows:
             self._generation_floor = generation_floor
             if key_number is not None:
-                self._loaded_keys[new_keys[key_number - 1]] = job_id
+                self._loaded_keys[keys[key_number - 1]] = job_id
             if job_id is None or job_id in self._loaded_rows:
                 continue
             if release_at is not None:
@@ -109,12 +140,6 @@ class WorkingSet:
             except CorruptRecord as error:
                 self._loaded_rows[job_id] = None
                 self.corrupt[job_id] = version, error
-
-    def pending_dependent_ids(self, job_id: bytes, after: bytes, limit: int) -> list[bytes]:
-        """Return a page of a job's pending dependents, in id order."""
-        return [
-            row[0] for row in self._context.database.read(_PENDING_DEPENDENTS, (job_id, after, limit), prepare=True)
-        ]
 
     def lock(self) -> None:
         """Lock the rows that this attempt used and the current owners of its keys, in the same order as a write."""
@@ -194,10 +219,15 @@ class WorkingSet:
         return job_id, created_at
 
     def step(self, fields: RecordFields, command: Command, now_us: int) -> RecordFields | Rejection:
-        policy = self._context.policy(fields.kind)._replace(generation_floor=self._generation_floor)
-        result = step(fields, command, max(now_us, self._moved_at(fields.job_id)), policy)
-        if command.operation == Operation.FAIL and not isinstance(result, Rejection):
-            self._failed.add(fields.job_id)
+        policy = self._context.policy(fields.kind)
+        if self._generation_floor:
+            policy = policy._replace(generation_floor=self._generation_floor)
+        now_us = max(now_us, self._moved_at(fields.job_id))
+        result = step(fields, command, now_us, policy)
+        if not isinstance(result, Rejection):
+            self._stepped_at[fields.job_id] = now_us
+            if command.operation == Operation.FAIL:
+                self._failed.add(fields.job_id)
         return result
 
     def put(self, job: StoredJob) -> None:
@@ -270,13 +300,15 @@ class WorkingSet:
             raise UnsettledJobs(job.fields.job_id)
         # These rows need no version check, because a job that starts to wait also writes the job it waits for.
         after, limit = b"", 1  # the first one usually decides
-        while job_ids := self.pending_dependent_ids(job.fields.job_id, after, limit):
+        while True:
             page = WorkingSet(self._context, 0)
-            page.load(job_ids)
+            [job_ids] = page.load_dependents([job.fields.job_id], after, limit).values()
             for job_id in job_ids:
                 with suppress(CorruptRecord):
                     if (dependent := page.find(job_id)) is not None:
                         yield dependent.fields
+            if len(job_ids) < limit:
+                return
             after, limit = job_ids[-1], PAGE_JOBS
 
     def schedule_release(self, job_id: bytes, now_us: int) -> None:
@@ -287,7 +319,7 @@ class WorkingSet:
 
     def _moved_at(self, job_id: bytes) -> int:
         row = self._loaded_rows.get(job_id)
-        return 0 if row is None else row.moved_at
+        return self._stepped_at.get(job_id, 0 if row is None else row.moved_at)
 
     def _set_links(self, job: RecordFields, exist: bool) -> None:
         for dependency in unpack_ids(job.depends_on):

@@ -48,9 +48,8 @@ class Write(JobWrites):
         """Values by (job id, is_result)."""
         self.links: dict[tuple[bytes, bytes], bool] = {}
         """Whether to add or delete each (dependency, dependent)."""
-        self.releases: dict[bytes, int | None] = {}
-        """Finish times by job id. None deletes the row, as it does in `data`."""
         self.data: dict[bytes, bytes | None] = {}
+        """None deletes the row."""
         self.changes: list[tuple[bytes, bytes, bytes, int, int, str]] | None = None
         """(scope, job id, kind, state, time, transition). None records the last event of each stored job."""
         self.checks_backlog = True
