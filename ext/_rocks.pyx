@@ -35,7 +35,7 @@ from ops.release_dependents cimport release_dependents, resume_pending_releases
 from ops.restore cimport RestoreCounts, checkpoint_store, fence_leases, write_checkpoint_mark
 from ops.scopes cimport delete_meta_row, find_scopes, list_meta_rows, put_scope_name
 from ops.stats cimport count_jobs, count_kinds, oldest_ready
-from ops.transact cimport DataWrite, JobGroup, Transaction, get_data, transact, update_if_unchanged
+from ops.transact cimport DataWrite, JobGroup, get_data, update_if_unchanged
 from ops.update cimport JobUpdate, report_cost
 from python.convert cimport (
     borrow_bytes, borrow_utf8, bytes_or_null, read_config, read_data_write, read_endings, read_job_group, read_job_ref,
@@ -45,13 +45,13 @@ from python.direct cimport DirectCall, wrap_direct
 from python.direct_calls cimport serve_direct
 from python.errors cimport error_of, forked_error, lock_error, open_error, raise_for, resolve_fd_paths
 from python.job_calls cimport (
-    enter_call, leave_call, run_complete_and_lease, run_enqueue, run_finish, run_lease, run_update, run_updates,
+    enter_call, leave_call, run_complete_and_lease, run_enqueue, run_finish, run_lease, run_transaction, run_update,
+    run_updates,
 )
 from python.kind_keys cimport kind_key
 from python.results cimport (
     block_of, change_of, counts_of, finding_of, finish_result_of, kind_counts_of, nonzero_counts, outcomes_of,
-    raise_for_transaction, reap_report_of, record_of, record_of_outcome, records_of, rejection_of_update, scopes_of,
-    usage_of,
+    reap_report_of, record_of, record_of_outcome, records_of, rejection_of_update, scopes_of, usage_of,
 )
 from python.values cimport read_command
 from record.command cimport COMPLETE, LEASE, RETRY, STATS, Command, Operation, make_command
@@ -648,14 +648,12 @@ cdef class Store:
 
     def transact(self, changes not None, groups not None, puts not None, int64_t now_us):
         """Commit a transaction. Returns the records of the updated jobs and those of each group of new jobs."""
-        cdef Transaction transaction
         cdef List[JobUpdate] c_updates
         cdef List[NewJobView] c_jobs
         cdef List[JobGroup] c_groups
         cdef List[DataWrite] c_puts
         cdef List[Outcome] updates_out
         cdef List[List[Outcome]] groups_out
-        cdef Status status
         cdef size_t i
         for scope, job_id, command, result in changes:
             read_update(scope, job_id, command, result, c_updates.add())
@@ -663,21 +661,9 @@ cdef class Store:
             read_job_group(scope, jobs, &c_jobs, c_groups.add())
         for key, value in puts:
             read_data_write(key, value, c_puts.add())
-        transaction.updates, transaction.updates_count = c_updates.data(), c_updates.size()
-        transaction.jobs = c_jobs.data()
-        transaction.groups, transaction.groups_count = c_groups.data(), c_groups.size()
-        transaction.puts, transaction.puts_count = c_puts.data(), c_puts.size()
-        transaction.atomic = True
-        with nogil:
-            self._retention.throttle.admit(c_jobs.size())
-            self._c.acquire_turn()
-            status = transact(self._c, &transaction, now_us, &updates_out, &groups_out)
-            release_dependents(self._c, now_us)
-        self._c.release_turn()
-        raise_for_transaction(&status, &groups_out)
-        for i in range(updates_out.size()):
-            if not updates_out.at(i).status.ok():
-                raise rejection_of_update(updates_out.at(i), c_updates.at(i))
+        run_transaction(
+            self._c, self._retention, &c_updates, &c_jobs, &c_groups, &c_puts, now_us, &updates_out, &groups_out
+        )
         return records_of(&updates_out, self), [records_of(groups_out.at(i), self) for i in range(groups_out.size())]
 
     def data_get(self, bytes key not None):

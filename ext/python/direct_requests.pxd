@@ -11,25 +11,28 @@ from libc.string cimport memcpy
 from cache.cache cimport KindFilter, List, kMaxKinds
 from ops.new_job cimport NewJobView
 from ops.prefetch cimport Prefetch
+from ops.transact cimport DataWrite, JobGroup
 from ops.update cimport JobUpdate
 from python.convert cimport set_result
 from python.direct cimport DirectCall
 from python.packed cimport Input
-from record.command cimport COMPLETE, LEASE, Command, make_command
+from record.command cimport CHECKPOINT, COMPLETE, EXTEND, LEASE, PROGRESS, RESET, Command, Operation, make_command
 from record.keys cimport JOB_ID_BYTES, SCOPE_BYTES, get_be64
-from record.record cimport Bytes, equal, nil, stored_cost, text
+from record.record cimport Bytes, equal, kProgressScale, nil, stored_cost, text
 from record.simple_values cimport (
-    is_simple_batch_bytes, is_simple_cost, is_simple_count, is_simple_group, is_simple_idempotency_key, is_simple_kind,
-    is_simple_max_bytes, is_simple_worker_id,
+    is_simple_batch_bytes, is_simple_continuation, is_simple_cost, is_simple_count, is_simple_data_key,
+    is_simple_detail, is_simple_group, is_simple_idempotency_key, is_simple_kind, is_simple_max_bytes,
+    is_simple_worker_id,
 )
 from store.receipts cimport SLOT_BYTES
 
 cdef enum Action:
     ENQUEUE_JOBS
     LEASE_JOBS
-    COMPLETE_JOBS
+    UPDATE_JOBS
     COMPLETE_AND_LEASE
     FINISH_JOBS
+    TRANSACT
 
 cdef struct Request:
     Action action
@@ -37,7 +40,9 @@ cdef struct Request:
     bint atomic
     const char* scope  # NULL for any
     List[NewJobView] jobs
-    List[JobUpdate] completions
+    List[JobUpdate] updates
+    List[JobGroup] groups
+    List[DataWrite] puts
     Command lease
     KindFilter kinds
     size_t n
@@ -62,17 +67,17 @@ cdef inline bint read_direct(DirectCall* call, Request* out) noexcept:
         out.action, out.scope = LEASE_JOBS, _scope(rest)
         _read_lease(call, rest, out)
     elif _starts_call(call, b"complete", 4):
-        out.action = COMPLETE_JOBS
-        _read_token(rest, out.completions.add())
-        out.completions.at(0).command.accept_late = _flag(rest)
-        _read_result(call, out.completions.at(0))
+        out.action = UPDATE_JOBS
+        _read_token(rest, out.updates.add())
+        out.updates.at(0).command.accept_late = _flag(rest)
+        _read_result(call, out.updates.at(0))
     elif _starts_call(call, b"finish_many", 7):
         _read_finish(call, out)
     elif _starts_call(call, b"complete_and_lease", 4):
         out.action = COMPLETE_AND_LEASE
-        _read_token(rest, out.completions.add())
+        _read_token(rest, out.updates.add())
         _read_kinds(rest, &out.kinds)
-        out.lease.worker_id = out.completions.at(0).command.worker_id
+        out.lease.worker_id = out.updates.at(0).command.worker_id
         out.lease.ttl_us = _ttl(call, rest)
     elif _starts_call(call, b"enqueue_many", 4):
         out.is_batch = True
@@ -85,10 +90,18 @@ cdef inline bint read_direct(DirectCall* call, Request* out) noexcept:
         _require(rest, out.n > 0 and is_simple_count(<int64_t>out.n) and is_simple_max_bytes(out.max_bytes))
         _read_lease(call, rest, out)
     elif _starts_call(call, b"complete_many", 4):
-        out.action, out.is_batch = COMPLETE_JOBS, True
-        _read_tokens(rest, &out.completions)
-        _read_accept_late(rest, &out.completions)
+        out.action, out.is_batch = UPDATE_JOBS, True
+        _read_tokens(rest, &out.updates)
+        _read_accept_late(rest, &out.updates)
         out.atomic = _flag(rest)
+    elif _starts_call(call, b"transact", 4):
+        _read_transaction(call, out)
+    elif _starts_call(call, b"progress", 5):
+        out.action = UPDATE_JOBS
+        _read_progress(call, out.updates.add())
+    elif _starts_call(call, b"checkpoint", 5):
+        out.action = UPDATE_JOBS
+        _read_checkpoint(call, out.updates.add())
     else:
         return False
     out.now_us = _natural(rest)
@@ -110,7 +123,8 @@ cdef inline bint _starts_call(DirectCall* call, const char* method, size_t argum
 # Arguments.
 
 
-cdef inline void _read_enqueue(DirectCall* call, Request* out) noexcept:
+cdef inline size_t _read_enqueue(DirectCall* call, Request* out) noexcept:
+    """Return the size of the payloads."""
     cdef Input* rest = &call.rest
     cdef size_t total_bytes = 0
     cdef size_t i
@@ -121,6 +135,7 @@ cdef inline void _read_enqueue(DirectCall* call, Request* out) noexcept:
         _require(rest, out.jobs.at(i).payload.size <= call.max_payload_bytes)
         total_bytes += out.jobs.at(i).payload.size
     _require(rest, out.scope != NULL and is_simple_batch_bytes(<int64_t>total_bytes))
+    return total_bytes
 
 
 cdef inline void _read_job(Input* rest, NewJobView* job) noexcept:
@@ -172,13 +187,13 @@ cdef inline void _read_finish(DirectCall* call, Request* out) noexcept:
     cdef size_t total_bytes = 0
     cdef size_t i
     out.action, out.is_batch = FINISH_JOBS, True
-    _read_tokens(rest, &out.completions)
+    _read_tokens(rest, &out.updates)
     if not _eat(rest, c"N"):
-        _require(rest, _batch_count(rest) == out.completions.size())
-        for i in range(out.completions.size()):
-            total_bytes += _read_result(call, out.completions.at(i))
-    _require(rest, _eat_list(rest) and _number(rest, 4) == 0)  # no failures
-    _read_accept_late(rest, &out.completions)
+        _require(rest, _batch_count(rest) == out.updates.size())
+        for i in range(out.updates.size()):
+            total_bytes += _read_result(call, out.updates.at(i))
+    _require(rest, _eat_empty_list(rest))  # no failures
+    _read_accept_late(rest, &out.updates)
     out.n = <size_t>_natural(rest)
     _require(rest, is_simple_count(<int64_t>out.n) and is_simple_batch_bytes(<int64_t>total_bytes))
     if out.n == 0:
@@ -193,6 +208,95 @@ cdef inline void _read_finish(DirectCall* call, Request* out) noexcept:
     if fields == 5:
         _read_prefetch(&terms, &out.prefetch)
     _require(rest, _is_finished(&terms) and is_simple_count(<int64_t>(out.n + out.prefetch.n)))
+
+
+cdef inline void _read_progress(DirectCall* call, JobUpdate* update) noexcept:
+    cdef Input* rest = &call.rest
+    _read_token(rest, update)
+    update.command.operation = PROGRESS
+    update.command.progress = _natural(rest)
+    _require(rest, update.command.progress <= <int64_t>kProgressScale)
+    if not _eat(rest, c"N"):
+        update.command.detail = _tagged_span(rest, c"s")
+        _require(rest, is_simple_detail(update.command.detail))
+    update.command.ttl_us = _duration(call, rest)
+
+
+cdef inline void _read_checkpoint(DirectCall* call, JobUpdate* update) noexcept:
+    cdef Input* rest = &call.rest
+    _read_token(rest, update)
+    update.command.operation = CHECKPOINT
+    update.command.continuation = _blob(call)
+    _require(rest, is_simple_continuation(update.command.continuation))
+    update.command.durable = _flag(rest)
+    update.command.ttl_us = _duration(call, rest)
+
+
+cdef inline void _read_transaction(DirectCall* call, Request* out) noexcept:
+    """Read one that completes jobs or extends their leases, and has new jobs in at most one scope."""
+    cdef Input* rest = &call.rest
+    cdef JobGroup* group
+    cdef size_t total_bytes = 0
+    cdef size_t i
+    out.updates.resize(_batch_count(rest))
+    for i in range(out.updates.size()):
+        total_bytes += _read_change(call, out.updates.at(i))
+    if not _eat_empty_list(rest):
+        _require(rest, _batch_count(rest) == 1 and _count(rest) == 2)
+        out.is_batch = True
+        total_bytes += _read_enqueue(call, out)
+        group = out.groups.add()
+        group.scope, group.first, group.count = out.scope, 0, out.jobs.size()
+    if not _eat_empty_list(rest):
+        out.puts.resize(_batch_count(rest))
+    for i in range(out.puts.size()):
+        total_bytes += _read_put(call, out.puts.at(i))
+    _require(rest, is_simple_count(<int64_t>(out.updates.size() + out.jobs.size())))
+    _require(rest, is_simple_batch_bytes(<int64_t>total_bytes))
+    out.action = TRANSACT
+
+
+cdef inline size_t _read_change(DirectCall* call, JobUpdate* update) noexcept:
+    """Fill a zero-initialized update, and return the size of its result."""
+    cdef Input* rest = &call.rest
+    _require(rest, _count(rest) == 4)
+    update.scope = _scope(rest)
+    _require(rest, _eat(rest, c"b") and _number(rest, 4) == JOB_ID_BYTES)
+    update.job_id = _take(rest, JOB_ID_BYTES).data
+    _require(rest, _read_short_command(call, _tagged_span(rest, c"O"), &update.command))
+    if update.command.operation == COMPLETE:
+        return _read_result(call, update)
+    _require(rest, _eat(rest, c"N"))
+    return 0
+
+
+cdef inline bint _read_short_command(const DirectCall* call, Bytes encoded, Command* out) noexcept:
+    """Return whether `out` now holds the command. See `_command_fields` in telha_queue/shared/values.py."""
+    cdef Input fields
+    cdef int64_t operation
+    fields.pos, fields.end = encoded.data, encoded.data + encoded.size
+    _require(&fields, _count(&fields) == 9 and equal(_tagged_span(&fields, c"s"), text(b"Command")))
+    operation = _natural(&fields)
+    if operation != COMPLETE and operation != EXTEND and operation != RESET:
+        return False
+    out[0] = make_command(<Operation>operation)
+    out.worker_id = _tagged_span(&fields, c"s")
+    out.lease_generation = <uint64_t>_natural(&fields)
+    out.ttl_us = _duration(call, &fields)
+    _require(&fields, _eat(&fields, c"N") and _tagged_span(&fields, c"b").size == 0)  # no detail or continuation
+    out.retryable = _flag(&fields)
+    out.accept_late = _flag(&fields) and operation == COMPLETE
+    return _is_finished(&fields) and is_simple_worker_id(out.worker_id)
+
+
+cdef inline size_t _read_put(DirectCall* call, DataWrite* put) noexcept:
+    """Return the size of the key and the value."""
+    cdef Input* rest = &call.rest
+    _require(rest, _count(rest) == 2)
+    put.key = _tagged_span(rest, c"b")
+    _require(rest, is_simple_data_key(put.key))
+    put.value = nil() if _eat(rest, c"N") else _blob(call)
+    return put.key.size + put.value.size
 
 
 cdef inline void _read_prefetch(Input* rest, Prefetch* out) noexcept:
@@ -234,8 +338,7 @@ cdef inline size_t _read_result(DirectCall* call, JobUpdate* completion) noexcep
     cdef Bytes result
     if _eat(&call.rest, c"N"):
         return 0
-    result = _tagged_span(&call.rest, c"b")
-    _require(&call.rest, result.size <= call.max_payload_bytes)
+    result = _blob(call)
     set_result(result, &completion.command)
     return result.size
 
@@ -275,6 +378,14 @@ cdef inline bint _eat_list(Input* rest) noexcept:
     return _eat(rest, c"[") or _eat(rest, c"(")
 
 
+cdef inline bint _eat_empty_list(Input* rest) noexcept:
+    cdef Input ahead = rest[0]
+    if not _eat_list(&ahead) or _number(&ahead, 4) != 0:
+        return False
+    rest[0] = ahead
+    return True
+
+
 cdef inline size_t _count(Input* rest) noexcept:
     """Read the length of a tuple."""
     _require(rest, _eat(rest, c"("))
@@ -282,9 +393,21 @@ cdef inline size_t _count(Input* rest) noexcept:
 
 
 cdef inline int64_t _ttl(const DirectCall* call, Input* rest) noexcept:
-    cdef int64_t ttl_us = _natural(rest)
-    _require(rest, 0 < ttl_us <= call.max_ttl_us)
+    cdef int64_t ttl_us = _duration(call, rest)
+    _require(rest, ttl_us > 0)
     return ttl_us
+
+
+cdef inline int64_t _duration(const DirectCall* call, Input* rest) noexcept:
+    cdef int64_t duration_us = _natural(rest)
+    _require(rest, duration_us <= call.max_ttl_us)
+    return duration_us
+
+
+cdef inline Bytes _blob(DirectCall* call) noexcept:
+    cdef Bytes blob = _tagged_span(&call.rest, c"b")
+    _require(&call.rest, blob.size <= call.max_payload_bytes)
+    return blob
 
 
 cdef inline int64_t _natural(Input* rest) noexcept:

@@ -9,10 +9,10 @@ from ops.finish cimport NextLease, complete_and_lease, finish_jobs
 from ops.lease cimport lease
 from ops.new_job cimport NewJobView, any_has_constraints
 from ops.release_dependents cimport release_dependents
-from ops.transact cimport enqueue_constrained, retry_jobs
+from ops.transact cimport DataWrite, JobGroup, Transaction, enqueue_constrained, retry_jobs, transact
 from ops.update cimport JobUpdate, update_jobs
 from python.errors cimport raise_for
-from python.results cimport raise_for_enqueue, rejection_of, rejection_of_update
+from python.results cimport raise_for_enqueue, raise_for_transaction, rejection_of, rejection_of_update
 from record.command cimport RETRY, Command
 from storage.storage cimport Status, is_forked_child
 from store.lease_order cimport LeaseRequest
@@ -106,6 +106,32 @@ cdef inline int run_finish(Store* store, List[JobUpdate]* updates, NextLease* fo
         status = finish_jobs(store, updates.data(), updates.size(), following, out)
     store.release_turn()
     return raise_for(&status)
+
+
+cdef inline int run_transaction(
+    Store* store, Retention* retention, List[JobUpdate]* updates, List[NewJobView]* jobs, List[JobGroup]* groups,
+    List[DataWrite]* puts, int64_t now_us, List[Outcome]* updated, List[List[Outcome]]* enqueued
+) except -1:
+    """Apply everything, or raise the first rejection."""
+    cdef Transaction transaction
+    cdef Status status
+    cdef size_t i
+    transaction.updates, transaction.updates_count = updates.data(), updates.size()
+    transaction.jobs = jobs.data()
+    transaction.groups, transaction.groups_count = groups.data(), groups.size()
+    transaction.puts, transaction.puts_count = puts.data(), puts.size()
+    transaction.atomic = True
+    with nogil:
+        retention.throttle.admit(jobs.size())
+        store.acquire_turn()
+        status = transact(store, &transaction, now_us, updated, enqueued)
+        release_dependents(store, now_us)
+    store.release_turn()
+    raise_for_transaction(&status, enqueued)
+    for i in range(updated.size()):
+        if not updated.at(i).status.ok():
+            raise rejection_of_update(updated.at(i), updates.at(i))
+    return 0
 
 
 cdef inline int _update(

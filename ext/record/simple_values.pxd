@@ -4,13 +4,17 @@ False does not mean invalid: the caller must fall back to telha_queue/facade/arg
 and raises the errors.
 """
 
-from libc.stdint cimport int64_t
+from libc.stdint cimport int64_t, uint8_t
 
 from record.record cimport Bytes, is_printable_ascii, kMaxBatchJobs, kMaxCost, kMaxGroupBytes, kMaxKindBytes
 
 cdef enum:
     MAX_WORKER_ID_BYTES = 128
     MAX_IDEMPOTENCY_KEY_BYTES = 255
+    MAX_FAMILY_BYTES = 64
+    MAX_DATA_KEY_BYTES = 1024
+    MAX_DETAIL_BYTES = 4096
+    MAX_CONTINUATION_BYTES = 1 << 20
     MAX_BATCH_BYTES = 16 << 20
 
 
@@ -49,6 +53,25 @@ cdef inline bint is_simple_worker_id(Bytes text) noexcept nogil:
 
 cdef inline bint is_simple_idempotency_key(Bytes text) noexcept nogil:
     return _is_simple_name(text, MAX_IDEMPOTENCY_KEY_BYTES)
+
+
+cdef inline bint is_simple_detail(Bytes text) noexcept nogil:
+    return _is_simple_name(text, MAX_DETAIL_BYTES)
+
+
+cdef inline bint is_simple_continuation(Bytes data) noexcept nogil:
+    return data.size <= MAX_CONTINUATION_BYTES
+
+
+cdef inline bint is_simple_data_key(Bytes key) noexcept nogil:
+    """The key is in its stored form. See `row_key` in telha_queue/data.py."""
+    cdef Bytes family
+    if key.size == 0:
+        return False
+    family.data, family.size = key.data + 1, <uint8_t>key.data[0]
+    if not family.size < key.size - 1 <= family.size + <size_t>MAX_DATA_KEY_BYTES:
+        return False
+    return _is_simple_name(family, MAX_FAMILY_BYTES)
 
 
 cdef inline bint _is_simple_name(Bytes text, size_t limit_bytes) noexcept nogil:

@@ -12,15 +12,19 @@ from telha_queue.client.local_transport import LocalTransport
 from telha_queue.config import MAX_INLINE_BYTES
 from telha_queue.engines.interface import (
     MAX_LEASE_BYTES,
+    DataWrite,
     FailureInfo,
     FinishResult,
+    JobGroup,
     JobRecords,
+    JobUpdate,
     Kinds,
     LeaseTerms,
     LeaseToken,
     NewJob,
     Outcomes,
     Results,
+    TransactionResult,
 )
 from telha_queue.errors import JobError
 from telha_queue.facade.tickets import pack_ticket
@@ -28,9 +32,10 @@ from telha_queue.job import JobRecord
 from telha_queue.model.transitions import Command, Operation
 from telha_queue.shared.payloads import preload
 from telha_queue.shared.protocol import encode_terms
-from telha_queue.shared.update_calls import update_call, update_many_call
+from telha_queue.shared.update_calls import transact_call, update_call, update_many_call
+from telha_queue.wire.features import FENCE_FEATURE
 
-_FREQUENT = (Operation.EXTEND, Operation.PROGRESS, Operation.FAIL, Operation.RELEASE)
+_FREQUENT = (Operation.EXTEND, Operation.PROGRESS, Operation.CHECKPOINT, Operation.FAIL, Operation.RELEASE)
 
 
 def _forwarded(name: str) -> Callable[..., Any]:
@@ -81,6 +86,18 @@ class LocalEngine(ServerEngine):
     def enqueue_many(self, scope: bytes, jobs: Sequence[NewJob], atomic: bool, now_us: int) -> Outcomes:
         enqueue = super().enqueue_many if scope in self._unsent_names else self._enqueue_many
         return enqueue(scope, jobs, atomic, now_us)
+
+    def transact(
+        self, changes: Sequence[JobUpdate], groups: Sequence[JobGroup], puts: Sequence[DataWrite], now_us: int
+    ) -> TransactionResult:
+        """Only transactions under leases are frequent. The RPC also explains what an older server lacks."""
+        is_fenced = changes and all(change.command.worker_id for change in changes)
+        has_names = any(scope in self._unsent_names for scope, _ in groups)
+        if is_fenced and not has_names and FENCE_FEATURE in self.transport.greeting.features:
+            result: TransactionResult = self._call(*transact_call(changes, groups, puts, 0))
+            if result is not NOT_SENT:
+                return result
+        return super().transact(changes, groups, puts, now_us)
 
     def lease_next(
         self, scope: bytes | None, kinds: Kinds, worker_id: str, ttl_us: int, now_us: int

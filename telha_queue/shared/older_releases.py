@@ -25,10 +25,10 @@ from telha_queue.engines.interface import (
 )
 from telha_queue.engines.separate_calls import finish_separately
 from telha_queue.errors import InvalidArgument, UnsupportedByEngine
-from telha_queue.model.transitions import Operation
 from telha_queue.shared.older_values import metering_in, with_older_findings
 from telha_queue.shared.payloads import PRELOAD_BYTES, preload
 from telha_queue.shared.protocol import NEW_JOBS, REVISION, Channel, decode, encode, encode_terms
+from telha_queue.shared.update_calls import transact_call
 
 _NO_METERING = 0, 0, 0, None, None
 """The last fields of a row of `KeyUsages`."""
@@ -78,9 +78,8 @@ class BridgedCalls:
     def transact(
         self, changes: Sequence[JobUpdate], groups: Sequence[JobGroup], puts: Sequence[DataWrite], now_us: int
     ) -> TransactionResult:
-        args = [*map(_decodable_update, changes)], groups, puts, now_us
         try:
-            result: TransactionResult = self._pool.call("transact", args, True, self)
+            result: TransactionResult = self._pool.call(*transact_call(changes, groups, puts, now_us), True, self)
         except InvalidArgument as error:
             if not str(error).startswith("operation must be one of"):  # the released owners' text
                 raise
@@ -89,13 +88,6 @@ class BridgedCalls:
                 "stop the processes that use the queue and restart them with one version"
             ) from None
         return result
-
-
-def _decodable_update(update: JobUpdate) -> JobUpdate:
-    """Send RESET as a number. An older owner rejects an unknown number, but disconnects on an unknown member."""
-    if update.command.operation is not Operation.RESET:
-        return update
-    return update._replace(command=update.command._replace(operation=cast(Operation, Operation.RESET.value)))
 
 
 def adapted(channel: Channel) -> Channel:

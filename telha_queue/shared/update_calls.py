@@ -1,11 +1,20 @@
-"""`Engine.update` and `update_many` on the shared-mode socket, which has a method for each operation."""
+"""`Engine.update`, `update_many` and `transact` on the shared-mode socket, which has a method for each operation."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from typing import Any
 
-from telha_queue.engines.interface import UNFENCED, Engine, FailureInfo, LeaseToken, unfenced
+from telha_queue.engines.interface import (
+    UNFENCED,
+    DataWrite,
+    Engine,
+    FailureInfo,
+    JobGroup,
+    JobUpdate,
+    LeaseToken,
+    unfenced,
+)
 from telha_queue.model.transitions import Command, Operation
 
 PARAMETERS = {
@@ -41,6 +50,13 @@ def update_many_call(tokens: Sequence[LeaseToken], commands: Sequence[Command], 
     if commands[0].operation is Operation.FAIL:
         return "fail_many", (tokens, [*map(FailureInfo.of, commands)], atomic, now_us)
     return "extend_many", (tokens, commands[0].ttl_us, atomic, now_us)
+
+
+def transact_call(
+    changes: Sequence[JobUpdate], groups: Sequence[JobGroup], puts: Sequence[DataWrite], now_us: int
+) -> Call:
+    """Return the method and the arguments for `Engine.transact`. Plain tuples are encoded without Python code."""
+    return "transact", ([*map(tuple, changes)], [*map(tuple, groups)], [*map(tuple, puts)], now_us)
 
 
 def run_update(engine: Engine, name: str, *args: Any) -> object:

@@ -27,14 +27,29 @@ from telha_queue.reports import (
 from telha_queue.scope import Scope
 
 _NAMED_TUPLES = (
-    *(Command, DataWrite, FailureInfo, JobGroup, JobUpdate, LimitSpec, OverrideSpec),
+    *(DataWrite, FailureInfo, JobGroup, JobUpdate, LimitSpec, OverrideSpec),
     *(Changes, DeadJob, Finding, FsckReport, JobChange, Pause, ReapReport, Recovered, SnapshotReport),
     *(WorkerInfo, WorkerSchedule),
 )
+_SHORT_COMMAND_FIELDS = 8
+_OTHER_COMMAND_DEFAULTS = Command(Operation.EXTEND)[_SHORT_COMMAND_FIELDS:]
+
+
+def _command_fields(command: Command) -> tuple[object, ...]:
+    """Most commands need only their first fields, and ext/python/direct_requests.pxd reads that form.
+
+    The operation is sent as a number. An older owner rejects an unknown number, but disconnects on an unknown member.
+    """
+    is_short = command[_SHORT_COMMAND_FIELDS:] == _OTHER_COMMAND_DEFAULTS
+    operation = int(command.operation) if type(command.operation) is Operation else command.operation
+    return (operation, *command[1 : _SHORT_COMMAND_FIELDS if is_short else None])
+
+
 _FIELDS: dict[type, Callable[[Any], tuple[object, ...]]] = {
     **dict.fromkeys(_NAMED_TUPLES, field_values),
     **dict.fromkeys((Cause, FindingKind, JobState, Operation), lambda member: (member.value,)),
     **dict.fromkeys((Exact, PosixPath, UUID), lambda value: (str(value),)),
+    Command: _command_fields,
     Scope: attrgetter("key", "name"),
     NewJob: attrgetter(
         *("kind", "payload", "priority", "not_before", "idempotency_key", "max_attempts", "headers", "expires_at"),

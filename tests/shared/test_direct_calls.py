@@ -12,8 +12,10 @@ from telha_queue import JobSpec, Queue, Scope
 from telha_queue._internal._facade import token
 from telha_queue.config import MAX_BATCH_BYTES, MAX_US
 from telha_queue.engines.interface import MAX_LEASE_BYTES, FailureInfo, LeaseToken, NewJob
+from telha_queue.engines.rules.updates import fenced
 from telha_queue.errors import LeaseConflict, PayloadTooLarge
 from telha_queue.job import Cause
+from telha_queue.model.transitions import Command, Operation
 from telha_queue.server.throughput import ThroughputCounter
 from telha_queue.shared.protocol import encode
 from telha_queue.testing import START_US, ManualClock
@@ -63,6 +65,13 @@ ARGUMENTS = {
     "complete_many": lambda a, b: ([a, b], False, False),
     "complete_and_lease": lambda a, b: (a, KINDS, TTL_US),
     "finish_many": lambda a, b: ([a, b], [b"result", None], [], False, 2, TERMS),
+    "progress": lambda a, b: (a, 10**6, "text", 0),
+    "checkpoint": lambda a, b: (a, b"position", True, 0),
+    "transact": lambda a, b: (
+        [(*fenced(a, Command(Operation.COMPLETE), b"result"),), (*fenced(b, Command(Operation.RESET)),)],
+        [(SCOPE.key, [job()])],
+        [(b"\1fkey", b"value"), (b"\1fold", None)],
+    ),
 }
 """Valid arguments before `now_us`, given two lease tokens."""
 
@@ -79,6 +88,12 @@ def variants(value):
         yield from (LeaseToken(scope, job_id, name, generation) for name in NAMES if name != "\ud800")
         yield from (LeaseToken(other, job_id, "worker", generation) for other in (None, bytes(32)))
         yield from (LeaseToken(scope, job_id, "worker", 2**64 - 1), LeaseToken(scope, bytes(16), "worker", generation))
+    elif isinstance(value, Command):
+        yield from (value._replace(operation=each) for each in Operation)
+        for name in Command._fields[1:9]:
+            yield from (value._replace(**{name: each}) for each in variants(getattr(value, name)))
+    elif value == b"\1fkey":
+        yield from (bytes([size]) + b"f" * (size + rest) for size in (0, 1, 64, 65) for rest in (-1, 0, 1, 1024, 1025))
     elif isinstance(value, (tuple, list)):
         yield from (list(value), value[:-1], value[:0], *(value[:1] * count for count in (2, 64, 65, 1000, 1001)))
         yield [FailureInfo("error", True, None, Cause.ERROR)]
@@ -160,7 +175,8 @@ def lease_tokens(queue, count):
 def test_both_paths_give_the_same_replies_and_rows(tmpfs_path, method):
     direct, general = tmpfs_path / "direct", tmpfs_path / "general"
     with Queue.open(direct, CONFIG, ManualClock()) as queue:
-        bodies = [*requests(method, lease_tokens(queue, 1000) + lease_tokens(queue, 1000))]
+        leases = [each for _ in range(4 if method == "transact" else 2) for each in lease_tokens(queue, 1000)]
+        bodies = [*requests(method, leases)]
         for _ in range(2):
             queue.enqueue_many(SCOPE, [JobSpec("seed", b"payload")] * 1000)
     shutil.copytree(direct, general)
@@ -178,16 +194,16 @@ def connected(directory, config=CONFIG):
 @pytest.mark.parametrize("is_counted", [False, True])
 def test_frequent_calls_use_the_owners_clock_and_no_engine_method(tmpfs_path, is_counted):
     with connected(tmpfs_path / "queue") as (queue, call):
-        leases, counter, start_us = lease_tokens(queue, 16), ThroughputCounter(), queue.now_us()
-        vars(queue._engine).update(dict.fromkeys(ARGUMENTS, Mock(side_effect=AssertionError)))
+        leases, counter, start_us = lease_tokens(queue, 22), ThroughputCounter(), queue.now_us()
+        vars(queue._engine).update(dict.fromkeys((*ARGUMENTS, "update"), Mock(side_effect=AssertionError)))
         if is_counted:
             counter.watch(queue)
         for method, arguments in ARGUMENTS.items():
             args = arguments(leases.pop(), leases.pop())
             call(method, *(encode(tuple(each)) if isinstance(each, Terms) else each for each in args))
         assert min(each.created_at for each in queue.list(kinds="kind")) >= start_us
-        assert counter.totals(SCOPE) == counter.totals(None) == (6 * is_counted, 0)
-        assert sum(done for key, (done, _) in counter.by_kind().items() if key != SCOPE.key) == 6 * is_counted
+        assert counter.totals(SCOPE) == counter.totals(None) == (7 * is_counted, 0)
+        assert sum(done for key, (done, _) in counter.by_kind().items() if key != SCOPE.key) == 7 * is_counted
 
 
 def test_rejected_completions_are_not_counted(tmpfs_path):
