@@ -24,12 +24,15 @@ def family_prefix(name: str) -> bytes:
     return bytes([len(encoded)]) + encoded
 
 
+_STEPS_PREFIX = family_prefix(STEPS_FAMILY)
+
+
 def row_key(name: str, key: bytes) -> bytes:
     """Validate a family name and key, and combine them into the stored key."""
     checked = check.blob("key", key, MAX_KEY_BYTES, is_fixed=True)
     if not checked:
         raise InvalidArgument("key is empty")
-    return family_prefix(name) + checked
+    return (_STEPS_PREFIX if name is STEPS_FAMILY else family_prefix(name)) + checked
 
 
 def split_key(stored: bytes) -> tuple[str, bytes]:

@@ -94,6 +94,9 @@ class Transaction:
         if exc_type is not None:
             return
         changed, stored = self._commit(self._work)
+        if not stored:
+            self._jobs = changed
+            return
         by_scope = dict(zip(self._work.groups, stored, strict=True))
         self._jobs = [(changed if scope is None else by_scope[scope])[index] for scope, index in self._order]
 
@@ -120,7 +123,7 @@ class Transaction:
     def complete(self, lease: JobRecord | Lease, *, result: bytes | None = None, late: str = "refuse") -> None:
         """Complete a job, optionally storing a result."""
         value = None if result is None else check.blob("result", result, self._max_payload_bytes)
-        self._add_fenced(lease, Command(Operation.COMPLETE, accept_late=check.late(late)), value)
+        self._add_fenced(lease, Operation.COMPLETE, value, accept_late=check.late(late))
 
     def fail(
         self,
@@ -134,11 +137,11 @@ class Transaction:
     ) -> None:
         """Record a failed attempt."""
         failure = check.failure_info(error, retryable, delay_secs, cause, default_max_attempts)
-        self._add_fenced(lease, failure.command())
+        self._add_fenced(lease, Operation.FAIL, **failure._asdict())
 
     def release(self, lease: JobRecord | Lease, *, delay_secs: float = 0) -> None:
         """Return a leased job to the queue without counting an attempt."""
-        self._add_fenced(lease, Command(Operation.RELEASE, delay_us=check.duration_us("delay_secs", delay_secs)))
+        self._add_fenced(lease, Operation.RELEASE, delay_us=check.duration_us("delay_secs", delay_secs))
 
     def extend(
         self, lease: JobRecord | Lease, *, lease_ttl_secs: float | None = None, resets_attempts: bool = False
@@ -150,7 +153,7 @@ class Transaction:
         set.
         """
         operation = Operation.RESET if check.flag("resets_attempts", resets_attempts) else Operation.EXTEND
-        self._add_fenced(lease, Command(operation, ttl_us=check.heartbeat_us(lease_ttl_secs)))
+        self._add_fenced(lease, operation, ttl_us=check.heartbeat_us(lease_ttl_secs))
 
     def checkpoint(
         self,
@@ -166,7 +169,7 @@ class Transaction:
         """
         value = check.continuation(continuation, self._max_payload_bytes)
         ttl_us, is_durable = check.heartbeat_us(lease_ttl_secs), check.flag("durable", durable)
-        self._add_fenced(lease, Command(Operation.CHECKPOINT, continuation=value, durable=is_durable, ttl_us=ttl_us))
+        self._add_fenced(lease, Operation.CHECKPOINT, continuation=value, durable=is_durable, ttl_us=ttl_us)
         if is_durable and (hook := checkpoint_hook(lease)):
             self._hooks.append(lambda tx: hook(tx, value))
 
@@ -200,11 +203,14 @@ class Transaction:
         """Delete a key if it exists."""
         self._add_put(DataWrite(row_key(family, key), None))
 
-    def _add_fenced(self, lease: JobRecord | Lease, command: Command, result: bytes | None = None) -> None:
+    def _add_fenced(
+        self, lease: JobRecord | Lease, operation: Operation, result: bytes | None = None, **fields: Any
+    ) -> None:
+        """Buffer an operation under a lease. `fields` are those of `Command`."""
         lease_token = token(lease)
-        fenced = command._replace(worker_id=lease_token.worker_id, lease_generation=lease_token.lease_generation)
+        command = Command(operation, lease_token.worker_id, lease_token.lease_generation, **fields)
         self._add_change(
-            JobUpdate(lease_token.scope, lease_token.job_id, fenced, result),
+            JobUpdate(lease_token.scope, lease_token.job_id, command, result),
             len(command.continuation) + len(result or b""),
         )
 
@@ -235,7 +241,6 @@ class Transaction:
             raise InvalidArgument(f"a transaction can contain at most {MAX_BATCH_JOBS} job operations")
 
     def _reserve_bytes(self, size_bytes: int) -> None:
-        self._require_open()
         if self._size_bytes + size_bytes > MAX_BATCH_BYTES:
             raise PayloadTooLarge(
                 "the transaction", size_bytes=self._size_bytes + size_bytes, limit_bytes=MAX_BATCH_BYTES

@@ -37,6 +37,7 @@ def attribute_only(*, after: str) -> Callable[[_Class], _Class]:
 
     def decorate(cls: Any) -> Any:
         names = field_names(cls)
+        positions = {name: position for position, name in enumerate(names)}
         length = names.index(after) + 1
         visible = slice(length)
 
@@ -60,8 +61,12 @@ def attribute_only(*, after: str) -> Callable[[_Class], _Class]:
             return tuple.__new__(subclass, values)
 
         def _replace(self: Any, /, **changes: Any) -> Any:
-            result = tuple.__new__(type(self), map(changes.pop, names, field_values(self)))
-            return replace(self, **changes) if changes else result  # the original raises for the unknown names
+            values = [*_slice(self, _ALL)]
+            for name, value in changes.items():
+                if name not in positions:
+                    return replace(self, **changes)  # the original raises for the unknown names
+                values[positions[name]] = value
+            return tuple.__new__(type(self), values)
 
         replace = cls._replace
         for name in ("iter", "getitem", "contains", "hash", "mul", "rmul"):

@@ -5,8 +5,8 @@ from __future__ import annotations
 import logging
 import threading
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
-from contextlib import AbstractContextManager, contextmanager, suppress
+from collections.abc import Iterable, Sequence
+from contextlib import AbstractContextManager, suppress
 from types import TracebackType
 from typing import TYPE_CHECKING, Any, NoReturn, TypeVar
 
@@ -215,7 +215,8 @@ class Replay:
                 self._checkpoints.before_step(step.number, name)
                 self._progress.restore()
                 self.job._flush_progress()  # the step may run for long
-                step = step._replace(output=self._output.begin_step())
+                if (position := self._output.begin_step()) != step.output:
+                    step = step._replace(output=position)
             return step
 
     def _match(self, step_type: str, name: str, digest: str, call: Call | None) -> Step:
@@ -385,9 +386,9 @@ class Replay:
 
     def end(self, step: Step, consumed_key: bytes | None = None) -> Step:
         """Store a step, which also resets the job's attempts, and delete the row of the signal that it consumed."""
-        if step.exception is None:  # what follows a failure is emitted again on resuming
-            step = step._replace(output=self._output.mark())
-        step, row = self._encode(step._replace(ended_at=self.queue.now_us()))
+        # What follows a failure is emitted again on resuming.
+        position = self._output.mark() if step.exception is None else step.output
+        step, row = self._encode(step, output=position, ended_at=self.queue.now_us())
         try:
             with self.writing(is_progress=True) as tx:
                 tx.put(STEPS_FAMILY, self.rows.step(step.number), row)
@@ -415,11 +416,11 @@ class Replay:
 
     def fits(self, step: Step) -> bool:
         """Whether `end` can store a step of this size."""
-        return len(self._encode(step._replace(ended_at=self.queue.now_us()))[1]) <= self.queue.config.max_payload_bytes
+        return len(self._encode(step, ended_at=self.queue.now_us())[1]) <= self.queue.config.max_payload_bytes
 
-    def _encode(self, step: Step) -> tuple[Step, bytes]:
+    def _encode(self, step: Step, **fields: Any) -> tuple[Step, bytes]:
         """Complete and encode a step. The optional fields must not make a value too large."""
-        step = step._replace(progress=self._progress.latest, lease=self.job.record.lease_generation)
+        step = step._replace(progress=self._progress.latest, lease=self.job.record.lease_generation, **fields)
         if len(row := encode_step(step)) > self.queue.config.max_payload_bytes:
             row = encode_step(step := step._replace(progress=None, lease=0, input="", checksum=""))
         return step, row
@@ -466,17 +467,9 @@ class Replay:
             self._halt = reason
         raise Suspended from None
 
-    @contextmanager
-    def halting(self) -> Iterator[None]:
+    def halting(self) -> _Halting:
         """Halt the run if the block raises. An invalid argument is not worth a retry."""
-        try:
-            try:
-                yield
-            except InvalidArgument as error:
-                where = "" if self._active is None else f"step {self._active!r}: "
-                raise InvalidStep(f"{where}{error}") from error
-        except BaseException as error:  # noqa: BLE001  # `conclude` raises it
-            self.halt(error)
+        return _Halting(self)
 
     def blocks_to_conclude(self, error: BaseException | None) -> bool:
         """Whether `conclude` has a signal to discard. Does not block."""
@@ -526,6 +519,27 @@ class Replay:
         if isinstance(error, Exception):
             self._discard_invalid_signal()
         self._failures.reject_handled(error)
+
+
+class _Halting:
+    """See `Replay.halting`. Each step enters it twice, and a generator would cost several times as much."""
+
+    __slots__ = ("_replay",)
+
+    def __init__(self, replay: Replay) -> None:
+        self._replay = replay
+
+    def __enter__(self) -> None:
+        pass
+
+    def __exit__(self, _type: object, error: BaseException | None, traceback: TracebackType | None) -> None:
+        if isinstance(error, InvalidArgument):
+            where = "" if self._replay._active is None else f"step {self._replay._active!r}: "
+            invalid = InvalidStep(f"{where}{error}")
+            invalid.__cause__ = error
+            self._replay.halt(invalid)
+        if error is not None:
+            self._replay.halt(error)
 
 
 def _reject_reordering(problem: str | None) -> None:

@@ -4,10 +4,12 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator
+from itertools import compress
+from operator import ne
 from typing import TYPE_CHECKING, Any, NamedTuple
 from uuid import UUID
 
-from telha_queue._internal.named_tuples import attribute_only, field_names
+from telha_queue._internal.named_tuples import attribute_only, field_names, field_values
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import CorruptRecord, InvalidArgument, InvalidTransition, InvalidType, short_repr
 from telha_queue.job import JobRecord, JobState
@@ -77,17 +79,21 @@ class Step(NamedTuple):
 
 
 _FIELDS = frozenset(field_names(Step)) - {"value"}
+_NAMES = field_names(Step)
+_DEFAULTS = tuple(map(Step._field_defaults.get, _NAMES))
+_to_json = json.JSONEncoder(separators=(",", ":")).encode
 
 
 def encode_step(step: Step) -> bytes:
     """Encode a step as a line of JSON without the default fields, followed by its value."""
-    defaults = Step._field_defaults
-    fields = {name: value for name, value in step._asdict().items() if name != "value" and value != defaults.get(name)}
+    values = field_values(step)
+    fields: dict[str, Any] = dict(compress(zip(_NAMES, values, strict=True), map(ne, values, _DEFAULTS)))
+    fields.pop("value", None)
     if fields.pop("excludes_0_2", False):
         fields["name"] += _EXCLUSION
     if step.type == "first":  # the wake jobs of release 0.2.0 know only gathers
         fields.update(type="gather", first=True)
-    return json.dumps(fields, separators=(",", ":")).encode() + b"\n" + step.value
+    return _to_json(fields).encode() + b"\n" + step.value
 
 
 def decode_step(row: bytes) -> Step:
