@@ -420,11 +420,11 @@ class Queue(QueueBase):
         data = check.continuation(continuation, self._max_payload_bytes)
         is_durable, ttl_us = check.flag("durable", durable), check.heartbeat_us(lease_ttl_secs)
         if is_durable and checkpoint_hook(lease):
-            with self.transaction() as tx:
+            with self._shared_transaction() as tx:
                 tx.checkpoint(lease, data, durable=True, lease_ttl_secs=lease_ttl_secs)
             return tx.jobs[0]
         command = Command(Operation.CHECKPOINT, continuation=data, durable=is_durable, ttl_us=ttl_us)
-        return self._engine.update(token(lease), command, self._now_us())
+        return self._shared_update(lease, command)
 
     def progress(
         self,
@@ -441,7 +441,7 @@ class Queue(QueueBase):
         millionths, message = check.progress(fraction, text)
         ttl_us = check.heartbeat_us(lease_ttl_secs)
         command = Command(Operation.PROGRESS, progress=millionths, detail=message, ttl_us=ttl_us)
-        return self._engine.update(token(lease), command, self._now_us())
+        return self._shared_update(lease, command)
 
     def stats(self, lease: JobRecord | Lease, detail: str) -> JobRecord:
         """Append a "stats" event with up to 4 KiB of text to the job's event trail."""
@@ -1418,7 +1418,14 @@ class Queue(QueueBase):
     def _override_of(self, spec: OverrideSpec) -> LimitOverride:
         return LimitOverride(self._scope_of(spec.scope), spec.key, spec.running, *_rates_of(spec), spec.waiting)
 
-    def _step_transaction(self) -> Transaction:
+    def _shared_update(self, lease: JobRecord | Lease, command: Command) -> JobRecord:
+        """Like `Engine.update`, but it may share a write with concurrent ones."""
+        calls = self._shared_calls.get()
+        target = calls.combiner if calls is not None and self._engine.capabilities.networked else self._engine
+        job: JobRecord = target.update(token(lease), command, self._now_us())
+        return job
+
+    def _shared_transaction(self) -> Transaction:
         """Like `transaction`, but it may share a write with concurrent ones."""
         calls = self._shared_calls.get()
         return self.transaction() if calls is None else calls.combiner.transaction()

@@ -269,6 +269,11 @@ class ServerEngine:
         request = messages.OperateManyRequest(action=action, packed=pack_jobs(seen), actor=actor, reason=reason)
         return self._jobs("OperateMany", request)
 
+    @property
+    def can_skip_locked(self) -> bool:
+        """Whether the server is known to honor `skipping_locked`, which predates this feature. Does not block."""
+        return RECLAIM_FEATURE in self.transport.greeting.features
+
     def transact(
         self, changes: Sequence[JobUpdate], groups: Sequence[JobGroup], puts: Sequence[DataWrite], now_us: int
     ) -> TransactionResult:

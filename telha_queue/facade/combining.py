@@ -1,4 +1,4 @@
-"""Combines the enqueues and workflow steps that arrive during one write into the next. No batch waits to be filled."""
+"""Combines the enqueues and handlers' writes that arrive during one write into the next. No batch waits to fill."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ import time
 import weakref
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
-from itertools import chain, groupby, repeat
+from itertools import chain, groupby, islice, repeat
 from operator import attrgetter
 from typing import TYPE_CHECKING, Any, TypeVar, cast
 
@@ -17,14 +17,17 @@ from telha_queue._internal._facade import NewJob, new_job
 from telha_queue._internal.green import green_library
 from telha_queue._internal.named_tuples import field_values
 from telha_queue._internal.retry_period import is_late
+from telha_queue._internal.skip_locked import skipping_locked
 from telha_queue.config import MAX_BATCH_JOBS
-from telha_queue.engines.interface import JobGroup, TransactionResult
+from telha_queue.engines.interface import JobGroup, LeaseToken, TransactionResult
 from telha_queue.engines.optional import has_database, shares_directory
-from telha_queue.errors import CorruptRecord, JobError, ServerUnreachable, StorageError, TooBusy
+from telha_queue.engines.rules.updates import fenced
+from telha_queue.errors import CorruptRecord, JobError, JobLocked, ServerUnreachable, StorageError, TooBusy
 from telha_queue.facade.background import Background, Inbox, Request, answer
 from telha_queue.facade.log_relay import LogRelay
 from telha_queue.facade.loop_writes import LoopWrites
 from telha_queue.job import JobRecord, JobSpec, Unique
+from telha_queue.model.transitions import Command, Operation
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.transaction import Transaction, WriteSet
@@ -35,10 +38,12 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 
 MAX_ITEM_BYTES = 32 * 1024
-"""A larger payload or step is written alone, so that it delays no other."""
+"""A larger payload or transaction is written alone, so that it delays no other."""
 MAX_WRITE_BYTES = 512 * 1024
+_OPERATION_BYTES = (MAX_WRITE_BYTES + MAX_ITEM_BYTES) // MAX_BATCH_JOBS + 1
+"""Added to a transaction's size for each job and row, so that a shared write also stays within `MAX_BATCH_JOBS`."""
 DIRECT_CALLS = 2
-"""How many threads write for themselves. So few gain less from a shared write than the hand-over costs."""
+"""Up to this many concurrent threads write for themselves. So few gain less from sharing than the hand-over costs."""
 _OVERDUE_SECS = 0.1
 """Later callers do not wait behind a write that has taken this long."""
 _THREAD_NAME = "telha-write"
@@ -52,7 +57,7 @@ class _Write(Request):
     __slots__ = ("begun", "item", "scope", "size_bytes")
 
     def __init__(self, loop: asyncio.AbstractEventLoop | None, scope: Scope | None, item: Any, size_bytes: int) -> None:
-        """`item` is a new job or, without a scope, the `WriteSet` of a step."""
+        """`item` is a new job or, without a scope, the `WriteSet` of a transaction."""
         Request.__init__(self, loop)
         self.scope, self.item, self.size_bytes = scope, item, size_bytes
         self.begun: BegunWrite | None = None
@@ -73,8 +78,8 @@ class Combiner:
         drain = partial(_call_each, self._thread.drain, self._writer.logs.drain)
         queue._before_close.add(drain)
         weakref.finalize(queue, drain)
-        self._direct_calls: list[None] = []
-        """A counter that needs no lock."""
+        self._callers: list[None] = []
+        """Counts the threads that are writing, alone or together, without a lock."""
         self._is_server = not (queue._is_shared or has_database(queue._engine))
         self._combines_threads = queue._engine.capabilities.networked
         self._loop_writes = LoopWrites(queue, self._thread)
@@ -129,15 +134,33 @@ class Combiner:
         return queue._engine.begin_enqueue(scope.key, job, queue._now_us())
 
     def transaction(self) -> Transaction:
-        """Like `Queue.transaction`. One that updates a single job and writes data, as a step does, may be combined."""
+        """Like `Queue.transaction`, but it may share a write. See `_is_independent`."""
+        if not self._combines_threads:
+            return self._queue.transaction()
         return Transaction(self._commit, self._queue._now_us, self._queue._max_payload_bytes)
 
+    def update(self, token: LeaseToken, command: Command, now_us: int) -> JobRecord:
+        """Like `Engine.update`, for a checkpoint or a report of progress."""
+        queue = self._queue
+        if self._is_server and command.operation is Operation.PROGRESS:  # its transactions cannot report progress
+            return queue._engine.update(token, command, now_us)
+
+        def write_alone() -> TransactionResult:
+            return [queue._engine.update(token, command, queue._now_us())], []
+
+        [job], _ = self._write(self._transaction_request(WriteSet([fenced(token, command)], {}, [], [])), write_alone)
+        return job
+
     def _commit(self, work: WriteSet) -> TransactionResult:
-        request = None
-        if len(work.changes) == 1 and not (work.groups or self._is_server):
-            size_bytes = sum(len(key) + len(value or b"") for key, value in work.puts)
-            request = _Write(None, None, work, size_bytes) if self._shares_write(None, size_bytes) else None
-        return self._write(request, partial(self._queue._commit, work, False))
+        return self._write(self._transaction_request(work), partial(self._queue._commit, work, False))
+
+    def _transaction_request(self, work: WriteSet) -> _Write | None:
+        """Return None if a transaction needs a write of its own."""
+        engine: Any = self._queue._engine
+        if not _is_independent(work) or (self._is_server and not engine.can_skip_locked):
+            return None
+        size_bytes = _size_of(work)
+        return _Write(None, None, work, size_bytes) if self._shares_write(None, size_bytes) else None
 
     def _shares_write(self, loop: asyncio.AbstractEventLoop | None, size_bytes: int) -> bool:
         """Decide whether the writer takes an item from a coroutine or, without a loop, from this thread."""
@@ -150,19 +173,19 @@ class Combiner:
         return self._writer.admits(size_bytes)
 
     def _is_crowded(self) -> bool:
-        return len(self._direct_calls) >= DIRECT_CALLS and self._combines_threads and not green_library()
+        return len(self._callers) >= DIRECT_CALLS and self._combines_threads and not green_library()
 
     def _write(self, request: _Write | None, write_alone: Callable[[], T]) -> T:
-        if request is not None:
-            self._thread.submit(request)
-            request.block(math.inf)
-            if request.outcome is not None:
-                return cast(T, request.result())
         try:
-            self._direct_calls.append(None)
+            self._callers.append(None)
+            if request is not None:
+                self._thread.submit(request)
+                request.block(math.inf)
+                if request.outcome is not None:
+                    return cast(T, request.result())
             return write_alone()
         finally:
-            del self._direct_calls[-1:]
+            del self._callers[-1:]
 
     def _request(
         self,
@@ -233,7 +256,7 @@ class _Writer:
             answer(batch, store() if self._database is None else self._database.without_waiting(store))
             return
         except BaseException as error:  # the callers raise it
-            is_locked = isinstance(error, TooBusy)
+            is_locked = isinstance(error, (TooBusy, JobLocked))
             if is_locked or len(batch) == 1 or not _is_rejection(error):
                 answer(batch, repeat(None if is_locked else error))
                 if isinstance(error, (ServerUnreachable, TooBusy)) and time.monotonic() > self._due_at:
@@ -243,13 +266,12 @@ class _Writer:
         self._write(batch[len(batch) // 2 :])
 
     def _store(self, batch: Sequence[_Write]) -> Sequence[object]:
-        """Write either steps, or jobs that are grouped by scope, or finish one call that has begun."""
+        """Write either transactions, or jobs that are grouped by scope, or finish one call that has begun."""
         if batch[0].begun is not None:
             return [batch[0].begun.finish()]
         queue, engine, groups = self._queue, self._queue._engine, []
         if batch[0].scope is None:
-            changes, puts = [each.item.changes[0] for each in batch], [put for each in batch for put in each.item.puts]
-            return [([job], []) for job in engine.transact(changes, [], puts, queue._now_us())[0]]
+            return self._commit([each.item for each in batch])
         for key, members in groupby(batch, attrgetter("scope.key")):
             requests = [*members]
             queue._ensure_scope_name(requests[0].scope)
@@ -260,6 +282,43 @@ class _Writer:
         if len(jobs) == 1:
             return [engine.enqueue(key, jobs[0], queue._now_us())]
         return engine.enqueue_many(key, jobs, False, queue._now_us())
+
+    def _commit(self, transactions: Sequence[WriteSet]) -> list[TransactionResult]:
+        """Commit independent transactions as one, and return the result of each."""
+        merged = WriteSet([], {}, [], [])
+        for work in transactions:
+            merged.changes.extend(work.changes)
+            merged.puts.extend(work.puts)
+            for scope, jobs in work.groups.items():
+                self._queue._ensure_scope_name(scope)  # an equal scope without the name may have come first
+                merged.groups.setdefault(scope, []).extend(jobs)
+        commit = partial(self._queue._commit, merged, False)
+        # A server's own database must not wait for a lock either.
+        changed, stored = skipping_locked(commit) if self._database is None else commit()
+        records = dict(zip(merged.groups, map(iter, stored), strict=True))
+        return [
+            ([job], [[*islice(records[scope], len(jobs))] for scope, jobs in work.groups.items()])
+            for job, work in zip(changed, transactions, strict=True)
+        ]
+
+
+def _is_independent(work: WriteSet) -> bool:
+    """Whether a transaction updates one job and refers to no other, so that sharing a write cannot alter its result."""
+    for jobs in work.groups.values():
+        if not jobs or any(job.idempotency_key is not None or job.unique or job.depends_on for job in jobs):
+            return False
+    return len(work.changes) == 1
+
+
+def _size_of(work: WriteSet) -> int:
+    """Return the bytes that an independent transaction takes of a shared write."""
+    [(_, _, command, result)] = work.changes
+    size_bytes = _OPERATION_BYTES + len(command.continuation) + len(result or b"")
+    for key, value in work.puts:
+        size_bytes += _OPERATION_BYTES + len(key) + len(value or b"")
+    for job in chain(*work.groups.values()):
+        size_bytes += _OPERATION_BYTES + len(job.payload)
+    return size_bytes
 
 
 def _call_each(*functions: Callable[[], None]) -> None:

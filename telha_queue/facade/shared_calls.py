@@ -17,6 +17,6 @@ class SharedCalls:
 
 
 def shared_calls(queue: Queue) -> SharedCalls:
-    """Return a queue's shared calls. From the first use on, the steps of its workflows share writes too."""
+    """Return a queue's shared calls. From the first use on, the handlers of its workers share writes too."""
     calls: SharedCalls = queue._shared_calls.get() or queue._shared_calls.setdefault(SharedCalls(queue))
     return calls

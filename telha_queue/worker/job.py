@@ -251,7 +251,7 @@ class Job(JobBase):
         The block allows no other operation on this job. Afterwards, the return value is ignored, an exception is only
         logged, and neither middleware nor the rest of a batch can undo the completion.
         """
-        with self.queue.transaction() as tx:
+        with self.queue._shared_transaction() as tx:
             tx.complete(self.record, result=result, late=self._task.limits.late)
             yield tx
             self._flush()
@@ -319,7 +319,7 @@ class Job(JobBase):
     @contextmanager
     def _fenced(self, *, resets_attempts: bool = False) -> Iterator[Transaction]:
         """Open a transaction that commits only while the lease is held, and counts as progress."""
-        with self.queue._step_transaction() as tx:
+        with self.queue._shared_transaction() as tx:
             tx.extend(self.record, resets_attempts=resets_attempts)
             yield tx
         if resets_attempts and self.record.attempts:
