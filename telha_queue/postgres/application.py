@@ -11,6 +11,7 @@ from typing import Any, NoReturn, TypeVar
 import psycopg
 from psycopg.pq import PipelineStatus, TransactionStatus
 
+from telha_queue._internal.process import PerProcess
 from telha_queue.engines.postgres.clock import TIME_QUERY
 from telha_queue.engines.postgres.database import CLUSTER_ID, IDENTITY_COLUMNS, Database
 from telha_queue.engines.postgres.session import Session
@@ -41,6 +42,7 @@ class TransactionalQueue(Queue):
         self._use_config(queue.config)
         self._now_us = queue._now_us
         self._named_scopes = queue._named_scopes
+        self._shared_calls = PerProcess()  # stays empty, because its writes belong to the application's transaction
         self._queue = queue
 
     def close(self) -> None:
