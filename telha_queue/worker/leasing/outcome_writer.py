@@ -16,6 +16,7 @@ import math
 import threading
 import time
 from collections.abc import Callable, Sequence
+from contextvars import copy_context
 from queue import SimpleQueue
 from typing import Any
 
@@ -139,7 +140,7 @@ class OutcomeWriter:
             return
         try:
             if not self._unstored:
-                self._write_batch()
+                copy_context().run(self._write_batch)  # a variable left in this thread would slow each `job_context`
             else:
                 self.wake()
         except BaseException:
