@@ -12,14 +12,17 @@ from contextlib import (
     asynccontextmanager,
     contextmanager,
 )
-from types import AsyncGeneratorType, GeneratorType
-from typing import Any, NamedTuple
+from types import AsyncGeneratorType, GeneratorType, TracebackType
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from telha_queue.errors import ConfigError, short_repr
 from telha_queue.worker.codecs.signatures import signature_of
 from telha_queue.worker.execution.event_loop import LoopThread
 from telha_queue.worker.execution.outcome import summarize
 from telha_queue.worker.job import NO_RESOURCES, Job, Resources
+
+if TYPE_CHECKING:
+    from typing_extensions import TypeIs
 
 Manager = AbstractContextManager[Any] | AbstractAsyncContextManager[Any]
 Middleware = Callable[[Job], Manager | Iterator[Any] | AsyncIterator[Any]]
@@ -71,11 +74,40 @@ def _async_generator_manager(generator: AsyncGenerator[object]) -> AsyncGenerato
     return generator
 
 
+class GeneratorManager:
+    """Like `contextlib.contextmanager`, to which it leaves exceptions, but much cheaper without one."""
+
+    __slots__ = ("_generator",)
+
+    def __init__(self, generator: Generator[object]) -> None:
+        self._generator = generator
+
+    def __enter__(self) -> object:
+        for value in self._generator:
+            return value
+        raise RuntimeError("generator didn't yield")
+
+    def __exit__(
+        self, error_type: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
+    ) -> bool | None:
+        if error_type is not None:
+            return _generator_manager(self._generator).__exit__(error_type, error, trace)
+        for _ in self._generator:
+            self._generator.close()
+            raise RuntimeError("generator didn't stop")
+        return False
+
+
+def is_async_manager(manager: Manager) -> TypeIs[AbstractAsyncContextManager[Any]]:
+    """Whether a manager is entered on the event loop. The usual type avoids the slow check of an abstract class."""
+    return type(manager) is not GeneratorManager and isinstance(manager, AbstractAsyncContextManager)
+
+
 def create_manager(factory: Callable[..., object], *arguments: object) -> Manager:
     """Call a middleware or a resource factory. Raises TypeError if it does not return a context manager."""
     created = factory(*arguments)
     if type(created) is GeneratorType:
-        return _generator_manager(created)
+        return GeneratorManager(created)
     if type(created) is AsyncGeneratorType:
         return _async_generator_manager(created)
     if isinstance(created, (AbstractContextManager, AbstractAsyncContextManager)):

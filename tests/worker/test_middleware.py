@@ -1,7 +1,7 @@
 """Middleware around thread, async and process tasks, and around batches."""
 
 import asyncio
-from contextlib import contextmanager, nullcontext
+from contextlib import contextmanager, nullcontext, suppress
 from contextvars import ContextVar
 from queue import SimpleQueue
 
@@ -171,3 +171,25 @@ def test_handler_is_skipped_if_the_job_times_out_in_middleware(queue, clock, sta
     assert "lease ended" in str(seen.get(timeout=20))
     assert worker.wait_idle()
     assert (calls, queue.find(job.job_id).attempts) == ([], 1)
+
+
+@pytest.mark.parametrize(("yields", "message"), [(0, "generator didn't yield"), (2, "generator didn't stop")])
+def test_generator_that_does_not_yield_once_fails_the_job(queue, start_worker, yields, message):
+    def around(job):
+        yield from range(yields)
+
+    x = task("x")(lambda job: None)
+    job = x.enqueue(queue, ACME)
+    assert start_worker(x, middleware=[around]).wait_idle()
+    assert message in queue.find(job.job_id).last_error
+
+
+def test_result_survives_a_suppressed_error_of_inner_middleware(queue, start_worker):
+    def inner(job):
+        yield
+        raise KeyError
+
+    x = task("x", keeps_result=True)(lambda job: b"kept")
+    job = x.enqueue(queue, ACME)
+    assert start_worker(x, middleware=[lambda job: suppress(KeyError), inner]).wait_idle()
+    assert queue.find(job.job_id).result == b"kept"

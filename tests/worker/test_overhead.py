@@ -1,7 +1,9 @@
 """The worker avoids needless reaping and garbage."""
 
 import gc
+import threading
 import weakref
+from contextvars import copy_context
 
 import pytest
 
@@ -60,3 +62,38 @@ def test_finished_jobs_are_freed_without_garbage_collection(wait_until, is_async
         wait_until(lambda: [callback() for callback in callbacks] == [None] * 20)
     finally:
         gc.enable()
+
+
+def test_write_leaves_no_context_variable_for_later_jobs_to_copy():
+    sizes = set()
+    x = task("x")(lambda job: sizes.add(len(copy_context())))
+    with memory_queue() as queue:
+        queue.enqueue_many(ACME, [x.spec()] * 5)
+        with Worker(queue, tasks=[x], concurrency=1) as worker:
+            assert worker.wait_idle()
+    assert len(sizes) == 1
+
+
+@pytest.mark.parametrize("is_async", [False, True])
+def test_event_loop_writes_outcomes_unless_a_resource_uses_it(monkeypatch, is_async):
+    def hook(*job):
+        yield
+
+    async def async_hook():
+        yield
+
+    @task("x")
+    async def x(job: Job) -> None:
+        pass
+
+    def finish(*args, **kwargs):
+        threads.add(threading.current_thread().name)
+        return finish_many(*args, **kwargs)
+
+    with memory_queue() as queue:
+        threads, finish_many = set(), queue.finish_many
+        monkeypatch.setattr(queue, "finish_many", finish)
+        x.enqueue(queue, ACME)
+        with Worker(queue, tasks=[x], middleware=[hook], lifespan={"db": async_hook if is_async else hook}) as worker:
+            assert worker.wait_idle()
+    assert ("telha-loop" in threads) != is_async

@@ -173,6 +173,11 @@ class LoopThread:
     def is_started(self) -> bool:
         return self._loop is not None
 
+    @property
+    def has_open_managers(self) -> bool:
+        """Whether any block of `enter` is in progress."""
+        return bool(self._entered)
+
     def schedule(self, coroutine: Coroutine[Any, Any, T]) -> Future[T]:
         """Run a coroutine in a copy of the calling thread's context."""
         return asyncio.run_coroutine_threadsafe(coroutine, self._ensure_started())

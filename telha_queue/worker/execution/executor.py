@@ -106,8 +106,7 @@ class Executor:
         self.telemetry = self._invoker.telemetry
         self._processes = ProcessPool(tasks, rules, hooks, self.telemetry.receive)
         self._has_hooks = not hooks.is_empty
-        self._may_write_on_loop = not (self._has_hooks or is_networked)
-        """Hooks use the loop between handlers, and a write to a server may block for long while other calls succeed."""
+        self._is_networked = is_networked
 
     @property
     def abandoned(self) -> int:
@@ -406,7 +405,8 @@ class Executor:
             self._continue()
 
     def _after_coroutines(self, is_idle: bool) -> None:
-        if is_idle and self._may_write_on_loop:
+        # Async hooks use the loop between handlers, and a write to a server may block for long while others succeed.
+        if is_idle and not (self._is_networked or self._loop.has_open_managers):
             self._on_idle()
         else:
             self._continue()

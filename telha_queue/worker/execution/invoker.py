@@ -13,7 +13,7 @@ import decimal
 import inspect
 import logging
 from collections.abc import Coroutine, Sequence
-from contextlib import AbstractAsyncContextManager, AbstractContextManager, AsyncExitStack, ExitStack
+from contextlib import AbstractAsyncContextManager, AbstractContextManager
 from contextvars import Context, copy_context
 from types import AsyncGeneratorType, CoroutineType, GeneratorType
 from typing import Any, TypeVar
@@ -23,7 +23,7 @@ from telha_queue.worker.execution.batch_call import Attempt, fail_remaining, run
 from telha_queue.worker.execution.event_loop import LoopThread
 from telha_queue.worker.execution.forks import ForkBoundary
 from telha_queue.worker.execution.outcome import CANCELLED, DONE, Done, Failed, Outcome, failure_of, limit_result_size
-from telha_queue.worker.hooks import Hooks, Lifespan, Manager, Middleware, create_manager
+from telha_queue.worker.hooks import Hooks, Lifespan, Middleware, create_manager, is_async_manager
 from telha_queue.worker.job import Job
 from telha_queue.worker.logs import current_job
 from telha_queue.worker.monitoring.telemetry import Telemetry, is_observed
@@ -71,7 +71,9 @@ class Invoker:
             job._resources = self.lifespan.resources
         try:
             if self._middleware or is_observed():
-                value = await self._run_in_stack_async(task, job)
+                values = [_NO_VALUE]
+                await self._run_in_stack_async(task, job, self._layers(task), values)
+                value = values.pop()
             else:
                 value = await task.run(job)
         except BaseException as error:  # noqa: BLE001  # even SystemExit must end only the attempt, not the loop
@@ -86,7 +88,9 @@ class Invoker:
             job._resources = self.lifespan.resources
         try:
             if self._middleware or is_observed():
-                value = self._run_in_stack(task, job)
+                values = [_NO_VALUE]
+                self._run_in_stack(task, job, self._layers(task), values)
+                value = values.pop()
             else:
                 value = _drained(task, task.run(job))
         except BaseException as error:  # noqa: BLE001  # even SystemExit must end only the attempt, not the thread
@@ -95,49 +99,50 @@ class Invoker:
         self._boundary.check()
         return self._outcome(task, job, value)
 
-    def _run_in_stack(self, task: AnyTask, job: Job) -> object:
+    def _layers(self, task: AnyTask) -> tuple[Middleware, ...]:
+        """Return the factories of a job's stack, outermost first."""
         # Control jobs bypass the middleware, whose error could end a schedule or lose a signal.
         middleware = () if task.kind in CONTROL_KINDS else self._middleware
-        value = _NO_VALUE
-        with ExitStack() as stack:
-            self._fill_stack(stack, job, middleware)
-            if middleware and job._lost:  # middleware may have waited for a long time
-                raise Released(_LOST_BEFORE_START)
-            with self._boundary:  # a child must not exit the middleware, which may commit the parent's transaction
-                value = _drained(task, task.run(job))
-        return value
+        return (self.telemetry.attempt, *middleware) if is_observed() else middleware
 
-    async def _run_in_stack_async(self, task: AnyTask, job: Job) -> object:
-        value = _NO_VALUE
-        async with AsyncExitStack() as stack:
-            await self._fill_stack_async(stack, job)
-            if self._middleware and job._lost:
-                raise Released(_LOST_BEFORE_START)
+    def _run_in_stack(self, task: AnyTask, job: Job, layers: Sequence[Middleware], values: list[object]) -> None:
+        """Call the handler inside `layers`, and append its value. An `ExitStack` would cost more than a short job.
+
+        The value is not returned, because it still counts if one layer fails afterwards and another suppresses that.
+        """
+        if layers:
+            manager = create_manager(layers[0], job)
+            with self._blocking(manager) if is_async_manager(manager) else manager:
+                self._run_in_stack(task, job, layers[1:], values)
+            return
+        if job._lost:
+            self._skip_lost(task)
+        with self._boundary:  # a child must not exit the middleware, which may commit the parent's transaction
+            values.append(_drained(task, task.run(job)))
+
+    async def _run_in_stack_async(
+        self, task: AnyTask, job: Job, layers: Sequence[Middleware], values: list[object]
+    ) -> None:
+        if not layers:
+            if job._lost:
+                self._skip_lost(task)
             with self._boundary:
-                value = await task.run(job)
-        return value
+                values.append(await task.run(job))
+        elif is_async_manager(manager := create_manager(layers[0], job)):
+            async with manager:
+                await self._run_in_stack_async(task, job, layers[1:], values)
+        else:
+            with manager:
+                await self._run_in_stack_async(task, job, layers[1:], values)
 
-    def _fill_stack(self, stack: ExitStack | AsyncExitStack, job: Job, middleware: Sequence[Middleware]) -> None:
-        """Enter the job's telemetry and middleware from a thread, which waits while the loop runs async middleware."""
-        if is_observed():
-            stack.enter_context(self.telemetry.attempt(job))
-        for factory in middleware:
-            stack.enter_context(self._blocking(create_manager(factory, job)))
+    def _skip_lost(self, task: AnyTask) -> None:
+        """Keep a lost job from its handler if it has passed through middleware, which may have waited for long."""
+        if self._middleware and task.kind not in CONTROL_KINDS:
+            raise Released(_LOST_BEFORE_START)
 
-    async def _fill_stack_async(self, stack: AsyncExitStack, job: Job) -> None:
-        if is_observed():
-            stack.enter_context(self.telemetry.attempt(job))
-        for factory in self._middleware:
-            manager = create_manager(factory, job)
-            if isinstance(manager, AbstractAsyncContextManager):
-                await stack.enter_async_context(manager)
-            else:
-                stack.enter_context(manager)
-
-    def _blocking(self, manager: Manager) -> AbstractContextManager[object]:
-        if isinstance(manager, AbstractAsyncContextManager):
-            return self._loop.enter(lambda: manager)
-        return manager
+    def _blocking(self, manager: AbstractAsyncContextManager[object]) -> AbstractContextManager[object]:
+        """Adapt async middleware to a thread, which waits while the loop runs it."""
+        return self._loop.enter(lambda: manager)
 
     async def _call_batch(self, task: AnyTask, jobs: Sequence[Job]) -> list[Outcome]:
         attempts = [Attempt(job) for job in jobs]
@@ -170,10 +175,13 @@ class Invoker:
         job.resources = self.lifespan.resources
         current_job.set(job.record)
         try:
-            if task.limits.is_async:
-                await self._fill_stack_async(attempt.stack, job)
-            else:
-                self._fill_stack(attempt.stack, job, self._middleware)
+            for layer in self._layers(task):
+                if not is_async_manager(manager := create_manager(layer, job)):
+                    attempt.stack.enter_context(manager)
+                elif task.limits.is_async:
+                    await attempt.stack.enter_async_context(manager)
+                else:
+                    attempt.stack.enter_context(self._blocking(manager))
             _ = job.payload  # a large payload is loaded lazily, which can fail
             attempt.arguments = task._arguments(job)
         except Exception as error:  # noqa: BLE001  # user code
