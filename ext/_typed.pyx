@@ -1,9 +1,9 @@
 # cython: freethreading_compatible=True
-"""The TYPED codec's fast path for plain values: JSON's own types, without subclasses. Does not link RocksDB.
+"""The TYPED codec's fast path for plain values: those that have a `Shape`, without subclasses. Does not link RocksDB.
 
 It rejects nothing. Whatever it does not recognize goes to the general path in worker/codecs/typed_format.py, which
 defines the format. Both must give the same bytes, because idempotency keys and workflow steps compare payloads;
-tests/worker/test_typed_plain.py checks that.
+tests/worker/test_typed_plain.py and test_typed_shapes.py check that.
 """
 
 cimport cython
@@ -57,26 +57,41 @@ cdef object UNREAD = object()
 
 @cython.final
 cdef class Shape:
-    """The exact types that an annotation accepts unchanged. A container has `items`, or by default this shape."""
+    """The exact types that an annotation accepts unchanged. A container has `items`, or by default this shape.
+
+    `convert` returns the string or number to write for a value, or None to leave it to the general path. A model has
+    `fields`, each a name, a JSON key and a shape; `may_omit(model, name)` decides about those that are unset.
+    """
 
     cdef readonly frozenset types
     cdef readonly Shape items
+    cdef readonly object convert, fields, may_omit
+    cdef list labeled_fields  # with each key as JSON and a colon
     cdef bint has_none, has_bool, has_int, has_float, has_str, has_list, has_tuple, has_dict
 
-    def __cinit__(self, types, Shape items=None):
+    def __cinit__(self, types, Shape items=None, convert=None, fields=None, may_omit=None):
         self.types = frozenset(types)
         self.items = items
+        self.convert = convert
+        self.fields = fields
+        self.may_omit = may_omit
+        if fields is not None:
+            self.labeled_fields = [(name, to_json(key) + b":", <Shape?>each) for name, key, each in fields]
         self.has_none = type(None) in self.types
-        self.has_bool = bool in self.types
-        self.has_int = int in self.types
-        self.has_float = float in self.types
-        self.has_str = str in self.types
-        self.has_list = list in self.types
-        self.has_tuple = tuple in self.types
-        self.has_dict = dict in self.types
+        if convert is None:
+            self.has_bool = bool in self.types
+            self.has_int = int in self.types
+            self.has_float = float in self.types
+            self.has_str = str in self.types
+            self.has_list = list in self.types
+            self.has_tuple = tuple in self.types
+            self.has_dict = dict in self.types
 
     def __reduce__(self):
-        return Shape, (self.types, self.items)
+        return Shape, (self.types, self.items, self.convert, self.fields, self.may_omit)
+
+
+cdef Shape CONVERTED = Shape([str, int, float])
 
 
 @cython.final
@@ -168,17 +183,49 @@ cdef bint _write_arguments(Output* out, dict arguments, list fields) except -1:
 
 
 cdef inline bint _write(Output* out, value, Shape shape, int depth) except -1:
-    if type(value) is float:
-        return shape.has_float and _write_float(out, value)
-    if type(value) is str:
-        return shape.has_str and _write_text(out, <str>value)
-    if type(value) is int:
-        return shape.has_int and _write_integer(out, value)
+    if type(value) is float and shape.has_float:
+        return _write_float(out, value)
+    if type(value) is str and shape.has_str:
+        return _write_text(out, <str>value)
+    if type(value) is int and shape.has_int:
+        return _write_integer(out, value)
     if value is None:
         return shape.has_none and _append(out, b"null")
     if value is True or value is False:
         return shape.has_bool and _append(out, b"true" if value is True else b"false")
-    return depth < MAX_DEPTH and _write_container(out, value, shape, depth + 1)
+    return depth < MAX_DEPTH and _write_object(out, value, shape, depth + 1)
+
+
+cdef bint _write_object(Output* out, value, Shape shape, int depth) except -1:
+    if shape.convert is not None:
+        return type(value) in shape.types and _write(out, shape.convert(value), CONVERTED, depth)
+    if shape.fields is not None:
+        return type(value) in shape.types and _write_model(out, value, shape, depth)
+    return _write_container(out, value, shape, depth)
+
+
+cdef bint _write_model(Output* out, model, Shape shape, int depth) except -1:
+    cdef dict members = dict(model.__dict__)  # another thread may change the original
+    cdef Py_ssize_t index = 0
+    cdef Py_ssize_t field_start
+    set_names = getattr(model, "__pydantic_fields_set__", None)
+    if set_names is None or len(members) != len(shape.labeled_fields):
+        return False
+    if getattr(model, "__pydantic_extra__", UNREAD) is not None or getattr(model, "__pydantic_private__", UNREAD):
+        return False
+    _put(out, c"{")
+    for stored_name, value in members.items():
+        name, label, field_shape = shape.labeled_fields[index]
+        index += 1
+        field_start = out.pos - out.start
+        _append(out, <bytes>label)
+        if stored_name != name or not _write(out, value, <Shape>field_shape, depth):
+            return False
+        _put(out, c",")
+        # The general path also serializes the fields that it omits, and rejects the model if that fails.
+        if name not in set_names and shape.may_omit(model, name):
+            out.pos = out.start + field_start
+    return _close(out, c"}")
 
 
 cdef bint _write_container(Output* out, value, Shape shape, int depth) except -1:

@@ -7,7 +7,17 @@ from typing import Any, Self, final
 class Shape:
     types: frozenset[type]
     items: Shape | None
-    def __new__(cls, types: Iterable[type], items: Shape | None = None) -> Self: ...
+    convert: Callable[[Any], object] | None
+    fields: list[tuple[str, str, Shape]] | None
+    may_omit: Callable[[Any, str], bool] | None
+    def __new__(
+        cls,
+        types: Iterable[type],
+        items: Shape | None = None,
+        convert: Callable[[Any], object] | None = None,
+        fields: list[tuple[str, str, Shape]] | None = None,
+        may_omit: Callable[[Any, str], bool] | None = None,
+    ) -> Self: ...
 
 @final
 class PlainFormat:

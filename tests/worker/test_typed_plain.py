@@ -18,8 +18,9 @@ from hypothesis import strategies as st
 from pydantic import Field
 from pydantic_core import to_json
 
-from telha_queue._internal._typed import PlainFormat
-from telha_queue.worker.codecs.typed_format import TypedFormat, _shape_of, explain
+from telha_queue._internal._typed import PlainFormat, Shape
+from telha_queue.worker.codecs.typed_format import TypedFormat, explain
+from telha_queue.worker.codecs.typed_shapes import ANY_SHAPE
 
 ANNOTATIONS = [
     *(Any, str, int, float, bool, NoneType, list, dict, list[float], list[int], list[list[str]], dict[str, Any]),
@@ -49,7 +50,7 @@ def refuse(value):
     raise AssertionError("the general path was used")
 
 
-FAST_ONLY = PlainFormat(_shape_of(Any), refuse, refuse)
+FAST_ONLY = PlainFormat(ANY_SHAPE, refuse, refuse)
 
 
 def outcome(convert, value):
@@ -135,5 +136,5 @@ def test_a_document_and_a_vector_are_not_validated_by_pydantic(annotation):
 
 
 def test_the_fast_path_can_be_copied():
-    plain = copy.deepcopy(PlainFormat({"a": _shape_of(list[int])}, refuse, refuse))
+    plain = copy.deepcopy(PlainFormat({"a": Shape([list], Shape([int]))}, refuse, refuse))
     assert plain.encode({"a": [1]}) == b'{"a":[1]}'

@@ -14,7 +14,7 @@ from pydantic import BaseModel, ConfigDict, TypeAdapter, ValidationError
 from pydantic_core import CoreConfig, SchemaSerializer, from_json, to_json
 from typing_extensions import TypeAliasType, TypedDict
 
-from telha_queue._internal._typed import PlainFormat, Shape
+from telha_queue._internal._typed import PlainFormat
 from telha_queue.worker.codecs.typed_conversions import read_iterators, read_model_iterators, to_built_in
 from telha_queue.worker.codecs.typed_equality import (
     CHANGED_ITEMS,
@@ -39,6 +39,7 @@ from telha_queue.worker.codecs.typed_schemas import (
     schema_nodes,
     without_checks,
 )
+from telha_queue.worker.codecs.typed_shapes import shape_of
 from telha_queue.worker.codecs.typed_warnings import TypedWarnings
 
 _CONFIG = ConfigDict(extra="forbid", ser_json_bytes="base64", val_json_bytes="base64", ser_json_inf_nan="strings")
@@ -58,7 +59,6 @@ _LONG_NUMBER_BYTES = 4000
 _SAMPLE_STEP = 100
 _LONG_NUMBER = b"0" * _LONG_NUMBER_BYTES
 _DIGITS_AS_ZEROS = bytes.maketrans(b"123456789", b"0" * 9)
-_ANY_SHAPE = Shape([*_JSON_SCALARS, float, list, tuple, dict])
 
 
 class Changed(ValueError):
@@ -77,7 +77,7 @@ class TypedFormat:
         annotation: Any,
         *,
         always_survives: bool,
-        shape: Shape | Mapping[str, Shape] | None,
+        is_arguments: bool = False,
         plain_names: Collection[str] = (),
         warnings: TypedWarnings | None = None,
     ) -> None:
@@ -116,6 +116,7 @@ class TypedFormat:
         """Whether encoding or decoding may run the application's code, which may block."""
         self.has_sets = any(node.get("type") in ("set", "frozenset") for node in nodes)
         self.is_never_storable = annotation in SECRETS or _is_never_storable(adapter.core_schema)
+        shape = shape_of(adapter.core_schema, is_arguments=is_arguments, writes_tags=self._has_unions)
         plain = None if shape is None else PlainFormat(shape, self._encode, self._decode)
         self.encode: Callable[[Any], bytes] = self._encode if plain is None else plain.encode
         """Validate and encode a value, or its lossless conversion. Raises Changed if `decode` would not return it."""
@@ -124,20 +125,17 @@ class TypedFormat:
     @classmethod
     def of_value(cls, annotation: Any, warnings: TypedWarnings | None = None) -> TypedFormat:
         """Return the format of a single value."""
-        return cls(
-            annotation, always_survives=_always_survives(annotation), shape=_shape_of(annotation), warnings=warnings
-        )
+        return cls(annotation, always_survives=_always_survives(annotation), warnings=warnings)
 
     @classmethod
     def of_arguments(cls, annotations: Mapping[str, Any], warnings: TypedWarnings | None = None) -> TypedFormat:
         """Return the format of a map of arguments. Missing ones are left to the handler, which knows their defaults."""
         arguments = TypedDict("Arguments", annotations, total=False)  # type: ignore[misc]
         plain_names = {name for name, annotation in annotations.items() if _always_survives(annotation)}
-        shapes = {name: shape for name, annotation in annotations.items() if (shape := _shape_of(annotation))}
         return cls(
             arguments,
             always_survives=len(plain_names) == len(annotations),
-            shape=shapes if len(shapes) == len(annotations) else None,
+            is_arguments=True,
             plain_names=plain_names,
             warnings=warnings,
         )
@@ -188,6 +186,11 @@ class TypedFormat:
         return self._decoder_of(build_validator(ignoring_unknown_fields(self._schema), _CORE_CONFIG).validate_json)
 
     def _encode(self, value: Any, *, may_change_items: bool = True) -> bytes:
+        """The general path, which defines the format.
+
+        It tries the value as given, then an equal conversion (`_encode_converted`), then changed items
+        (`_encode_changed`). Each attempt ends in `_serialize`, which checks that the JSON decodes to the value.
+        """
         if self._always_survives:
             try:
                 if _is_intact(encoded := self._dump(valid := self._validate(value, strict=True))):
@@ -403,25 +406,6 @@ def _always_survives(annotation: Any) -> bool:
     if origin is dict:
         return len(members) == 2 and members[0] is str and _always_survives(members[1])
     return annotation in _JSON_SCALARS or annotation in _STRING_SCALARS
-
-
-def _shape_of(annotation: Any) -> Shape | None:
-    """Describe an annotation to the compiled fast path, if it consists of JSON's own types without constraints."""
-    origin, members = get_origin(annotation) or annotation, get_args(annotation)
-    if annotation is Any:
-        return _ANY_SHAPE
-    if origin in (Union, UnionType):
-        others = [member for member in members if member is not NoneType]
-        if len(others) > 1:
-            return Shape(members) if all(member in _JSON_SCALARS for member in others) else None
-        shape = _shape_of(others[0])
-        return shape and Shape(shape.types | {NoneType}, shape.items)
-    if origin in (list, dict) and not members:
-        return Shape([origin], _ANY_SHAPE)
-    if (origin, *members[:-1]) in ((list,), (dict, str), (dict, Any)):
-        items = _shape_of(members[-1])
-        return items and Shape([origin], items)
-    return Shape([annotation]) if annotation in (*_JSON_SCALARS, float) else None
 
 
 def _calls_function(node: dict[Any, Any]) -> bool:

@@ -61,6 +61,14 @@ def encode_models(value: Any, dumped: bytes, verify: Callable[[bytes], None], *,
     raise failure
 
 
+def may_omit(writes_tags: bool, model: BaseModel, name: str) -> bool:
+    """Whether a field is left out of the JSON, unless a union or a validator turns out to need it."""
+    field = _declared_fields(model)[name]
+    if not _is_implied(model, name, field):
+        return False
+    return not (writes_tags and get_origin(field.annotation) is Literal and len(get_args(field.annotation)) == 1)
+
+
 def with_unset_fields(value: Any, dumped: bytes) -> bytes:
     """Return pydantic's JSON for `value` with validation aliases, omitting nothing."""
     unset: dict[_Field, None] = {}  # each field counts as written as soon as it is collected
@@ -141,15 +149,13 @@ class _Adjuster:
                 adjusted[key] = member
             elif name not in declared:
                 adjusted[key] = self.adjust(fields[name], member)
-            elif not self._omits(value, name, declared[name]):
+            elif not self._omits(value, name):
                 path = _validation_path(value, name, declared[name], key)
                 _insert(adjusted, path, self.adjust(fields[name], member))
         return adjusted
 
-    def _omits(self, value: Any, name: str, field: FieldInfo) -> bool:
-        if not isinstance(value, BaseModel) or not _is_implied(value, name, field):
-            return False
-        if self._writes_tags and get_origin(field.annotation) is Literal and len(get_args(field.annotation)) == 1:
+    def _omits(self, value: Any, name: str) -> bool:
+        if not isinstance(value, BaseModel) or not may_omit(self._writes_tags, value, name):
             return False
         self._unset[type(value), name] = None
         return (type(value), name) not in self._written
