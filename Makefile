@@ -169,6 +169,12 @@ bench-batching: rocksdb build .venv/.peers ## Compare with queues that batch the
 	@bench/peers/servers.sh
 	@$(PY) -m bench batching $(ARGS)
 
+.PHONY: bench-features
+bench-features: export TELHA_ROCKSDB = bundled
+bench-features: rocksdb build ## Measure what each feature costs on each engine (8 minutes): make bench-features [ARGS=--quick]
+	@$(SYSTEM) bundled postgresql
+	@$(PY) -m bench features $(ARGS)
+
 .PHONY: bench-workflows
 bench-workflows: export TELHA_ROCKSDB = bundled
 bench-workflows: rocksdb build .venv/.peers ## Benchmark workflows and compare with DBOS (5 minutes): make bench-workflows [ARGS=--quick]
@@ -231,7 +237,7 @@ bench-dashboard: rocksdb build ## Benchmark the dashboard with a million jobs (6
 bytecode: .venv/.made
 	@$(PY) -m compileall -q telha_queue bench
 
-bench bench-peers bench-tasks bench-batching bench-workflows bench-output bench-reaction bench-postgres bench-fleet bench-web bench-celery bench-limits bench-dashboard: bytecode
+bench bench-peers bench-tasks bench-batching bench-features bench-workflows bench-output bench-reaction bench-postgres bench-fleet bench-web bench-celery bench-limits bench-dashboard: bytecode
 
 # Benchmarks link the bundled RocksDB.
 .PHONY: bench bench-check bench-options bench-pytest

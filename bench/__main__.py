@@ -7,8 +7,8 @@ import os
 import sys
 
 NAMES = (
-    *("batching", "celery", "counts", "dashboard", "embedded", "fleet", "limits", "options", "output", "peers"),
-    *("postgres", "reaction", "render", "soak", "tasks", "web", "workflows"),
+    *("batching", "celery", "counts", "dashboard", "embedded", "features", "fleet", "limits", "options", "output"),
+    *("peers", "postgres", "reaction", "render", "soak", "tasks", "web", "workflows"),
 )
 
 

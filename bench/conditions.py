@@ -9,11 +9,11 @@ from pathlib import Path
 from statistics import median
 
 from bench.load import pause
-from bench.published import PAGE, README, RESULTS, ROOT, Data
+from bench.published import COSTS, PAGE, README, RESULTS, ROOT, Data
 from bench.render import text
 
 SAMPLES, SAMPLE_SECS = 9, 0.25
-OUTPUTS = (RESULTS, PAGE, README, ROOT / "bench" / "counts.json")
+OUTPUTS = (RESULTS, PAGE, COSTS, README, ROOT / "bench" / "counts.json")
 
 
 def describe_run(versions: str) -> str:

@@ -2,19 +2,23 @@
 
 from __future__ import annotations
 
+import argparse
 import json
 import os
+import shutil
 import signal
 import subprocess
 import sys
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
-from typing import Any
+from typing import Any, NoReturn
 
+from bench.load import Options
 from bench.peers.protocol import expect
 from bench.peers.server import running
 from bench.published import ROOT
+from bench.report import FOLDER
 
 CALL_SECS = 120
 
@@ -24,6 +28,23 @@ def link_benchmarks(directory: Path) -> None:
     for name in ("bench", "tests"):
         (directory / name).unlink(missing_ok=True)
         (directory / name).symlink_to(ROOT / name)
+
+
+def interpreter(name: str) -> str:
+    """Parse an option that names a Python."""
+    if not (path := shutil.which(name)):
+        raise argparse.ArgumentTypeError(f"{name} is not an executable")
+    return str(Path(path).absolute())  # resolving its link would leave a virtual environment
+
+
+def restart(python: str, module: str, options: Options, *flags: str) -> NoReturn:
+    """Continue in another interpreter. This process starts the queues' owners, so it needs the same package."""
+    FOLDER.mkdir(parents=True, exist_ok=True)
+    link_benchmarks(FOLDER)
+    os.chdir(FOLDER)
+    os.environ.pop("PYTHONPATH", None)
+    quick = ["--quick"] if options.quick else []
+    os.execv(python, [python, "-m", module, f"--folder={options.folder}", *quick, *flags])
 
 
 class Programs:
@@ -36,6 +57,7 @@ class Programs:
     def __init__(self, directory: Path, app: str = "", python: str = sys.executable, **settings: str) -> None:
         link_benchmarks(directory)
         self._directory, self._app, self._python = directory, app, Path(python)
+        self.log = directory / "programs.log"
         self._fields = {"app": app, **settings}
         # Inherited settings would override the defaults and the benchmark's own servers.
         prefixes = ("TELHA", "PG", "BLITZQ", "ARDIQ", "GYLO")
@@ -57,14 +79,14 @@ class Programs:
         """Yield the commands' processes, and stop them on exit. Prints their log after an error."""
         # Some peers take seconds to stop. Ours must record their last outcomes.
         stop = signal.SIGTERM if self._app.endswith(".telha") else signal.SIGKILL
-        log = self._directory / "programs.log"
         with ExitStack() as stack:
             try:
                 yield [
-                    stack.enter_context(running(self._arguments(each), is_ready, log, stop=stop)) for each in commands
+                    stack.enter_context(running(self._arguments(each), is_ready, self.log, stop=stop))
+                    for each in commands
                 ]
             except Exception:
-                print(log.read_text()[-2000:], file=sys.stderr)
+                print(self.log.read_text()[-2000:], file=sys.stderr)
                 raise
 
     def _arguments(self, command: str) -> list[str]:

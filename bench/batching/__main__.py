@@ -4,13 +4,11 @@ from __future__ import annotations
 
 import argparse
 import math
-import os
-import shutil
 import subprocess
 import sys
 import time
 from pathlib import Path
-from typing import Any, NoReturn
+from typing import Any
 
 import telha_queue
 from bench import report
@@ -21,7 +19,7 @@ from bench.peers.__main__ import log, require_disk
 from bench.peers.adapters.postgresql import PostgreSQL
 from bench.peers.protocol import PeerFailed
 from bench.peers.server import find_program, read_version, stop_on_sigterm
-from bench.programs import link_benchmarks
+from bench.programs import interpreter, restart
 from bench.render import batching, text
 
 
@@ -29,7 +27,8 @@ def main() -> None:
     arguments = _parse_arguments()
     options = Options(arguments.quick, arguments.folder.resolve())
     if arguments.python:
-        _restart(arguments, options)
+        flags = f"--peers-python={arguments.peers_python}", f"--limit-secs={arguments.limit_secs}"
+        restart(arguments.python, __package__, options, *flags)
     stop_on_sigterm()
     log(f"bench: measuring {Path(telha_queue.__file__).parent}")
     try:
@@ -61,30 +60,11 @@ def _measure(options: Options, peers_python: str, deadline: float) -> dict[str, 
     }
 
 
-def _restart(arguments: argparse.Namespace, options: Options) -> NoReturn:
-    """Continue in the chosen interpreter. This process starts the queues' owners, so it needs the same package."""
-    report.FOLDER.mkdir(parents=True, exist_ok=True)
-    link_benchmarks(report.FOLDER)
-    os.chdir(report.FOLDER)
-    os.environ.pop("PYTHONPATH", None)
-    command = [arguments.python, "-m", __package__, f"--peers-python={arguments.peers_python}"]
-    command += [f"--folder={options.folder}", f"--limit-secs={arguments.limit_secs}"]
-    if options.quick:
-        command.append("--quick")
-    os.execv(arguments.python, command)
-
-
-def _interpreter(name: str) -> str:
-    if not (path := shutil.which(name)):
-        raise argparse.ArgumentTypeError(f"{name} is not an executable")
-    return str(Path(path).absolute())  # resolving its link would leave a virtual environment
-
-
 def _parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m bench batching", description=__doc__)
-    parser.add_argument("--python", type=_interpreter, help="measure the telha-queue installed for this interpreter")
+    parser.add_argument("--python", type=interpreter, help="measure the telha-queue installed for this interpreter")
     parser.add_argument(
-        "--peers-python", type=_interpreter, default=sys.executable, help="3.12 or newer, with the peers"
+        "--peers-python", type=interpreter, default=sys.executable, help="3.12 or newer, with the peers"
     )
     parser.add_argument("--limit-secs", type=float, default=math.inf, help="skip rounds that would end after this time")
     parser.add_argument("--quick", action="store_true", help="run a few tasks once; do not update the docs")

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from bench import published
 from bench.published import read
-from bench.render import batching, measurements, overview, peers, text, workers
+from bench.render import batching, features, measurements, overview, peers, text, workers
 
 COMPARISONS = ("tasks", "web", "postgres", "workflows", "celery")
 
@@ -44,6 +44,7 @@ def _sections() -> dict[Path, dict[str, list[str]]]:
     }
     return {
         published.README: {"headline": batching.headline(read("batching"))},
+        published.COSTS: {"features": features.costs(read("features"))},
         published.PAGE: {
             "conditions": overview.conditions(),
             "batching": batching.summary(read("batching")),

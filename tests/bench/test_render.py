@@ -34,7 +34,7 @@ PEERS_RUN = {"run": RUN, "repeats": 1, "secs": 1, "omissions": {}}
 @pytest.fixture
 def results(tmp_path, monkeypatch):
     """Redirect publishing to copies of the results and the pages."""
-    for name in ("README", "PAGE"):
+    for name in ("README", "PAGE", "COSTS"):
         monkeypatch.setattr(published, name, Path(shutil.copy(getattr(published, name), tmp_path)))
     monkeypatch.setattr(published, "RESULTS", shutil.copytree(published.RESULTS, tmp_path.resolve() / "results"))
     return published.RESULTS
@@ -86,6 +86,16 @@ def test_batching_results_are_rendered_against_the_fastest_peer(results):
     _, *bars = ElementTree.fromstring((results / "batching.svg").read_text()).findall("{*}rect")
     widths = [float(bar.get("width")) for bar in bars]
     assert [6000 * width / widths[0] for width in widths] == pytest.approx(4 * [6000, 1000, 500, 100], abs=1)
+
+
+def test_feature_costs_are_ratios_of_medians_and_mark_missed_targets(results):
+    rates = {
+        "directory": {"plain": [1000, 9000, 2000], "gather": [300, 1, 400]},
+        "postgres": {"plain": [100, 100, 100], "gather": [5, 5, 5]},
+    }
+    report.publish("features", {"rates": rates, "run": RUN})
+    assert "| 2,000/s | 100/s |" in words(published.COSTS)
+    assert "| 0.15 (0.15) | 0.05 (0.12, **missed**) | not measured |" in words(published.COSTS)
 
 
 def test_shared_mode_marks_losses(results):
