@@ -5,7 +5,7 @@ The packed formats must match the types in telha_queue/engines/postgres/migratio
 """
 
 cimport cython
-from cpython.bytes cimport PyBytes_AS_STRING, PyBytes_FromStringAndSize
+from cpython.bytes cimport PyBytes_AS_STRING, PyBytes_FromStringAndSize, PyBytes_GET_SIZE
 from libc.stdint cimport INT64_MAX, int64_t, uint64_t
 from libc.string cimport memcmp, memcpy, memset
 from libcpp.string cimport string
@@ -42,6 +42,8 @@ cdef enum:
     PLACE_AT = 33  # in a key, after the scope and the state
     PLACE_BYTES = 25
     MIN_PREFETCH_ATTEMPTS = 3
+    BYTEA = 17  # type OIDs
+    BIGINT = 20
 
 # The states under which `count_delta` keeps running totals of what workers have reported.
 COMPLETIONS = -1
@@ -103,6 +105,30 @@ def read_row(values, source):
     if row.id != job_id:
         raise make_error("CorruptRecord", "record: stored under the id of another job")
     return row
+
+
+def pack_elements(bytes header not None, rows, tuple types not None):
+    """Return `header`, and then each row as an array element. `types` has the OIDs of bytea, bigint or boolean fields.
+
+    It computes the sizes first, so that a large value is copied only once.
+    """
+    cdef list elements = [tuple(row) for row in rows]
+    cdef list sizes = [_element_size(row, types) for row in elements]
+    cdef bytes packed = PyBytes_FromStringAndSize(NULL, len(header) + 4 * len(sizes) + sum(sizes))
+    cdef char* at = _put_bytes(PyBytes_AS_STRING(packed), header)
+    cdef Py_ssize_t index, size
+    cdef int oid
+    for row, element_size in zip(elements, sizes):
+        at = _put_integer(at, element_size, 4)
+        at = _put_integer(at, len(types), 4)
+        for index, value in enumerate(<tuple>row):
+            oid = types[index]
+            size = _field_size(oid, value)
+            at = _put_integer(at, oid, 4)
+            at = _put_integer(at, -1 if value is None else size, 4)
+            if value is not None:
+                at = _put_bytes(at, value) if oid == BYTEA else _put_integer(at, value, size)
+    return packed
 
 
 def fields_of(bytes element not None):
@@ -325,6 +351,36 @@ cdef class JobWrites:
     cdef _count(self, JobRecord job, kind, state, int delta):
         group = PyBytes_FromStringAndSize(job._row.key(), keys.SCOPE_BYTES), kind, state
         self._counts[group] = self._counts.get(group, 0) + delta
+
+
+cdef Py_ssize_t _element_size(tuple row, tuple types) except -1:
+    cdef Py_ssize_t index, size = 4
+    if len(row) != len(types):
+        raise ValueError(f"a row has {len(row)} fields instead of {len(types)}")
+    for index, value in enumerate(row):
+        size += 8 + _field_size(types[index], value)
+    return size
+
+
+cdef Py_ssize_t _field_size(int oid, value) except -1:
+    if value is None:
+        return 0
+    if oid == BYTEA:
+        return len(<bytes?>value)
+    return 8 if oid == BIGINT else 1
+
+
+cdef char* _put_bytes(char* at, bytes value) noexcept:
+    memcpy(at, PyBytes_AS_STRING(value), <size_t>PyBytes_GET_SIZE(value))
+    return at + PyBytes_GET_SIZE(value)
+
+
+cdef char* _put_integer(char* at, int64_t value, Py_ssize_t size) noexcept:
+    """Write the low `size` bytes in big-endian order, and return their end."""
+    cdef Py_ssize_t index
+    for index in range(size):
+        at[index] = <char>(value >> 8 * (size - 1 - index))
+    return at + size
 
 
 cdef Derived _derive(const RecordView* view) noexcept:

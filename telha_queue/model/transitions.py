@@ -471,4 +471,4 @@ def log_event(record: RecordFields, now_us: int, transition: str, detail: str | 
 
 
 def _detail_bytes(events: list[JobEvent]) -> int:
-    return sum(len(event.detail.encode()) for event in events if event.detail is not None)
+    return len("".join([event.detail or "" for event in events]).encode())

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from functools import lru_cache
-from itertools import chain
 from struct import Struct
 from typing import Any
 
+from telha_queue._internal._postgres import pack_elements
 from telha_queue.engines.interface import Kinds
 from telha_queue.engines.long_filter import MAX_CACHED_FILTERS
 
@@ -18,9 +18,6 @@ _ANY_USER_TYPE = 16384
 
 _TEXT, _BINARY = 0, 1
 _array_header = Struct("!5i").pack  # dimensions, flags, element type, length, lower bound
-_pair = Struct("!ii").pack  # an element's size and field count, or a field's type and size
-_bigint = Struct("!iiq").pack
-_boolean = Struct("!ii?").pack
 _length = Struct("!i").pack
 _NULL = _length(-1)
 
@@ -66,19 +63,7 @@ def pack_rows(rows: Collection[Sequence[Any]], *types: int) -> bytes | None:
     """Pack rows whose fields have the given types. Returns None if there are none."""
     if not rows:
         return None
-    parts = [_array_header(1, 0, _ANY_USER_TYPE, len(rows), 1)]  # joined once, because a value may be large
-    for row in rows:
-        fields = [*chain.from_iterable(map(_field, types, row))]
-        parts += _pair(sum(map(len, fields)) + 4, len(types)), *fields
-    return b"".join(parts)
-
-
-def _field(oid: int, value: Any) -> tuple[bytes, ...]:
-    if value is None:
-        return (_pair(oid, -1),)
-    if oid == BYTEA:
-        return _pair(oid, len(value)), value
-    return (_bigint(oid, 8, value) if oid == BIGINT else _boolean(oid, 1, value),)
+    return pack_elements(_array_header(1, 0, _ANY_USER_TYPE, len(rows), 1), rows, types)
 
 
 def _quoted(text: str) -> bytes:

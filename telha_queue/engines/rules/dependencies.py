@@ -7,7 +7,7 @@ from uuid import UUID
 
 from telha_queue.engines.interface import NewJob
 from telha_queue.engines.rules.store import Store, StoredJob, get
-from telha_queue.job import BATCH_REFERENCE_PREFIX, PROCEED, JobRecord, JobState, pack_ids, unpack_ids
+from telha_queue.job import BATCH_REFERENCE_PREFIX, ID_BYTES, PROCEED, JobRecord, JobState, pack_ids, unpack_ids
 from telha_queue.model.record import RecordFields
 from telha_queue.model.transitions import Command, Operation, set_waits_for
 
@@ -57,12 +57,15 @@ def is_awaited(store: Store, job: StoredJob) -> bool:
 
 def release_command(job: RecordFields, dependency: RecordFields) -> Command | None:
     """Return the command that applies a finished dependency to `job`, or None if `job` is not waiting for it."""
-    waits_for = unpack_ids(job.waits_for)
-    if dependency.job_id not in waits_for:
+    waits_for = job.waits_for or b""
+    start = waits_for.find(dependency.job_id)  # unpacking would cost a wide join quadratic time
+    while start > 0 and start % ID_BYTES:  # the match spans two ids
+        start = waits_for.find(dependency.job_id, start + 1)
+    if start < 0:
         return None
-    waits_for.remove(dependency.job_id)
+    others = waits_for[:start] + waits_for[start + ID_BYTES :]
     detail, is_dead = str(UUID(bytes=dependency.job_id)), dependency.state == JobState.DEAD
-    return Command(Operation.SETTLE, detail=detail, waits_for=pack_ids(waits_for), is_dead=is_dead)
+    return Command(Operation.SETTLE, detail=detail, waits_for=others or None, is_dead=is_dead)
 
 
 def _blocks_dependents(state: int, policy: int | None) -> bool:
