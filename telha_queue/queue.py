@@ -46,6 +46,7 @@ from telha_queue.engines.interface import (
     kind_patterns,
     unfenced,
 )
+from telha_queue.engines.key_owners import key_owners
 from telha_queue.engines.lease_status import check_leases
 from telha_queue.engines.optional import follows_clock, owns_directory, stores_clock
 from telha_queue.engines.rules import settings as setting_rules
@@ -604,6 +605,13 @@ class Queue(QueueBase):
         """
         valid_key = check.name("idempotency_key", key, MAX_IDEMPOTENCY_KEY_BYTES)
         return next(iter(self._engine.list_by_key(scope_key(scope), valid_key, LAST_ID, 1)), None)
+
+    def get_by_idempotency_keys(self, scope: Scope, keys: Iterable[str]) -> JobRecords:
+        """Like `get_by_idempotency_key` for up to 1,000 keys. Returns the jobs found, in the order of their keys.
+
+        It takes one call to a server or database, but the jobs are not a snapshot of one moment.
+        """
+        return key_owners(self._engine, scope_key(scope), check.idempotency_keys(keys))
 
     def list(
         self,

@@ -26,7 +26,7 @@ from telha_queue.model.workflow_rows import PORTABLE_TYPES, RowKeys, Rows, step_
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.worker.codecs.job_fields import job_of
-from telha_queue.workflows.children import child_of
+from telha_queue.workflows.children import children_at
 from telha_queue.workflows.control import barrier
 from telha_queue.workflows.steps import IMPORT_EVENT, Step, decode_step, encode_step, last_retry
 
@@ -64,11 +64,12 @@ def _collect(
 ) -> list[tuple[JobRecord, str | None]]:
     """Add the results of an open step to `rows`. Return its other children, with the error of any that must not run."""
     keys = Rows(queue, workflow.scope, workflow.job_id)
+    jobs = children_at(queue, workflow.scope, workflow.job_id, step, range(step.enqueued))
     children = {
         keys.result(step.number, position): child
-        for position in range(step.enqueued)
+        for position, child in enumerate(jobs)
         if rows.keys().isdisjoint([keys.result(step.number, position), keys.failure(step.number, position)])
-        and (child := child_of(queue, workflow, step, position)) is not None
+        and child is not None
     }
     others: list[tuple[JobRecord, str | None]] = []
     for key, child in sorted(children.items(), key=lambda pair: pair[1].ended_at or inf):

@@ -64,6 +64,7 @@ from telha_queue.wire import messages
 from telha_queue.wire.features import (
     DIAGNOSE_FEATURE,
     FINISH_FEATURE,
+    KEYS_FEATURE,
     METERING_FEATURE,
     RECLAIM_FEATURE,
     SEARCH_FEATURE,
@@ -369,6 +370,10 @@ class ServerEngine:
 
     def list_by_key(self, scope: bytes | None, idempotency_key: str, before: bytes, limit: int) -> JobRecords:
         return self._search(scope, position_at(0, before), limit, idempotency_key=idempotency_key)
+
+    def key_owners(self, scope: bytes, keys: Sequence[str]) -> JobRecords:
+        with self._server.requiring("reading many idempotency keys", KEYS_FEATURE):
+            return self._jobs("GetByIdempotencyKeys", messages.IdempotencyKeys(scope=_scope_message(scope), keys=keys))
 
     def _search(self, scope: bytes | None, before: bytes, limit: int, **fields: Any) -> JobRecords:
         """Search by indexed fields only, so that every examined job matches and the page is never cut short."""

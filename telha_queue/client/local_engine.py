@@ -49,6 +49,17 @@ def _forwarded(name: str) -> Callable[..., Any]:
     return method
 
 
+def _forwarded_read(name: str) -> Callable[..., Any]:
+    """Like `_forwarded`, for a method without `now_us`."""
+    rpc = getattr(ServerEngine, name)
+
+    def method(self: LocalEngine, *args: Any) -> Any:
+        result = self._call(name, args)
+        return rpc(self, *args) if result is NOT_SENT else result
+
+    return method
+
+
 class LocalEngine(ServerEngine):
     """A `ServerEngine` with the same results and less overhead per call."""
 
@@ -59,6 +70,9 @@ class LocalEngine(ServerEngine):
         self._channels = ChannelPool(transport, self)
         self._call = partial(transport.in_flight.run, self._channels.try_call)
 
+    load_payload = _forwarded_read("load_payload")
+    key_owners = _forwarded_read("key_owners")
+    data_get = _forwarded_read("data_get")
     report_cost = _forwarded("report_cost")
     complete = _forwarded("complete")
     complete_many = _forwarded("complete_many")
@@ -129,10 +143,6 @@ class LocalEngine(ServerEngine):
             return super()._finish_together(tokens, results, failures, accept_late, n, terms, now_us)
         self._receive_leases(finished[1])
         return finished
-
-    def load_payload(self, job_id: bytes) -> bytes:
-        payload: bytes = self._call("load_payload", (job_id,))
-        return super().load_payload(job_id) if payload is NOT_SENT else payload
 
     def _server_ticket(self, scope: bytes | None) -> int:
         """Workers take a ticket before every lease, and two calls here cost less than one RPC."""

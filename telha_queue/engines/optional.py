@@ -51,6 +51,13 @@ class FinishedReader(Protocol):
         """Given any earlier key of each job, return the finished ones by index, and None for those it cannot read."""
 
 
+class KeyReader(Protocol):
+    """Looks up many idempotency keys in one call, such as those of a workflow's children."""
+
+    def key_owners(self, scope: bytes, keys: Sequence[str]) -> list[JobRecord]:
+        """Return the last owner of each key that has one, in the order of the keys."""
+
+
 class LeaseChecker(Protocol):
     """Would otherwise need a round trip for each lease of `Queue.check_leases`."""
 
@@ -99,6 +106,11 @@ def has_address(engine: object) -> TypeGuard[AddressedEngine]:
 def checks_leases(engine: object) -> TypeGuard[LeaseChecker]:
     """True in shared mode, for PostgreSQL and for a server's client."""
     return hasattr(engine, "check_leases")
+
+
+def reads_key_owners(engine: object) -> TypeGuard[KeyReader]:
+    """True for every built-in engine except the one in memory."""
+    return hasattr(engine, "key_owners")
 
 
 def follows_clock(engine: object) -> TypeGuard[ClockFollower]:

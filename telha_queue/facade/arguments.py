@@ -156,6 +156,11 @@ def bounded_list(label: str, items: Iterable[T], limit: int = MAX_BATCH_JOBS) ->
     return result
 
 
+def idempotency_keys(keys: Iterable[str]) -> list[str]:
+    """Validate a batch of idempotency keys."""
+    return [name("idempotency_key", key, MAX_IDEMPOTENCY_KEY_BYTES) for key in bounded_list("keys", keys)]
+
+
 def _text(label: str, value: str) -> str:
     text = exact_text(value)
     if text is None:

@@ -140,6 +140,9 @@ class Operations:
     list = Declaration(Queue.list, Permission.READ, Check.SCOPE, "List", ("scope",))
     search = Declaration(Queue.search, Permission.READ, Check.CUSTOM, "Search")
     get_by_idempotency_key = Declaration(Queue.get_by_idempotency_key, Permission.READ, Check.SCOPE, preload=True)
+    get_by_idempotency_keys = Declaration(
+        Queue.get_by_idempotency_keys, Permission.READ, Check.SCOPE, "GetByIdempotencyKeys", ("scope", "keys")
+    )
     dependents = Declaration(Queue.dependents, Permission.READ, Check.SCOPE, "Dependents", ("scope", "job_id"))
     counts = Declaration(Queue.counts, Permission.READ, Check.SCOPE, "Counts", ("scope", "kinds"))
     counts_by_kind = Declaration(Queue.counts_by_kind, Permission.READ, Check.SCOPE, "CountsByKind")

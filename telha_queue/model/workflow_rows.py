@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from hashlib import sha256
 from typing import Any, NamedTuple
 from uuid import UUID
@@ -33,8 +33,14 @@ class Place(NamedTuple):
 
     @property
     def key(self) -> str:
-        """The job's idempotency key. Every release must derive the same key."""
-        return f"child {self.position} of {self.workflow_id} step {self.step} lease {self.generation}"
+        """The job's idempotency key."""
+        return child_keys(self.workflow_id, self.step, self.generation, [self.position])[0]
+
+
+def child_keys(workflow_id: UUID, step: int, generation: int, positions: Iterable[int]) -> list[str]:
+    """Return the idempotency keys of some jobs of one step. Every release must derive the same keys."""
+    origin = f"{workflow_id} step {step} lease {generation}"
+    return [f"child {position} of {origin}" for position in positions]
 
 
 def place_of(job: JobRecord | JobSpec | RecordFields) -> Place | None:

@@ -80,7 +80,7 @@ _BY_ID = (Operation.RETRY, Operation.CANCEL)
 _HEARTBEATS = (Operation.CHECKPOINT, Operation.EXTEND, Operation.RESET)
 _FENCED = (Operation.COMPLETE, Operation.FAIL, Operation.RELEASE, *_HEARTBEATS)
 _POLICY_NAMES = {number: name for name, number in POLICIES.items()}
-_NEED_A_SCOPE = ("set_scope_name", "enqueue", "enqueue_many", "get", "dependents", "scope_of")
+_NEED_A_SCOPE = ("set_scope_name", "enqueue", "enqueue_many", "get", "dependents", "scope_of", "key_owners")
 _NAME_A_LIMIT = ("remove_limit", "limit_usage", "overrides", "cool_down")
 
 
@@ -156,6 +156,7 @@ def _checks(queue: Queue) -> dict[str, Check | None]:
         "before": _job_id,
         "list_newest.before": _position,
         "id_prefix": check.id_prefix,
+        "idempotency_keys": check.idempotency_keys,
         "idempotency_key": partial(check.name, "idempotency_key", limit_bytes=MAX_IDEMPOTENCY_KEY_BYTES),
         "dependents.after": _optional(_job_id),
         "changes.after": _integer("after", 0, MAX_CHANGE_NUMBER),

@@ -20,7 +20,9 @@ TEXT_FEATURE = "text"
 """`SearchRequest.text`. The Python client evaluates that filter itself, and so needs no support for it."""
 RECLAIM_FEATURE = "reclaim"
 """The Reclaim and CheckLeases calls."""
+KEYS_FEATURE = "keys"
+"""The GetByIdempotencyKeys call."""
 FEATURES = (
-    *(LIMITS_FEATURE, SEARCH_FEATURE, TEXT_FEATURE, WORKERS_FEATURE),
+    *(LIMITS_FEATURE, SEARCH_FEATURE, TEXT_FEATURE, WORKERS_FEATURE, KEYS_FEATURE),
     *(FINISH_FEATURE, SETTINGS_FEATURE, FENCE_FEATURE, METERING_FEATURE, DIAGNOSE_FEATURE, RECLAIM_FEATURE),
 )

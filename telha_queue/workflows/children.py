@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import secrets
 import time
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 from uuid import UUID
@@ -15,7 +15,7 @@ from telha_queue.facade.batching import batches
 from telha_queue.facade.repeated_keys import ComparableSpec
 from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec
 from telha_queue.membership import PARENT_ENDED, cancelled_for
-from telha_queue.model.workflow_rows import Place, place_of
+from telha_queue.model.workflow_rows import Place, child_keys, place_of
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.worker import Permanent
@@ -26,6 +26,9 @@ if TYPE_CHECKING:
 
 R = TypeVar("R")
 R_co = TypeVar("R_co", covariant=True)
+
+_PAGE_CHILDREN = 250
+"""Per read, during which a directory's owner serves no other call."""
 
 
 class ChildFailed(JobFailed, Permanent):
@@ -72,6 +75,17 @@ def child_of(queue: Source, parent: JobRecord, step: Step, position: int) -> Job
     return queue.get_by_idempotency_key(parent.scope, child_key(parent.job_id, step, position))
 
 
+def children_at(
+    queue: Source, scope: Scope, parent: UUID, step: Step, positions: Sequence[int]
+) -> Iterator[JobRecord | None]:
+    """Yield what `child_of` returns for each position, reading a page at a time."""
+    for start in range(0, len(positions), _PAGE_CHILDREN):
+        keys = child_keys(parent, step.number, step.generation, positions[start : start + _PAGE_CHILDREN])
+        found = {job.idempotency_key: job for job in queue.get_by_idempotency_keys(scope, keys)}
+        for key in keys:
+            yield found.pop(key, None)  # a record keeps its large payload once that has been loaded
+
+
 def parent_id(job: JobRecord) -> UUID | None:
     """Return the id of the workflow that a job is a child of, or None."""
     place = place_of(job)
@@ -81,9 +95,9 @@ def parent_id(job: JobRecord) -> UUID | None:
 def cancel_children(queue: Queue, scope: Scope, parent: UUID, step: Step, reason: str = PARENT_ENDED) -> None:
     """Cancel a gather's unfinished children, and end its timer."""
 
-    def cancel(positions: Iterable[int]) -> bool:
+    def cancel(positions: Sequence[int]) -> bool:
         """Returns False if a child was skipped, because it is locked or has changed state since it was read."""
-        children = (queue.get_by_idempotency_key(scope, child_key(parent, step, each)) for each in positions)
+        children = children_at(queue, scope, parent, step, positions)
         unfinished = [child for child in children if child is not None and child.state not in FINISHED_STATES]
         if not unfinished:
             return True

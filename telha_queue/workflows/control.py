@@ -22,7 +22,7 @@ from telha_queue.model.key_ownership import owns_idempotency_key
 from telha_queue.model.workflow_rows import MAX_NAME_BYTES, Rows
 from telha_queue.worker import JSON, BadPayload, Job, Permanent, task
 from telha_queue.worker.leasing.stop_reports import STOPPED_HEADER
-from telha_queue.workflows.children import cancel_children, child_of
+from telha_queue.workflows.children import cancel_children, children_at
 from telha_queue.workflows.clean_up import BARRIER_HEADER, record_stop, run_barrier
 from telha_queue.workflows.control_calls import find_job, make_due
 from telha_queue.workflows.retention import sweep
@@ -163,7 +163,7 @@ def _settle_wait(job: Job, workflow: JobRecord, rows: Rows) -> bool:
     """Return whether a wait may be over. Cancels the children that no longer count, since they may fill every slot."""
     if (step := read_open_step(rows)) is None or step.error is not None:
         return False
-    children = (child_of(job.queue, workflow, step, each) for each in range(step.enqueued))
+    children = children_at(job.queue, job.scope, workflow.job_id, step, range(step.enqueued))
     if is_late := step.until is not None and step.until <= job.queue.now_us():
         cancel_children(job.queue, job.scope, workflow.job_id, step, DEADLINE_PASSED)
     elif step.type == "first" and any(child and child.state is JobState.COMPLETED for child in children):

@@ -10,11 +10,13 @@ from itertools import islice
 from typing import Any, NoReturn
 from uuid import UUID
 
+from telha_queue._internal.named_tuples import field_names, field_values
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import BacklogFull, IdempotencyConflict, InvalidTransition
 from telha_queue.facade.batching import batches
 from telha_queue.job import MAX_DEPENDENCIES, JobRecord, JobSpec, JobState, shown_error
 from telha_queue.membership import DEADLINE_PASSED
+from telha_queue.model.workflow_rows import child_keys
 from telha_queue.scope import Scope
 from telha_queue.transaction import Transaction
 from telha_queue.worker.typed import explain
@@ -22,8 +24,7 @@ from telha_queue.workflows.children import (
     ChildFailed,
     TaskSpec,
     cancel_children,
-    child_key,
-    child_of,
+    children_at,
     end_timer,
     new_generation,
     scope_of,
@@ -41,6 +42,7 @@ _ROW_DIGESTS = 32
 _UNKNOWN = bytes(DIGEST_BYTES)
 """The digest of a child that release 0.2.0 has enqueued."""
 _MAX_ERROR_CHARACTERS = 1000
+_KEY_FIELD = field_names(JobSpec).index("idempotency_key")
 
 
 def _checked_digest(label: str, spec: JobSpec, scope: Scope) -> bytes:
@@ -51,6 +53,13 @@ def _checked_digest(label: str, spec: JobSpec, scope: Scope) -> bytes:
     if (own := scope_of(spec, scope)) != scope:
         raise InvalidStep(f"a child of {label} has scope {own}; children run in the workflow's scope")
     return spec_digest(spec)
+
+
+def _with_key(spec: JobSpec, key: str) -> JobSpec:
+    """Return a plain `JobSpec` with this idempotency key, in a fraction of the time of `_make` and `_replace`."""
+    fields = [*field_values(spec)]
+    fields[_KEY_FIELD] = key
+    return tuple.__new__(JobSpec, fields)
 
 
 class Gather:
@@ -190,9 +199,13 @@ class Gather:
 
     def _undecided(self) -> Iterable[tuple[int, JobRecord | None]]:
         """Yield the children without an outcome, by position. None is one that is purged, or too late to enqueue."""
-        for position in range(self.step.children if self._is_late else self.step.enqueued):
-            if position not in self._results and position not in self._dead:
-                yield position, self._child(position) if position < self.step.enqueued else None
+        parent, step, decided = self._parent, self.step, self._results.keys() | self._dead.keys()
+        positions = [each for each in range(step.enqueued) if each not in decided]
+        children = children_at(self._replay.queue, parent.scope, parent.job_id, step, positions)
+        for position, child in zip(positions, children, strict=True):
+            yield position, self._replace_purged(position) if child is None else child
+        if self._is_late:
+            yield from ((each, None) for each in range(step.enqueued, step.children) if each not in decided)
 
     def _new_rows(self, children: Iterable[tuple[int, JobRecord | None]]) -> Iterator[tuple[bytes, bytes]]:
         for position, child in children:
@@ -261,11 +274,8 @@ class Gather:
             self._replay.put_open(tx, step)
             yield tx
 
-    def _child(self, position: int) -> JobRecord | None:
-        """Return a child. One that was purged before its result was stored runs again, but only on request."""
-        child = child_of(self._replay.queue, self._parent, self.step, position)
-        if child is not None:
-            return child
+    def _replace_purged(self, position: int) -> JobRecord | None:
+        """A child that was purged before its result was stored runs again, but only on request."""
         if not self._is_retried:
             if self._is_partial or self.step_type == "first":
                 return None
@@ -297,7 +307,7 @@ class Gather:
         self._stored_digests.update((each, self._digests[each]) for each in positions)
         try:
             with self._starting(step) as tx:
-                tx.enqueue_many(self._parent.scope, map(self._keyed, positions))
+                tx.enqueue_many(self._parent.scope, self._keyed(positions))
                 for row in range(positions[0] // _ROW_DIGESTS, positions[-1] // _ROW_DIGESTS + 1):
                     members = range(row * _ROW_DIGESTS, min((row + 1) * _ROW_DIGESTS, step.enqueued))
                     digests = (self._stored_digests.get(each, _UNKNOWN) for each in members)
@@ -319,6 +329,6 @@ class Gather:
             "retry the workflow to run the step again under new keys"
         )
 
-    def _keyed(self, position: int) -> JobSpec:
-        key = child_key(self._parent.job_id, self.step, position)
-        return JobSpec._make(self._specs[position])._replace(idempotency_key=key)
+    def _keyed(self, positions: Sequence[int]) -> list[JobSpec]:
+        keys = child_keys(self._parent.job_id, self.step.number, self.step.generation, positions)
+        return [_with_key(self._specs[position], key) for position, key in zip(positions, keys, strict=True)]

@@ -30,7 +30,7 @@ from telha_queue.render.workflows import (
     has_rows,
     wait_phrase,
 )
-from telha_queue.workflows.children import child_of
+from telha_queue.workflows.children import children_at
 from telha_queue.workflows.control import is_released
 from telha_queue.workflows.steps import Step, decode_step, last_retry
 from telha_queue.workflows.waits import MAX_SIGNALS
@@ -135,7 +135,8 @@ class _Reader:
 
     def children(self, step: Step, start: int, limit: int) -> Children:
         positions = range(start, min(start + limit, step.enqueued))
-        rows = [Child(position, child_of(self._queue, self._job, step, position)) for position in positions]
+        jobs = children_at(self._queue, self._job.scope, self._job.job_id, step, positions)
+        rows = [*map(Child, positions, jobs)]
         rows.sort(key=lambda child: CHILD_STATES.index(child.state))
         following = positions.stop if positions.stop < step.enqueued else None
         return Children(self._describe(step.number, step), positions, rows, following)

@@ -228,6 +228,7 @@ ROWS: dict[str, Row] = {
     "wait": Row(READ, lambda s, j: s.wait(ACME, j.done.job_id, 0), True),
     "list": Row(READ, lambda s, j: s.list(ACME), True),
     "search": Row(READ, lambda s, j: s.search(JobFilter(ACME)), True),
+    "get_by_idempotency_keys": Row(READ, lambda s, j: s.get_by_idempotency_keys(ACME, ["done"]), True),
     "get_by_idempotency_key": Row(READ, lambda s, j: s.get_by_idempotency_key(ACME, "done"), True),
     "dependents": Row(READ, lambda s, j: s.dependents(ACME, j.dead.job_id), True),
     "why_waiting": Row(READ, lambda s, j: s.why_waiting(j.pending)),

@@ -39,7 +39,7 @@ def reads(monkeypatch: pytest.MonkeyPatch) -> list[int]:
 
         return read
 
-    for owner, name in ((Data, "get"), (Data, "scan"), (Queue, "get_by_idempotency_key")):
+    for owner, name in ((Data, "get"), (Data, "scan"), (Queue, "get_by_idempotency_keys")):
         monkeypatch.setattr(owner, name, counted(getattr(owner, name)))
     return counts
 

@@ -51,6 +51,11 @@ _BY_KEY = f"""
         ) scopes (each)
     ) owners, LATERAL (SELECT {ROW_COLUMNS} FROM {{schema}}.job WHERE id = owner LIMIT 1) job
     WHERE owner < $3 ORDER BY owner DESC LIMIT $4"""
+_KEY_OWNERS = f"""
+    SELECT job.* FROM unnest($2::bytea[]) WITH ORDINALITY AS wanted (each, n), LATERAL (
+        SELECT {ROW_COLUMNS} FROM {{schema}}.job
+        WHERE id = (SELECT id FROM {{schema}}.job_key WHERE scope = $1 AND NOT is_unique AND key = each) LIMIT 1
+    ) job ORDER BY n"""
 _BLOB = "SELECT (SELECT value FROM {schema}.blob WHERE id = $1 AND is_result = $2) FROM {schema}.job WHERE id = $1"
 _DATA_PAGE = """
     SELECT key, value FROM (
@@ -144,6 +149,11 @@ class Reads(EngineBase):
 
     def list_by_key(self, scope: bytes | None, idempotency_key: str, before: bytes, limit: int) -> JobRecords:
         return self._page(_BY_KEY, lambda end: (scope, idempotency_key.encode(), end), before, limit)
+
+    def key_owners(self, scope: bytes, keys: Sequence[str]) -> JobRecords:
+        """See `KeyReader`."""
+        rows = self.database.read(_KEY_OWNERS, (scope, [key.encode() for key in keys]), prepare=True)
+        return [*self._intact_jobs(rows)]
 
     def dependents(self, scope: bytes, job_id: bytes, limit: int, after: bytes | None) -> JobRecords:
         self.get(scope, job_id)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import threading
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from contextlib import AbstractContextManager
 from heapq import nlargest
 from typing import Any
@@ -92,6 +92,9 @@ class RocksEngine(Store):
         scopes = [key for key, _ in self.scopes()] if scope is None else [scope]
         owners = (job for each in scopes for job in self.list_key_owner(each, idempotency_key))
         return nlargest(limit, (job for job in owners if job.job_id.bytes < before), key=lambda job: job.job_id)
+
+    def key_owners(self, scope: bytes, keys: Sequence[str]) -> JobRecords:
+        return [job for key in keys for job in self.list_key_owner(scope, key)]
 
     def paused(self, now_us: int) -> list[Pause]:
         return read_pauses(self, self.scope_of, now_us)
