@@ -72,6 +72,8 @@ class LocalEngine(ServerEngine):
 
     load_payload = _forwarded_read("load_payload")
     key_owners = _forwarded_read("key_owners")
+    get = _forwarded_read("get")
+    data_scan = _forwarded_read("data_scan")
     data_get = _forwarded_read("data_get")
     report_cost = _forwarded("report_cost")
     complete = _forwarded("complete")

@@ -13,10 +13,10 @@ from uuid import UUID
 
 from telha_queue.config import SIGNAL_KIND, WAKE_KIND
 from telha_queue.data import STEPS_FAMILY
-from telha_queue.errors import IdempotencyConflict, InvalidArgument
+from telha_queue.errors import BacklogFull, IdempotencyConflict, InvalidArgument, JobNotFound
 from telha_queue.facade import arguments as check
 from telha_queue.facade.unfinished import last_interruption
-from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec, JobState, Unique
+from telha_queue.job import FINISHED_STATES, MAX_DEPENDENCIES, JobRecord, JobSpec, JobState, Unique
 from telha_queue.membership import DEADLINE_PASSED, RACE_LOST
 from telha_queue.model.key_ownership import owns_idempotency_key
 from telha_queue.model.workflow_rows import MAX_NAME_BYTES, Rows
@@ -33,6 +33,8 @@ RECHECK_SECS = 86_400
 """How long a workflow waits for signals or children before it checks for itself, in case a control job was removed."""
 CLEAN_UP_HEADER = "telha-clean-up"
 """Marks the wake job of a retried workflow that waits for a deferred job."""
+SAMPLE_HEADER = "telha-sample"
+"""Marks a wake job that depends on only some of a gather's children, and so must check the others."""
 _MAX_ATTEMPTS = 100
 _GATHER_HEADER = "telha-gather"
 
@@ -104,8 +106,13 @@ CONTROL_TASKS = (deliver, wake)
 
 def wake_after(workflow: JobRecord, jobs: Iterable[UUID] = ()) -> JobSpec:
     """Return a wake job that runs once these jobs have completed or died."""
-    options = wake.options(depends_on=[*jobs] or None, dependency_policy="proceed")
-    return options.spec(str(workflow.job_id))
+    return wake.spec(str(workflow.job_id))._replace(depends_on=[*jobs] or None, dependency_policy="proceed")
+
+
+def wake_after_children(workflow: JobRecord, children: list[UUID]) -> JobSpec:
+    """Once an even sample that includes the last child has ended, few others remain, whatever their order."""
+    stride = -(-len(children) // MAX_DEPENDENCIES)
+    return wake_after(workflow, children[::-stride])
 
 
 def watch(workflow: JobRecord, gather: Step) -> JobSpec:
@@ -168,7 +175,21 @@ def _settle_wait(job: Job, workflow: JobRecord, rows: Rows) -> bool:
         cancel_children(job.queue, job.scope, workflow.job_id, step, DEADLINE_PASSED)
     elif step.type == "first" and any(child and child.state is JobState.COMPLETED for child in children):
         cancel_children(job.queue, job.scope, workflow.job_id, step, RACE_LOST)
+    elif SAMPLE_HEADER in job.headers and _hand_over(job, workflow, children):
+        return False
     return is_late or (step.type in ("gather", "first") and job.kind == WAKE_KIND) or bool(oldest_signal(rows, step))
+
+
+def _hand_over(job: Job, workflow: JobRecord, children: Iterable[JobRecord | None]) -> bool:
+    """Enqueue a wake job for the unfinished children, which saves the workflow a replay. Returns whether it did."""
+    unfinished = [child.job_id for child in children if child is not None and child.state not in FINISHED_STATES]
+    if not unfinished:
+        return False
+    try:
+        job.queue.enqueue(job.scope, **wake_after_children(workflow, unfinished)._asdict())
+    except (BacklogFull, JobNotFound):  # the workflow handles a full backlog, or a child that was just purged
+        return False
+    return True
 
 
 def _repeats_signal(job: Job, workflow_id: UUID, rows: Rows, key: str) -> bool:

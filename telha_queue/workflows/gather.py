@@ -14,7 +14,7 @@ from telha_queue._internal.named_tuples import field_names, field_values
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import BacklogFull, IdempotencyConflict, InvalidTransition
 from telha_queue.facade.batching import batches
-from telha_queue.job import MAX_DEPENDENCIES, JobRecord, JobSpec, JobState, shown_error
+from telha_queue.job import JobRecord, JobSpec, JobState, shown_error
 from telha_queue.membership import DEADLINE_PASSED
 from telha_queue.model.workflow_rows import child_keys
 from telha_queue.scope import Scope
@@ -31,9 +31,9 @@ from telha_queue.workflows.children import (
     timer_key,
     was_cancelled,
 )
-from telha_queue.workflows.control import RECHECK_SECS, wake_after, watch
+from telha_queue.workflows.control import RECHECK_SECS, SAMPLE_HEADER, wake_after, wake_after_children, watch
 from telha_queue.workflows.inputs import DIGEST_BYTES, child_digest, match_children, spec_digest, value_digest
-from telha_queue.workflows.replay import DETERMINISM_HINT, POLL_SECS, InvalidStep, Replay, StepMismatch
+from telha_queue.workflows.replay import DETERMINISM_HINT, POLL_SECS, InvalidStep, Replay, StepMismatch, Suspended
 from telha_queue.workflows.steps import Step, last_retry
 from telha_queue.workflows.waits import deadline_of
 
@@ -42,6 +42,8 @@ _ROW_DIGESTS = 32
 _UNKNOWN = bytes(DIGEST_BYTES)
 """The digest of a child that release 0.2.0 has enqueued."""
 _MAX_ERROR_CHARACTERS = 1000
+_FEW_CHILDREN = 900
+"""This many children, or their results, fit in the transaction that suspends or ends their step."""
 _KEY_FIELD = field_names(JobSpec).index("idempotency_key")
 
 
@@ -86,7 +88,10 @@ class Gather:
         self.step = replay.begin(self.step_type, name, value_digest(b"".join(sorted(digests))))
         replay.raise_stored(self.step)
         with replay.halting():
+            is_new = not self.step.generation
             self._match(specs, digests)
+            if is_new:
+                self._start_and_suspend()
             if self.step.ended_at is not None or (failure := self._advance()) is None:
                 return self._values()
         replay.fail(self.step, failure)
@@ -133,7 +138,11 @@ class Gather:
         retry_event = last_retry(self._parent)
         self._is_retried = retry_event > self.step.retry_event
         self._apply_deadline()
-        self._collect()
+        last_rows = self._collect()
+        has_ended = not self._unfinished and self.step.enqueued == self.step.children and not self._dead
+        if not has_ended or len(last_rows) > _FEW_CHILDREN:
+            self._store(last_rows)
+            last_rows = []
         self._retry_children()
         self.step = self.step._replace(retry_event=max(retry_event, self.step.retry_event))
         has_room = self._is_late or self._enqueue()
@@ -141,21 +150,21 @@ class Gather:
         if not has_room:
             self._suspend(POLL_SECS, [])
         if self._unfinished:
-            retention_secs = self._replay.queue.config.purge_after_secs  # results must be read before they are purged
-            jobs = [*self._wake_jobs(), watch(self._parent, self.step)]
-            self._suspend(min(RECHECK_SECS, retention_secs / 2 or RECHECK_SECS), jobs)
+            self._suspend(self._recheck_secs(), [*self._wake_jobs(), watch(self._parent, self.step)])
         self._end_timer()
         if self._is_partial or not self._dead:
-            self.step = self._replay.end(self.step)
+            self.step = self._replay.end(self.step, rows=last_rows)
             return None
         failure = self._failure(min(self._dead, key=self._indexes.__getitem__))
         failure.add_note(f"{len(self._dead)} of {self.step.children} children are dead")
         return failure
 
+    def _recheck_secs(self) -> float:
+        """Results must be read before they are purged."""
+        return min(RECHECK_SECS, self._replay.queue.config.purge_after_secs / 2 or RECHECK_SECS)
+
     def _wake_jobs(self) -> list[JobSpec]:
-        """Once an even sample that includes the last child has ended, few others remain, whatever their order."""
-        stride = -(-len(self._unfinished) // MAX_DEPENDENCIES)
-        return [wake_after(self._parent, self._unfinished[::-stride])]
+        return [wake_after_children(self._parent, self._unfinished)]
 
     # The deadline
 
@@ -190,11 +199,18 @@ class Gather:
 
     # Outcomes
 
-    def _collect(self) -> None:
-        """Store the outcomes of the children that have ended since the last run."""
+    def _collect(self) -> list[tuple[bytes, bytes]]:
+        """Store the new outcomes, except the last batch, which is returned because it may share the step's write."""
+        last: list[tuple[bytes, bytes]] = []
         for batch in batches(self._new_rows(self._undecided()), lambda pair: len(pair[1])):
+            self._store(last)
+            last = batch
+        return last
+
+    def _store(self, rows: list[tuple[bytes, bytes]]) -> None:
+        if rows:
             with self._replay.writing(is_progress=True) as tx:
-                for key, row in batch:
+                for key, row in rows:
                     tx.put(STEPS_FAMILY, key, row)
 
     def _undecided(self) -> Iterable[tuple[int, JobRecord | None]]:
@@ -261,6 +277,29 @@ class Gather:
 
     # Starting children
 
+    def _start_and_suspend(self) -> None:
+        """Start a new gather in one write. Returns if it needs several, or a timer, or a wake job for each child.
+
+        No job can have the key of a child yet, because this write is the first to reveal the generation.
+        """
+        replay, parent, positions = self._replay, self._parent, range(self.step.children)
+        if self.step.type != "gather" or self.step.until is not None or not 0 < len(positions) <= _FEW_CHILDREN:
+            return
+        step = self.step._replace(enqueued=len(positions), retry_event=last_retry(parent))
+        if len(next(self._batches(positions))) < len(positions):
+            return
+        *others, last = self._keyed(positions)
+        # A job without dependents is cheaper to finish, and the last child usually ends last.
+        wake = wake_after(parent)._replace(depends_on=[last], headers={SAMPLE_HEADER: "1"} if others else None)
+        with suppress(BacklogFull):
+            with replay.releasing(self._recheck_secs()) as tx:
+                tx.extend(parent, resets_attempts=True)
+                tx.enqueue_many(parent.scope, others)  # a list without dependencies is validated in compiled code
+                tx.enqueue_many(parent.scope, [last, wake, watch(parent, step)])
+                self._put_digests(tx, step, positions)
+                replay.put_open(tx, step)
+            raise Suspended
+
     def _retry_children(self) -> None:
         for job_id in self._to_retry:
             with suppress(InvalidTransition), self._starting(self.step) as tx:  # an operator may have been faster
@@ -288,7 +327,10 @@ class Gather:
     def _enqueue(self) -> bool:
         """Enqueue the remaining children. Returns False if a backlog is full."""
         positions = range(self.step.enqueued, self.step.children)
-        return all(map(self._enqueue_batch, batches(positions, lambda position: len(self._specs[position].payload))))
+        return all(map(self._enqueue_batch, self._batches(positions)))
+
+    def _batches(self, positions: range) -> Iterator[list[int]]:
+        return batches(positions, lambda position: len(self._specs[position].payload))
 
     def _enqueue_batch(self, positions: list[int]) -> bool:
         step = self.step._replace(enqueued=positions[-1] + 1)
@@ -303,15 +345,10 @@ class Gather:
 
     def _start_children(self, step: Step, positions: list[int]) -> list[JobRecord]:
         """Enqueue the children at consecutive positions."""
-        prefix = self._replay.rows.digests(step.number, step.generation)
-        self._stored_digests.update((each, self._digests[each]) for each in positions)
         try:
             with self._starting(step) as tx:
                 tx.enqueue_many(self._parent.scope, self._keyed(positions))
-                for row in range(positions[0] // _ROW_DIGESTS, positions[-1] // _ROW_DIGESTS + 1):
-                    members = range(row * _ROW_DIGESTS, min((row + 1) * _ROW_DIGESTS, step.enqueued))
-                    digests = (self._stored_digests.get(each, _UNKNOWN) for each in members)
-                    tx.put(STEPS_FAMILY, prefix + members[0].to_bytes(4), b"".join(digests))
+                self._put_digests(tx, step, positions)
         except IdempotencyConflict as conflict:
             self._reject_foreign(conflict.job_id)
         children = tx.jobs[-len(positions) :]
@@ -319,6 +356,14 @@ class Gather:
             if not child.is_new:
                 self._reject_foreign(child.job_id)
         return children
+
+    def _put_digests(self, tx: Transaction, step: Step, positions: Sequence[int]) -> None:
+        prefix = self._replay.rows.digests(step.number, step.generation)
+        self._stored_digests.update((each, self._digests[each]) for each in positions)
+        for row in range(positions[0] // _ROW_DIGESTS, positions[-1] // _ROW_DIGESTS + 1):
+            members = range(row * _ROW_DIGESTS, min((row + 1) * _ROW_DIGESTS, step.enqueued))
+            digests = (self._stored_digests.get(each, _UNKNOWN) for each in members)
+            tx.put(STEPS_FAMILY, prefix + members[0].to_bytes(4), b"".join(digests))
 
     def _reject_foreign(self, job_id: UUID) -> NoReturn:
         """End the workflow, because a producer that can read its children has taken the key of one."""

@@ -384,14 +384,16 @@ class Replay:
 
     # Writing under the lease
 
-    def end(self, step: Step, consumed_key: bytes | None = None) -> Step:
-        """Store a step, which also resets the job's attempts, and delete the row of the signal that it consumed."""
+    def end(self, step: Step, consumed_key: bytes | None = None, rows: Iterable[tuple[bytes, bytes]] = ()) -> Step:
+        """Store a step with its further `rows`, reset the job's attempts, and delete the signal that it consumed."""
         # What follows a failure is emitted again on resuming.
         position = self._output.mark() if step.exception is None else step.output
         step, row = self._encode(step, output=position, ended_at=self.queue.now_us())
         try:
             with self.writing(is_progress=True) as tx:
                 tx.put(STEPS_FAMILY, self.rows.step(step.number), row)
+                for key, value in rows:
+                    tx.put(STEPS_FAMILY, key, value)
                 self._checkpoints.after_step(tx)
                 if step.type == "restart":
                     tx.put(STEPS_FAMILY, self.rows.rewind, (2).to_bytes(4))
@@ -427,12 +429,8 @@ class Replay:
 
     def suspend(self, step: Step | None, delay_secs: float, control_jobs: Sequence[JobSpec] = ()) -> NoReturn:
         """Release the job for at most `delay_secs`, and in the same write enqueue the jobs that can wake it earlier."""
-        expires_at = self.job.record.expires_at
-        if expires_at is not None:  # a release beyond the expiry would end the job at once
-            remaining_secs = (expires_at - self.queue.now_us()) / 1_000_000 - _EXPIRY_MARGIN_SECS
-            delay_secs = min(delay_secs, remaining_secs) if remaining_secs > 0 else delay_secs
         try:
-            with self.job.releasing(delay_secs=min(delay_secs, MAX_SECS)) as tx:
+            with self.releasing(delay_secs) as tx:
                 if step is not None:
                     self.put_open(tx, step)
                 if control_jobs:
@@ -440,6 +438,14 @@ class Replay:
         except BacklogFull:
             self.suspend(step, min(delay_secs, POLL_SECS))
         raise Suspended
+
+    def releasing(self, delay_secs: float) -> AbstractContextManager[Transaction]:
+        """Open a transaction that releases the job for at most `delay_secs`. The caller then raises Suspended."""
+        expires_at = self.job.record.expires_at
+        if expires_at is not None:  # a release beyond the expiry would end the job at once
+            remaining_secs = (expires_at - self.queue.now_us()) / 1_000_000 - _EXPIRY_MARGIN_SECS
+            delay_secs = min(delay_secs, remaining_secs) if remaining_secs > 0 else delay_secs
+        return self.job.releasing(delay_secs=min(delay_secs, MAX_SECS))
 
     def _release(self) -> NoReturn:
         with self.job.releasing():

@@ -123,6 +123,12 @@ def test_released_server_refuses_to_reclaim_and_check_leases(tmpfs_path, new_cli
         assert queue.complete(lease).attempts == 0
 
 
+def test_released_server_reads_idempotency_keys_singly(tmpfs_path, new_client):
+    with released_server(tmpfs_path, commit="fd8212e4") as address, closing(new_client(address)) as queue:
+        job = queue.enqueue(ACME, "x", idempotency_key="b")
+        assert [each.job_id for each in queue.get_by_idempotency_keys(ACME, ["a", "b"])] == [job.job_id]
+
+
 def test_current_server_reclaims_and_checks_the_most_leases(tmpfs_path, new_client):
     with serving(tmpfs_path) as (_, address), closing(new_client(address)) as queue:
         queue.enqueue_many(ACME, [JobSpec("x")] * 2)

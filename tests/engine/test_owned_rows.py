@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import random
 from uuid import UUID
 
 import pytest
@@ -9,6 +10,8 @@ from finished_jobs import ACME, OTHER, completed, dead, run_retention
 
 from telha_queue.bulk import JobFilter
 from telha_queue.data import MAX_KEY_BYTES, STEPS_FAMILY
+from telha_queue.model.workflow_rows import Place, RowKeys, is_uncollected
+from telha_queue.workflows.steps import Step, encode_step
 
 pytestmark = pytest.mark.matrix(keep=["memory*", "rocks*", "postgres*"])
 SUFFIXES = b"", b"\0", b"step", b"\xff" * (MAX_KEY_BYTES - 48)
@@ -83,3 +86,25 @@ def test_fsck_reports_and_deletes_rows_of_missing_jobs(queue):
     assert queue.fsck(repair=True).repaired == {"steps_orphan": 2}
     assert stored(queue) == sorted(kept)
     assert queue.fsck().is_clean
+
+
+def test_retention_keeps_the_children_that_the_model_calls_uncollected(make_queue, clock):
+    queue, rng, rows, places = make_queue(purge_after_secs=100), random.Random(1), {}, []
+    for _ in range(60):
+        number, position = rng.choices([1, 255, 256, 70_000, 999_999_999], k=2)
+        place = Place(UUID(int=rng.getrandbits(128)), number, rng.choice([12, 2**52]), position)
+        keys = RowKeys(ACME.key, place.workflow_id)
+        generation = rng.choice([1, 123, *[place.generation] * 4])
+        step = Step(number, "gather", '"generation":12,', 1, generation=generation, lease=rng.randrange(2))
+        rows[rng.choice([keys.step(number), *[keys.open_step] * 4])] = encode_step(step)
+        rows[rng.choice([keys.result, keys.failure])(number, position - rng.randrange(2))] = b""
+        queue.cancel(ACME, queue.enqueue(ACME, "child", idempotency_key=place.key).job_id)
+        places.append(place)
+    with queue.transaction() as transaction:
+        for row in rows.items():
+            transaction.put(STEPS_FAMILY, *row)
+    clock.advance(1000)
+    queue.reap_expired()
+    kept = {place.key for place in places if is_uncollected(place, ACME.key, rows.get)}
+    assert 10 < len(kept) < 50
+    assert {job.idempotency_key for job in queue.list(ACME)} == kept

@@ -13,6 +13,7 @@ from finished_jobs import ACME, OTHER, completed, dead
 from telha_queue import Exact, JobSpec, JobState, Scope
 from telha_queue import queue as queue_module
 from telha_queue.causes import cause_of
+from telha_queue.engines.optional import reads_key_owners
 from telha_queue.errors import InvalidArgument
 from telha_queue.search import JobFilter, Selection
 from tests.seed import SEED
@@ -273,3 +274,24 @@ def test_saved_cause_without_details_still_matches(queue):
     jobs = [failed(queue, f"KeyError: {key}") for key in ("'email'", "7")]
     assert found(queue, cause="KeyError: …") == ids(jobs[::-1])
     assert found(queue, cause=cause_of(jobs[1])) == ids(jobs[1:])
+
+
+def test_get_by_idempotency_keys(queue):
+    first, second = (queue.enqueue(ACME, "x", bytes(5000), idempotency_key=key).job_id for key in "aé")
+    queue.enqueue(OTHER, "x", idempotency_key="b")
+    queue.archive(ACME, [queue.cancel(ACME, first).job_id])
+    found = queue.get_by_idempotency_keys(ACME, iter("ébaé"))
+    assert [(job.job_id, job.payload) for job in found] == [(each, bytes(5000)) for each in (second, first, second)]
+    assert queue.get_by_idempotency_keys(ACME, []) == queue.get_by_idempotency_keys(ACME, ["k" * 255] * 1000) == []
+    for invalid in "a", [""], [1], ["a"] * 1001:
+        with pytest.raises(InvalidArgument):
+            queue.get_by_idempotency_keys(ACME, invalid)
+
+
+def test_many_keys_take_one_call(queue, monkeypatch):
+    if not reads_key_owners(queue._engine):
+        assert not queue._engine.capabilities.durable
+        return
+    queue.enqueue(ACME, "x", idempotency_key="a")
+    monkeypatch.setattr(queue._engine, "list_by_key", None)
+    assert len(queue.get_by_idempotency_keys(ACME, ["a", "b"])) == 1

@@ -9,7 +9,7 @@ import pytest
 from telha_queue import App, JobState, Scope, connect
 from telha_queue.errors import ConfigError, StorageError
 from telha_queue.testing import memory_queue
-from telha_queue.worker import Lane, Worker, slots, task
+from telha_queue.worker import Lane, Throttled, Worker, slots, task
 from telha_queue.worker.leasing import auto_prefetch, outcome_writer, refills
 from tests.polling import TIMEOUT_SECS
 
@@ -224,3 +224,29 @@ def test_app_holds_tasks_by_default_but_no_part_of_a_workflow(monkeypatch):
 def test_unknown_word_is_rejected():
     with pytest.raises(ConfigError, match="'auto' or an integer"):
         most_held(prefetch="fast")
+
+
+def test_long_job_ends_holding(monkeypatch):
+    monkeypatch.setattr(auto_prefetch, "MIN_SHORT_JOBS", 2)
+    monkeypatch.setattr(auto_prefetch, "longest_run_secs", max)  # each job is given as its duration
+    prefetch = auto_prefetch.AutoPrefetch(SimpleNamespace(may_hold=True), [task("x")(lambda job: None)], None, None)
+    for durations, holds in ([1, 1], True), ([1, auto_prefetch.WORK_SECS], False), ([1], False), ([1], True):
+        prefetch.note_finished(durations)
+        assert bool(prefetch.arguments(2)) == holds
+
+
+def test_throttle_holds_back_held_jobs(queue, start_worker, wait_until):
+    proceed, started = threading.Event(), []
+
+    @task("x")
+    def x(job):
+        started.append(job.job_id)
+        if job.payload and proceed.wait(TIMEOUT_SECS):
+            raise Throttled(1000)
+
+    queue.enqueue_many(ACME, [x.spec(b"throttled"), x.spec(), x.spec(b"throttled"), *[x.spec()] * HELD])
+    worker = start_worker(x, concurrency=2, prefetch="auto")
+    wait_until(lambda: len(started) == 3 and worker.load()["general"] == (2, 2, HELD))
+    proceed.set()
+    wait_until(lambda: not queue.counts()[JobState.LEASED])
+    assert len(started) == 3

@@ -98,3 +98,13 @@ def test_asking_for_a_hidden_checkpoint_warns_once(queue, clock, caplog, monkeyp
         clock.advance(10)
     run.result()
     assert caplog.text.count("the checkpoint belongs to an earlier step") == warnings
+
+
+def test_step_that_replaces_a_failed_one_does_not_find_its_checkpoint(queue):
+    load = Loader(Permanent())
+    run = Run(queue, lambda flow: flow.step("old", load, flow.job))
+    assert run.run().durable_continuation == b"saved"
+    run.function = lambda flow: flow.step("new", load, flow.job)
+    run.retry()
+    run.result()
+    assert load == [None, None]

@@ -1,6 +1,7 @@
 """Children: results, failures, cancellation, retention and full backlogs."""
 
 import json
+from collections import Counter
 
 import pytest
 
@@ -8,10 +9,12 @@ from telha_queue import JobSpec, JobState, Scope
 from telha_queue.config import WAKE_KIND
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.engines.postgres import reaping
+from telha_queue.errors import JobNotFound
 from telha_queue.render.workflows import listed_wait
 from telha_queue.testing import run_due
 from telha_queue.worker import JSON, Permanent, task
 from telha_queue.workflows import CONTROL_TASKS, ChildFailed, TaskSpec, child_of, parent_id, retry_from
+from telha_queue.workflows.replay import Replay
 from telha_queue.workflows.status import read_status
 from tests.workflows.harness import ACME, Calls, Run, child, workflow_task
 
@@ -315,3 +318,54 @@ def test_retried_gather_does_not_inherit_the_results_of_a_removed_one(queue, cal
     run.run()
     retry_from(queue, ACME, run.job_id, "all")
     assert run.result() == ["a", "b"]
+
+
+@pytest.mark.parametrize("count", [2, 40])
+def test_calls_do_not_grow_with_the_children(queue, echo, monkeypatch, count):
+    made = Counter()
+
+    def counted(method):
+        return lambda *args, **kwargs: made.update([method.__name__]) or method(*args, **kwargs)
+
+    names = [*map(str, range(count))]
+    run = Run(queue, gathers(echo, names), echo)
+    for name in "get_by_idempotency_key", "get_by_idempotency_keys":
+        monkeypatch.setattr(queue, name, counted(getattr(queue, name)))
+    monkeypatch.setattr(Replay, "writing", counted(Replay.writing))
+    monkeypatch.setattr(Replay, "releasing", counted(Replay.releasing))
+    assert run.result() == names
+    assert made == {"releasing": 1, "get_by_idempotency_keys": 2, "writing": 1}
+    assert sum(job.has_dependents for job in queue.list(ACME, kinds="echo")) == 1
+
+
+def test_workflow_is_replayed_once_if_its_last_child_ends_first(queue):
+    run = Run(queue, lambda flow: flow.gather("all", by_hand(*"abc")))
+    for kind in "cab":
+        assert run.run().lease_generation == 1
+        finish(queue, kind)
+    assert (run.result(), run.record.lease_generation) == ([*"abc"], 2)
+
+
+def test_workflow_wakes_if_the_next_wake_job_is_rejected(queue, monkeypatch):
+    def reject(*args, **options):
+        raise JobNotFound(run.job_id)
+
+    run = Run(queue, lambda flow: flow.gather("all", by_hand(*"ab")))
+    run.run()
+    monkeypatch.setattr(queue, "enqueue", reject)
+    finish(queue, "b")
+    assert run.run().lease_generation == 2
+    finish(queue, "a")
+    assert run.result() == [*"ab"]
+
+
+def test_retention_purges_a_child_whose_failure_is_stored(make_queue, clock, calls, echo):
+    queue, calls.errors["a"] = make_queue(purge_after_secs=100), [Permanent()]
+    run = Run(queue, lambda flow: reasons(flow.gather("all", [child(echo, "a"), *by_hand("b")], partial=True)), echo)
+    for remaining in ["not_retryable"], []:  # the second run stores the failure
+        run.run()
+        clock.advance(1000)
+        queue.reap_expired(), queue.reap_expired()
+        assert states(queue, "echo") == remaining
+    finish(queue, "b")
+    assert run.result() == ["not_retryable", "b"]
