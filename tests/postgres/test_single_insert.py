@@ -62,7 +62,7 @@ def test_it_yields_to_a_later_schema_and_is_tried_again_after_tidying(engine):
         enqueue(engine)
     engine.database.write("CREATE OR REPLACE FUNCTION {schema}.schema_version() RETURNS integer RETURN 99")
     assert needs_write_v1(engine)
-    engine.database.write("CREATE OR REPLACE FUNCTION {schema}.schema_version() RETURNS integer RETURN 4")
+    engine.database.write("CREATE OR REPLACE FUNCTION {schema}.schema_version() RETURNS integer RETURN 5")
     assert needs_write_v1(engine)
     engine.tidy()
     assert not needs_write_v1(engine)

@@ -24,7 +24,7 @@ from telha_queue.engines.postgres.parameters import bytea_array, kind_bounds
 from telha_queue.engines.postgres.rows import ROW_COLUMNS, Row, read_row
 from telha_queue.engines.postgres.scan_bounds import ClaimBounds
 from telha_queue.engines.postgres.session import OwnedSession, Rows, log
-from telha_queue.engines.postgres.write import Write, new_version
+from telha_queue.engines.postgres.write import APPLIED_UNDER_LIMITS, Write, new_version
 from telha_queue.engines.rules.updates import fenced_many
 from telha_queue.errors import CorruptRecord, JobError, StoreClosed, TooBusy, UnsupportedVersion
 from telha_queue.job import JobRecord
@@ -57,6 +57,9 @@ _BOUND_ARGUMENT = 11
 _UNDEFINED = ("42883", "42704")
 """The SQLSTATEs of a missing function and a missing type."""
 _RETRY_SECS = 0.25
+_NO_WAIT = "set_config('telha.yields', 'on', true)"
+"""Makes a claim end as unfinished if the scheduler's lock is taken. Schemas before 5 ignore it."""
+_SHORT_WAIT = "set_config('lock_timeout', '100ms', true)"
 _POLL_SECS = 0.01
 
 
@@ -94,13 +97,16 @@ class Leasing(Operations):
     def _reset_process_state(self) -> None:
         super()._reset_process_state()
         self._claim_bounds = ClaimBounds(self.database)
+        self._has_limits = False
+        """As of the last write with a claim. Limits rule out prefetching, and a smaller claim needs no cursor."""
         self._unreceived = UnreceivedLeases(self.database, self._release_claim)
 
     def _send(self, sent: list[ClaimId], claim: Claim, write: Sequence[Any] = (), continues: bool = False) -> Rows:
         """Run a claim, and add it to `sent`. `write` holds the arguments of a write that must succeed first."""
         has_claim_v2 = self._has_claim_v2
         prefetch = self._prefetch_arguments(claim) if has_claim_v2 else []
-        sql = _claim_statement(has_claim_v2, len(write), bool(prefetch), self.database.lock_clause)
+        wait = self._scheduler_wait(bool(write))
+        sql = _claim_statement(has_claim_v2, len(write), bool(prefetch), self.database.lock_clause, wait)
         arguments = [*self._claim_arguments(claim, continues, has_claim_v2), *write, *prefetch]
         claim_id = ClaimId(*arguments[1:3])
         if self.database.in_transaction:
@@ -128,7 +134,7 @@ class Leasing(Operations):
             self._has_claim_v2 = False
             older = arguments[: len(arguments) - len(prefetch)]
             older[_BOUND_ARGUMENT] = b""
-            return build(_claim_statement(False, len(write), False, ""), older)(session)
+            return build(_claim_statement(False, len(write), False, "", ""), older)(session)
 
         try:
             sent.append(claim_id)
@@ -145,6 +151,16 @@ class Leasing(Operations):
             return [(rows[0][0], _UNFINISHED)]
         return rows
 
+    def _scheduler_wait(self, has_write: bool) -> str:
+        """Return the SQL, if any, that limits a claim's wait for the scheduler's lock, so that no outcome waits for it.
+
+        A thread that skips locked jobs writes a worker's outcomes. It waits only if no job is left that could end, and
+        briefly, because the worker's poller can lease instead.
+        """
+        if self.database.in_transaction or not (has_write or self.database.lock_clause):
+            return ""
+        return _NO_WAIT if has_write or self._leases.rows else _SHORT_WAIT
+
     def _collect(self, claim: Claim, rows: Sequence[Sequence[Any]], sent: list[ClaimId]) -> JobRecords:
         """Return the jobs of a claim's rows, and claim again while it is unfinished or has found only corrupt rows."""
         try:
@@ -158,6 +174,8 @@ class Leasing(Operations):
                 is_unfinished = rows[-1][0] == _UNFINISHED
                 leased += (jobs := self._accept(claim, rows))
                 if leased and not is_unfinished:
+                    break
+                if is_unfinished and not jobs and self._scheduler_wait(has_write=False) == _NO_WAIT:
                     break
                 bytes_left = claim.max_bytes - sum(job.payload_bytes for job in jobs)
                 claim = claim._replace(n=claim.n - len(jobs), max_bytes=bytes_left)
@@ -174,6 +192,7 @@ class Leasing(Operations):
             rows = self._send(sent, claim, arguments)
             if not rows:
                 return None
+            self._has_limits = rows[0][0] == APPLIED_UNDER_LIMITS
             self._after_commit(write, rows[0][0])
             with suppress(JobError):
                 return self._collect(claim, [row[1:] for row in rows if row[1] is not None], sent)
@@ -214,7 +233,7 @@ class Leasing(Operations):
     def _prefetch_arguments(self, claim: Claim) -> list[Any]:
         """Return the fields of `prefetch_v1`, or none if the settings allow no prefetching."""
         config = self._config
-        if claim.prefetch is None or config.fairness == "fair" or config.max_crashes:
+        if claim.prefetch is None or config.fairness == "fair" or config.max_crashes or self._has_limits:
             return []
         count, max_bytes, kinds = claim.prefetch
         return [count, max_bytes, kind_bounds(kinds), 1 if config.max_attempts >= MIN_PREFETCH_ATTEMPTS else 2]
@@ -253,21 +272,24 @@ class Leasing(Operations):
 
 
 @cache
-def _claim_statement(has_claim_v2: bool, write_arguments: int, prefetches: bool, lock_clause: str) -> str:
+def _claim_statement(has_claim_v2: bool, write_arguments: int, prefetches: bool, lock_clause: str, wait: str) -> str:
     """Return the statement whose parameters are those of the claim, of the write and of `prefetch_v1`.
 
     With a write, it yields no row if that lost a race, and a job of nulls if no job was ready. The numbers of jobs
     depend on the write's result, which makes the claim run after the write, and lease nothing if that lost.
+    `wait` is from `Leasing._scheduler_wait`.
     """
     claim = "{schema}.claim_v2" if has_claim_v2 else "{schema}.claim_v1"
     arguments = placeholders(2, 14)
     if prefetches:
         room = f"ROW({placeholders(16 + write_arguments, 4)})::{{schema}}.prefetch_v1"
         arguments += f", CASE WHEN result > 0 THEN {room} END" if write_arguments else f", {room}"
+    n = "$1::bigint * least(result, 1)" if write_arguments else "$1::bigint"
+    if wait:
+        n = f"CASE WHEN {wait} <> '' THEN {n} END"
     if not write_arguments:
-        return f"SELECT {ROW_COLUMNS} FROM {claim}($1, {arguments})"
-    n = "$1::bigint * least(result, 1)"
-    if lock_clause:  # the claim must still wait for the scheduler's lock
+        return f"SELECT {ROW_COLUMNS} FROM {claim}({n}, {arguments})"
+    if lock_clause:  # that timeout is only for the write
         n = f"CASE WHEN set_config('lock_timeout', NULL, true) <> '' THEN {n} END"
     return f"""
 SELECT result, {ROW_COLUMNS}

@@ -20,7 +20,7 @@ _JOB = """
 WITH new AS (
     INSERT INTO {schema}.receipt SELECT $1 FROM {schema}.meta
     WHERE is_only_row AND changes_kept = 0 AND limited_kinds IS NULL AND NOT bounds_backlog
-        AND {schema}.schema_version() <= 4 AND NOT ($4 AND $3 > {schema}.clock_v1() + 5000000)
+        AND {schema}.schema_version() <= 5 AND NOT ($4 AND $3 > {schema}.clock_v1() + 5000000)
     RETURNING true AS is_stored
 ), stored AS (
     INSERT INTO {schema}.job (

@@ -1,6 +1,7 @@
 -- Leases jobs by stamping their rows. Of the LEASE transition, SQL repeats only eligibility and the deadline.
 -- Claims start at a scan bound, and record the arrival of the jobs that they find due. Under fairness, or if the
 -- claim would reach a job that a limit covers and may admit, scheduler.sql chooses the jobs.
+-- The rare branches are in claim_branches.sql.
 
 -- A last row with an empty id asks the client to call again. This bounds how long a call holds the scheduler lock, and
 -- commits its work on the lanes, which a timeout would undo.
@@ -43,7 +44,6 @@ DECLARE
     v_bound {schema}.scan_bound_v2;  -- v_stored, lowered by later arrivals
     v_after bytea := p_after;
     v_last bytea;
-    v_has_news boolean;
     v_prefix bytea;
     v_rows tid[];
     v_count bigint;
@@ -89,11 +89,7 @@ BEGIN
     FROM {schema}.meta;
 
     IF v_is_repeat THEN
-        -- The update makes this call wait for a synchronous standby, as in write_v1.
-        UPDATE {schema}.receipt SET leased = leased WHERE call = p_call;
-        RETURN QUERY
-        SELECT id, version, scope, state, place, archived, moved_at, record, stamp_worker, stamp_ttl, stamp_floor
-        FROM {schema}.job WHERE state = 1 AND claim = p_version;
+        RETURN QUERY SELECT * FROM {schema}.repeat_claim_v1(p_call, p_version);
         RETURN;
     ELSIF p_n = 0 AND NOT v_prefetches THEN
         RETURN;
@@ -114,7 +110,12 @@ BEGIN
     END IF;
     -- If two calls marked due jobs at once, one could lease a job of an ordered key ahead of the other's.
     IF v_is_scheduled OR (v_has_due AND v_limited_kinds IS NOT NULL) THEN
-        PERFORM {schema}.lock_scheduler_v1();
+        IF current_setting('telha.yields', true) IS DISTINCT FROM 'on' THEN
+            PERFORM {schema}.lock_scheduler_v1();
+        ELSIF NOT {schema}.try_scheduler_v1() THEN  -- outcomes must not wait for it; see leasing.py
+            RETURN NEXT {schema}.unfinished_claim_v1();
+            RETURN;
+        END IF;
         IF p_checks_clock THEN  -- the wait must not count as part of a rate window
             p_now := greatest(p_now, {schema}.clock_v1());
         END IF;
@@ -126,21 +127,8 @@ BEGIN
         );
     END IF;
     IF v_has_due THEN
-        -- The record does not change, so neither does the version.
-        WITH due AS (
-            UPDATE {schema}.job SET ready = true WHERE id = ANY (ARRAY(
-                SELECT id FROM {schema}.job WHERE NOT ready AND not_before BETWEEN p_due_after AND p_now
-                ORDER BY not_before LIMIT 10000 FOR NO KEY UPDATE SKIP LOCKED
-            ))
-            RETURNING scope, kind, job_group, place
-        ), noted AS (
-            INSERT INTO {schema}.lane_update_v2 SELECT * FROM due WHERE width_bucket(kind, v_limited_kinds) % 2 = 1
-        ), arrived AS (
-            INSERT INTO {schema}.arrival (scope, kind, place)
-            SELECT scope, kind, (min(ARRAY[place]))[1] || (max(ARRAY[place]))[1] FROM due
-            GROUP BY scope, kind, {schema}.arrival_key_v1(place, (SELECT count(*) FROM due))
-        )
-        SELECT least(v_after, substr((min(ARRAY[place]))[1], 1, 9)), count(*) INTO v_after, v_count FROM due;
+        SELECT least(v_after, after), jobs INTO v_after, v_count
+        FROM {schema}.mark_due_v1(p_due_after, p_now, v_limited_kinds);
     END IF;
     IF v_is_scheduled AND v_limited_kinds IS NOT NULL THEN
         v_dead_reads := {schema}.dead_lane_reads_v1();
@@ -170,17 +158,10 @@ BEGIN
     END IF;
     IF v_is_long THEN
         v_ready_kinds := p_kinds;
-        IF cardinality(p_kinds) > 8 AND p_scope IS NOT NULL
-            AND NOT (v_is_scheduled OR v_may_be_limited OR v_has_pauses OR v_prefetches)
-            AND v_bound.spans[1].high = ALL (SELECT high FROM unnest(v_bound.spans))  -- it cannot skip gaps
-        THEN
-            v_rows := {schema}.lock_head_v1(p_scope, v_exact_kinds, p_prefixes, v_after, p_n, p_max_bytes, p_now);
-        END IF;
-        IF v_rows IS NULL THEN
-            p_kinds := ARRAY(
-                SELECT kind FROM unnest(p_kinds) kind WHERE {schema}.is_listed_v1(kind, v_exact_kinds, p_prefixes)
-            );
-        END IF;
+        SELECT * INTO p_kinds, v_rows FROM {schema}.apply_long_filter_v1(
+            p_scope, v_exact_kinds, p_prefixes, v_ready_kinds, v_bound.spans, v_after, p_n, p_max_bytes, p_now,
+            NOT (v_is_scheduled OR v_may_be_limited OR v_has_pauses OR v_prefetches)
+        );
     END IF;
     IF v_has_pauses THEN
         p_kinds := {schema}.unpaused_v1(p_scope, p_kinds);
@@ -254,25 +235,9 @@ BEGIN
         );
     END IF;
     IF v_count = 0 OR p_is_limited THEN
-        -- While others took these jobs, one may have arrived that is of another kind or ahead of the bound.
-        IF p_is_limited THEN
-            v_has_news := true;
-        ELSIF v_bound.kinds IS NOT NULL THEN
-            v_stored := {schema}.lower_bound_v2(v_stored);
-            v_has_news := v_stored.spans IS DISTINCT FROM v_bound.spans;
-        ELSIF v_is_long THEN
-            v_has_news := EXISTS (
-                SELECT FROM unnest({schema}.ready_kinds_v1(p_scope, '')) kind
-                WHERE kind <> ALL (v_ready_kinds) AND {schema}.is_listed_v1(kind, v_exact_kinds, p_prefixes)
-            );
-        ELSE
-            v_has_news := EXISTS (
-                SELECT FROM unnest(p_prefixes) prefix
-                WHERE NOT {schema}.unpaused_v1(p_scope, {schema}.ready_kinds_v1(p_scope, prefix))
-                    <@ (p_kinds || v_limited)
-            );
-        END IF;
-        IF v_has_news THEN
+        IF p_is_limited OR {schema}.has_news_v1(
+            p_scope, v_exact_kinds, p_prefixes, v_stored, v_bound, v_ready_kinds, p_kinds || v_limited
+        ) THEN
             RETURN QUERY SELECT * FROM {schema}.claim_v2(
                 p_n, p_call, p_version, p_now, p_checks_clock, p_scope, v_exact_kinds, p_prefixes, p_max_bytes,
                 p_worker, p_ttl, p_after, coalesce(p_due_after, 0), p_filter, p_continues, p_prefetch, p_is_limited

@@ -62,6 +62,20 @@ BEGIN
     RETURN v_is_due;
 END $$;
 
+-- Moves the open lanes that start at these leased jobs, in one statement instead of three for each in the next sweep.
+CREATE OR REPLACE FUNCTION {schema}.advance_lanes_v1(p_jobs {schema}.choice_v1[], p_epoch bigint)
+RETURNS void LANGUAGE plpgsql AS $$
+BEGIN
+    UPDATE {schema}.lane_v2 lane SET place = next.place FROM unnest(p_jobs) c, LATERAL (
+        SELECT ctid AS location, place, closed_until FROM {schema}.lane_v2
+        WHERE (scope, epoch, job_group, kind) = (c.scope, p_epoch, c.job_group, c.kind) AND c.job_group <> ''
+        ORDER BY priority LIMIT 1
+    ) first, LATERAL (
+        SELECT place FROM {schema}.row_jobs_v1(c.scope, c.kind, c.job_group, first.place, 0) LIMIT 1
+    ) next
+    WHERE lane.ctid = first.location AND first.closed_until IS NULL AND substr(first.place, 10) = c.id;
+END $$;
+
 -- Moves or deletes the lanes that leases from the front have left behind. Requires the scheduler lock.
 CREATE OR REPLACE FUNCTION {schema}.sweep_lanes_v1(s {schema}.search_v1, p_scope bytea, p_kinds bytea[])
 RETURNS void LANGUAGE plpgsql AS $$

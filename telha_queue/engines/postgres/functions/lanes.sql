@@ -12,6 +12,12 @@ BEGIN
     PERFORM pg_advisory_xact_lock(tableoid::integer, 1818324581) FROM {schema}.meta;  -- "lane"
 END $$;
 
+-- Takes that lock if it is free, and returns whether it did.
+CREATE OR REPLACE FUNCTION {schema}.try_scheduler_v1() RETURNS boolean LANGUAGE plpgsql AS $$
+BEGIN
+    RETURN pg_try_advisory_xact_lock('{schema}.meta'::regclass::integer, 1818324581);
+END $$;
+
 -- The ready jobs that a row of lane_v2 stands for, in order. The planner inlines this function.
 CREATE OR REPLACE FUNCTION {schema}.row_jobs_v1(p_scope bytea, p_kind bytea, p_group bytea, p_from bytea, p_now bigint)
 RETURNS TABLE (place bytea, is_due boolean) LANGUAGE sql STABLE AS $$
@@ -142,6 +148,19 @@ BEGIN
         UPDATE {schema}.lane_v2 l SET place = coalesce(
             (SELECT place FROM {schema}.row_jobs_v1(l.scope, l.kind, l.job_group, l.place, 0) LIMIT 1), place
         ) WHERE ctid = ANY (v_behind);
+    END IF;
+    -- While no limit is reached, nothing is closed, and the updates of finished jobs have nothing to open.
+    PERFORM FROM (
+        SELECT 0 FROM unnest(v_updates) WHERE place IS NOT NULL
+        UNION ALL (
+            SELECT closed_until FROM {schema}.lane_v2 WHERE epoch = v_epoch AND closed_until IS NOT NULL ORDER BY 1 DESC
+        ) UNION ALL (
+            SELECT closed_until FROM {schema}.scope_head_v2 WHERE epoch = v_epoch AND closed_until IS NOT NULL
+            ORDER BY 1 DESC
+        )
+    ) work LIMIT 1;
+    IF NOT FOUND THEN
+        RETURN coalesce(cardinality(v_updates), 0) < v_batch;
     END IF;
     v_opened := ARRAY(
         SELECT (scope, kind, job_group, place)::{schema}.lane_update FROM (

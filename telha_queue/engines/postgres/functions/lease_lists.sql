@@ -13,8 +13,11 @@ CREATE OR REPLACE FUNCTION {schema}.count_waste_v1() RETURNS bigint LANGUAGE sql
         - 5 * pg_stat_get_xact_tuples_fetched('{schema}.job_leased'::regclass)
 $$;
 
+-- A key needs a list if counting it wastes more than this.
+CREATE OR REPLACE FUNCTION {schema}.max_waste_v1() RETURNS integer LANGUAGE sql IMMUTABLE RETURN 128;
+
 CREATE OR REPLACE FUNCTION {schema}.needs_list_v1(p_waste_before bigint) RETURNS boolean LANGUAGE sql AS $$
-    SELECT {schema}.count_waste_v1() - p_waste_before > 128
+    SELECT {schema}.count_waste_v1() - p_waste_before > {schema}.max_waste_v1()
 $$;
 
 -- Returns a key's last row, if it has a list. The planner inlines this function, and the next.

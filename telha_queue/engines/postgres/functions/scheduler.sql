@@ -4,8 +4,8 @@
 -- The search finds the first job that passes every other rule, and only that job is checked against its budgets, in
 -- cost_budgets.sql.
 --
--- It takes the first ready jobs, the *front*, for as long as they may be leased, and only then searches the lanes.
--- That search costs more, because it rewrites rows for each job.
+-- It takes the first ready jobs, the *front*, for as long as they may be leased, starting with a batch (batches.sql).
+-- Only then does it search the lanes. That search costs more, because it rewrites rows for each job.
 
 CREATE OR REPLACE FUNCTION {schema}.is_due_v1(p_not_before bigint, p_expires_at bigint, p_moved_at bigint, p_now bigint)
 RETURNS boolean LANGUAGE sql IMMUTABLE
@@ -355,8 +355,43 @@ BEGIN
     RETURN false;
 END $$;
 
--- Leases jobs one at a time, so that each counts against the next, and returns them in that order. See claim_v2.
--- p_filter is NULL unless the lease is fair.
+-- Leases locked jobs, counts them against `running` and rate limits, and returns them in the same order.
+CREATE OR REPLACE FUNCTION {schema}.grant_v1(
+    s {schema}.search_v1, p_jobs {schema}.choice_v1[], p_version bigint, p_worker bytea, p_ttl bigint, p_floor bigint
+) RETURNS SETOF {schema}.claimed_v1 LANGUAGE plpgsql AS $$
+DECLARE
+    l {schema}.job_limit;
+BEGIN
+    RETURN QUERY UPDATE {schema}.job j SET
+        version = p_version, claim = p_version, state = 1, ready = false, requeued = false, not_before = NULL,
+        expires_at = NULL, moved_at = c.at, deadline = {schema}.add_time_v1(c.at, p_ttl),
+        stamp_worker = p_worker, stamp_ttl = p_ttl, stamp_floor = p_floor
+    FROM unnest(p_jobs) c
+    WHERE j.ctid = c.location  -- with the settings of schedule_v2, a nested loop, which keeps the order
+    RETURNING j.id, j.version, j.scope, state, place, archived, moved_at, record, stamp_worker, stamp_ttl, stamp_floor;
+    FOREACH l IN ARRAY s.limits LOOP
+        IF l.rate_count IS NOT NULL THEN
+            PERFORM {schema}.record_start_v1(l.name, key, at) FROM {schema}.covered_v1(l, p_jobs);
+        END IF;
+        IF l.running IS NOT NULL THEN
+            PERFORM {schema}.list_lease_v1(l, c.key, id) FROM {schema}.covered_v1(l, p_jobs) c
+            WHERE (SELECT true FROM {schema}.list_end_v1(l.name, c.key));
+        END IF;
+    END LOOP;
+END $$;
+
+-- Whether a scope keeps the turn for another lease.
+CREATE OR REPLACE FUNCTION {schema}.keeps_turn_v1(p_turn {schema}.turn) RETURNS boolean LANGUAGE plpgsql STABLE AS $$
+BEGIN
+    RETURN EXISTS (SELECT FROM {schema}.weight WHERE scope = p_turn.scope AND weight > p_turn.used);
+END $$;
+
+-- Where the search for the next scope starts.
+CREATE OR REPLACE FUNCTION {schema}.turn_from_v1(p_scope bytea, p_stays boolean) RETURNS bytea LANGUAGE sql IMMUTABLE
+RETURN coalesce(p_scope || decode(CASE WHEN p_stays THEN '' ELSE '00' END, 'hex'), '');
+
+-- Leases a batch (see batches.sql), and then jobs one at a time, so that each counts against the next. Returns them in
+-- that order. See claim_v2. p_filter is NULL unless the lease is fair.
 CREATE OR REPLACE FUNCTION {schema}.schedule_v2(
     p_n bigint, p_call bytea, p_version bigint, p_now bigint, p_scope bytea, p_kinds bytea[], p_max_bytes bigint,
     p_worker bytea, p_ttl bigint, p_filter bytea, p_continues boolean, p_has_pauses boolean,
@@ -379,10 +414,12 @@ DECLARE
     v_front bytea[];  -- NULL once the lanes are searched instead
     v_full bytea[] := '{}';  -- the kinds that have left v_limited, because a limit admits none of their jobs
     v_place bytea;
-    v_job record;
+    v_scopes bytea[];
+    v_batch bytea[];
+    v_used integer[];
+    v_job {schema}.choice_v1;
     v_check record;
-    v_claimed {schema}.claimed_v1;
-    v_leased {schema}.lane_v1[] := '{}';
+    v_leased {schema}.choice_v1[] := '{}';
     v_has_budgets boolean;
     v_opens_heads boolean;
     v_oversized bytea[] := '{}';  -- the places of oversized jobs that are locked
@@ -414,6 +451,40 @@ BEGIN
         v_front := {schema}.front_v1(p_scope, p_kinds, p_bound, '', least(p_n, v_max_jobs), p_now, p_has_pauses);
     END IF;
 
+    IF p_n > 1 AND v_has_budgets IS NOT TRUE THEN
+        v_batch := v_front;
+        IF p_filter IS NOT NULL THEN
+            v_stays := {schema}.keeps_turn_v1(v_turn);
+            v_scopes := {schema}.scopes_in_turn_v1(
+                {schema}.turn_from_v1(v_turn.scope, v_stays), least(p_n, v_max_jobs), v_limited, v_free,
+                coalesce(p_bound.after, ''), v_epoch
+            );
+            IF v_scopes = '{}' THEN
+                v_free := '{}';  -- so that an idle poll searches them only once
+            ELSE
+                SELECT * INTO v_batch, v_used FROM {schema}.fair_front_v1(
+                    s, v_scopes, CASE WHEN v_stays AND v_scopes[1] = v_turn.scope THEN v_turn.used ELSE 0 END,
+                    least(p_n, v_max_jobs), v_limited, v_free, p_bound, v_epoch
+                );
+            END IF;
+        END IF;
+    END IF;
+    IF cardinality(v_batch) > 1 THEN
+        v_leased := {schema}.lock_batch_v1(s, v_batch, p_max_bytes);
+    END IF;
+    IF cardinality(v_leased) > 0 THEN
+        RETURN QUERY SELECT * FROM {schema}.grant_v1(s, v_leased, p_version, p_worker, p_ttl, v_meta.generation_floor);
+        FOREACH v_job IN ARRAY v_leased LOOP
+            p_max_bytes := p_max_bytes - v_job.payload_bytes;
+        END LOOP;
+        IF p_has_lanes AND v_job.job_group <> '' AND cardinality(v_limited) > 0 THEN
+            PERFORM {schema}.advance_lanes_v1(v_leased, v_epoch);
+        END IF;
+        v_front := v_front[cardinality(v_leased) + 1:];
+        v_turn.scope := v_job.scope;
+        v_turn.used := v_used[cardinality(v_leased)];
+    END IF;
+
     WHILE cardinality(v_leased) < p_n LOOP
         IF cardinality(v_leased) = v_max_jobs THEN
             v_place := '';
@@ -439,11 +510,10 @@ BEGIN
         ELSIF p_filter IS NULL THEN
             v_place := {schema}.first_eligible_v2(s, p_scope, v_limited, v_free, p_bound, v_epoch);
         ELSE
-            v_stays := EXISTS (SELECT FROM {schema}.weight WHERE scope = v_turn.scope AND weight > v_turn.used);
+            v_stays := {schema}.keeps_turn_v1(v_turn);
             v_place := coalesce(
                 {schema}.first_in_turn_v2(
-                    s, coalesce(v_turn.scope || decode(CASE WHEN v_stays THEN '' ELSE '00' END, 'hex'), ''),
-                    v_limited, v_free, p_bound, v_epoch
+                    s, {schema}.turn_from_v1(v_turn.scope, v_stays), v_limited, v_free, p_bound, v_epoch
                 ),
                 {schema}.first_in_turn_v2(s, '', v_limited, v_free, p_bound, v_epoch)
             );
@@ -471,7 +541,7 @@ BEGIN
                 EXIT;
             END IF;
         END IF;
-        SELECT ctid, scope, kind, job_group, grouped, payload_bytes, greatest(p_now, moved_at) AS at INTO v_job
+        SELECT ctid, version, id, scope, kind, job_group, payload_bytes, greatest(p_now, moved_at) INTO v_job
         FROM {schema}.job WHERE id = substr(v_place, 10)
             AND CASE WHEN ready AND place = v_place THEN {schema}.is_due_v1(not_before, expires_at, moved_at, p_now) END
             AND (version <> v_verdict.version) IS NOT TRUE  -- a write may have changed its cost
@@ -493,29 +563,13 @@ BEGIN
         p_max_bytes := p_max_bytes - v_job.payload_bytes;
         EXIT WHEN p_max_bytes < 0 AND (p_continues OR cardinality(v_leased) > 0);
 
-        UPDATE {schema}.job SET
-            version = p_version, claim = p_version, state = 1, ready = false, requeued = false, not_before = NULL,
-            expires_at = NULL, moved_at = v_job.at, deadline = {schema}.add_time_v1(v_job.at, p_ttl),
-            stamp_worker = p_worker, stamp_ttl = p_ttl, stamp_floor = v_meta.generation_floor
-        WHERE ctid = v_job.ctid
-        RETURNING id, version, scope, state, place, archived, moved_at, record, stamp_worker, stamp_ttl, stamp_floor
-        INTO v_claimed;
-        RETURN NEXT v_claimed;
+        RETURN QUERY
+        SELECT * FROM {schema}.grant_v1(s, ARRAY[v_job], p_version, p_worker, p_ttl, v_meta.generation_floor);
         v_front := v_front[2:];
-        v_leased := v_leased || (v_job.scope, v_job.kind, v_job.job_group)::{schema}.lane_v1;
+        v_leased := v_leased || v_job;
         v_turn.used := CASE WHEN v_stays AND v_job.scope = v_turn.scope THEN v_turn.used + 1 ELSE 1 END;
         v_turn.scope := v_job.scope;
         FOREACH l IN ARRAY s.limits LOOP
-            IF l.rate_count IS NOT NULL AND {schema}.limit_matches_v1(l, v_job.scope, v_job.kind, v_job.grouped) THEN
-                PERFORM {schema}.record_start_v1(
-                    l.name, {schema}.limit_key_v1(l.per, v_job.scope, v_job.kind, v_job.job_group), v_job.at
-                );
-            END IF;
-            IF l.running IS NOT NULL AND {schema}.limit_matches_v1(l, v_job.scope, v_job.kind, v_job.grouped) THEN
-                PERFORM {schema}.list_lease_v1(
-                    l, {schema}.limit_key_v1(l.per, v_job.scope, v_job.kind, v_job.job_group), v_claimed.id
-                );
-            END IF;
             -- If this lease fills the group's key, a budget must now be asked about the job of another group.
             IF v_opens_heads AND l.per = 'group' THEN
                 UPDATE {schema}.scope_head_v2 SET closed_until = NULL
@@ -525,14 +579,10 @@ BEGIN
         IF v_has_budgets THEN
             FOREACH b IN ARRAY v_verdict.budgets LOOP
                 v_spends := v_spends || (
-                    b.name, b.key, v_job.at, v_verdict.cost, v_claimed.id, p_now - b.cost_us, b.used + v_verdict.cost
+                    b.name, b.key, v_job.at, v_verdict.cost, v_job.id, p_now - b.cost_us, b.used + v_verdict.cost
                 )::{schema}.spend_v1;
                 v_spend_keys := v_spend_keys || (sha256(b.name) || b.key);
             END LOOP;
-        END IF;
-        IF v_meta.changes_kept > 0 THEN
-            INSERT INTO {schema}.change (scope, id, kind, state, at, transition)
-            VALUES (v_job.scope, v_claimed.id, v_job.kind, 1, v_job.at, 'leased');
         END IF;
     END LOOP;
 
@@ -556,6 +606,10 @@ BEGIN
         INSERT INTO {schema}.count_delta
         SELECT scope, kind, unnest('{0,1}'::smallint[]), unnest(ARRAY[-count(*), count(*)]), p_now
         FROM unnest(v_leased) GROUP BY scope, kind;
+        IF v_meta.changes_kept > 0 THEN
+            INSERT INTO {schema}.change (scope, id, kind, state, at, transition)
+            SELECT scope, id, kind, 1, at, 'leased' FROM unnest(v_leased);
+        END IF;
         IF v_turn_row IS NOT NULL THEN
             UPDATE {schema}.turn SET scope = v_turn.scope, used = v_turn.used, at = p_now WHERE ctid = v_turn_row;
         ELSIF p_filter IS NOT NULL THEN
