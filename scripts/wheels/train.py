@@ -136,6 +136,19 @@ class Tenant:
         for lease in self._lease(4, [LIMITED_KIND]):
             self.queue.complete(self.queue.report_cost(lease, 700), result=self._result())
 
+    def work_in_transactions(self, count: int) -> None:
+        """Report progress, store a row and complete each job with a successor, as handlers and workflows do."""
+        self.produce(count)
+        for lease in self._lease(count, self.kinds):
+            self.queue.progress(lease, 0.5)
+            with self.queue.transaction() as tx:
+                tx.extend(lease)
+                tx.put("pages", lease.job_id.bytes, self.random.choice(self.blobs))
+            with self.queue.transaction() as tx:
+                tx.complete(lease, result=self._result())
+                tx.enqueue_many(self.scope, self._specs(1))
+        self.queue.complete_many(self._lease(count, self.kinds))
+
     def recover(self) -> None:
         """Renew, checkpoint and fail a job, and schedule and cancel another."""
         for lease in self._lease(1, self.kinds):
@@ -160,6 +173,7 @@ class Tenant:
             self.work_in_batches(self.random.choice((4, 16, 32, 100)))
             if i % 4 == 0:
                 self.work_under_limits()
+                self.work_in_transactions(8)
                 self.recover()
                 self.inspect()
             if i % 8 == 0:
