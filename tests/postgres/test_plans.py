@@ -58,6 +58,21 @@ def test_a_backlog_is_not_read(postgres_url, statistics):
         assert 0 < rows_read(engine, run_jobs) < 250
 
 
+def test_reading_by_keys_does_not_keep_the_plan_for_a_small_table(postgres_url):
+    keys = [str(number) for number in range(500)]
+    with connect(postgres_url) as queue:
+
+        def read_children():
+            assert [job.idempotency_key for job in queue._engine.key_owners(ACME.key, keys[:48])] == keys[:4]
+
+        queue.enqueue_many(ACME, [JobSpec("mail", idempotency_key=key) for key in keys[:4]])
+        queue._engine.database.write("ANALYZE {schema}.job, {schema}.job_key")
+        for _ in range(6):  # the server then keeps a generic plan
+            read_children()
+        queue.enqueue_many(ACME, [JobSpec("mail", idempotency_key=key) for key in keys[48:]])
+        assert 0 < rows_read(queue._engine, read_children) < 50
+
+
 @pytest.mark.parametrize("analyzes", [False, True])
 @pytest.mark.matrix
 def test_newest_first_reads_only_its_page(postgres_url, analyzes):

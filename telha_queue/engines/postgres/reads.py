@@ -52,10 +52,8 @@ _BY_KEY = f"""
     ) owners, LATERAL (SELECT {ROW_COLUMNS} FROM {{schema}}.job WHERE id = owner LIMIT 1) job
     WHERE owner < $3 ORDER BY owner DESC LIMIT $4"""
 _KEY_OWNERS = f"""
-    SELECT job.* FROM unnest($2::bytea[]) WITH ORDINALITY AS wanted (each, n), LATERAL (
-        SELECT {ROW_COLUMNS} FROM {{schema}}.job
-        WHERE id = (SELECT id FROM {{schema}}.job_key WHERE scope = $1 AND NOT is_unique AND key = each) LIMIT 1
-    ) job ORDER BY n"""
+    SELECT {ROW_COLUMNS} FROM (SELECT key_number, (found_job).* FROM {{schema}}.load_v1(NULL, $1, $2, $3)) owners
+    WHERE id IS NOT NULL ORDER BY key_number"""
 _BLOB = "SELECT (SELECT value FROM {schema}.blob WHERE id = $1 AND is_result = $2) FROM {schema}.job WHERE id = $1"
 _DATA_PAGE = """
     SELECT key, value FROM (
@@ -152,7 +150,8 @@ class Reads(EngineBase):
 
     def key_owners(self, scope: bytes, keys: Sequence[str]) -> JobRecords:
         """See `KeyReader`."""
-        rows = self.database.read(_KEY_OWNERS, (scope, [key.encode() for key in keys]), prepare=True)
+        scopes, are_unique = [scope] * len(keys), [False] * len(keys)
+        rows = self.database.read(_KEY_OWNERS, (scopes, are_unique, [key.encode() for key in keys]), prepare=True)
         return [*self._intact_jobs(rows)]
 
     def dependents(self, scope: bytes, job_id: bytes, limit: int, after: bytes | None) -> JobRecords:
