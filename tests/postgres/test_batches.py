@@ -10,7 +10,8 @@ import pytest
 from telha_queue import JobSpec, JobState, Queue, QueueConfig, Scope, connect
 from telha_queue._internal.skip_locked import skipping_locked
 from telha_queue.engines.memory.engine import MemoryEngine
-from telha_queue.engines.postgres import migration
+from telha_queue.engines.postgres import base, migration
+from telha_queue.engines.postgres.database import MIN_STATEMENT_SECS
 from telha_queue.engines.rules import settings
 from telha_queue.errors import PermissionDenied
 from telha_queue.testing import ManualClock
@@ -103,6 +104,20 @@ def test_a_cycle_is_one_statement_with_one_batch(postgres_url, monkeypatch, conf
         assert run.call_count == 1
 
 
+def test_a_group_that_is_freed_during_a_fair_claim_keeps_its_order(postgres, postgres_url, monkeypatch):
+    monkeypatch.setattr(settings, "REFRESH_SECS", 1000)
+    with open_queue(postgres_url, fairness="fair") as queue:
+        queue.set_limit("one", by="group", running=1)
+        _, a2, _, c1, _, d1 = add(queue, "aabcad")
+        a1, _ = lease(queue, 2, None)  # closes the lane of group a, and moves the head past it
+        with ThreadPoolExecutor(1) as pool, postgres.connect(autocommit=False) as connection:
+            connection.execute(queue._engine.database.sql("LOCK {schema}.weight"))  # read after the lanes are updated
+            leased = pool.submit(lease, queue, 3, None)
+            wait_until_blocked(postgres)
+            queue.complete(a1)
+        assert ids_of(leased.result() + lease(queue, 3, None)) == ids_of([c1, d1, a2])
+
+
 def refill(queue, jobs):
     return queue.finish_many(jobs, n=len(jobs), scope=None, worker_id="w")[1]
 
@@ -125,14 +140,16 @@ def test_outcomes_commit_before_their_lease_waits_for_the_scheduler(postgres, po
         assert ids_of(leased.result()) == ids_of(jobs[2:])
 
 
-def test_a_workers_writer_returns_while_the_scheduler_is_busy(postgres, postgres_url):
+@pytest.mark.parametrize("tidy_writes", [base.TIDY_WRITES, 1])
+def test_a_workers_writer_returns_while_the_scheduler_is_busy(postgres, postgres_url, monkeypatch, tidy_writes):
+    monkeypatch.setattr(base, "TIDY_WRITES", tidy_writes)
     with open_queue(postgres_url) as queue:
         queue.set_limit("wide", running=10)
         add(queue, "abcd")
         running = lease(queue, 2)
-        with busy_scheduler(postgres, queue):
+        with ThreadPoolExecutor(1) as pool, busy_scheduler(postgres, queue):
             for job in running:
-                assert not skipping_locked(refill, queue, [job])
+                assert not pool.submit(skipping_locked, refill, queue, [job]).result(MIN_STATEMENT_SECS)
             assert queue.counts()[JobState.COMPLETED] == 2
 
 

@@ -64,6 +64,15 @@ def test_statements_do_not_depend_on_the_number_of_jobs(queue, engine):
     assert len(queue.lease_many(ACME, 100, "next", worker_id="w")) == 49
 
 
+def test_a_cycle_that_releases_dependents_leases_them_in_four_statements(queue, engine):
+    parts = queue.enqueue_many(ACME, [JobSpec("part")] * 48)
+    join = queue.enqueue(ACME, "join", depends_on=parts)
+    leases = queue.lease_many(ACME, 48, worker_id="w")
+    with statements(engine, 4):
+        _, [leased] = queue.finish_many(leases, n=48, scope=ACME, worker_id="w")
+    assert leased.job_id == join.job_id
+
+
 def test_completing_with_new_jobs_and_data_is_one_statement(queue, engine):
     queue.enqueue_many(ACME, [JobSpec("first")] * 2)
     leases = queue.lease_many(ACME, 2, worker_id="w")

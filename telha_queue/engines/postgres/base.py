@@ -34,6 +34,8 @@ TIDY_WRITES = 1000
 """An engine folds the counts after this many writes, so that they stay cheap to read without a reaper."""
 RECEIPT_MARGIN_SECS = 600
 """How long a receipt outlives the last moment at which its call may be sent again."""
+NO_WAIT = "set_config('telha.yields', 'on', true)"
+"""Makes a claim or `tidy_scheduler_v1` end early if the scheduler's lock is taken. Schemas before 5 ignore it."""
 
 _MAX_LEAD_US = 4_000_000
 """Just under the limit of `write_v1` on how far a time may be ahead of the database's."""
@@ -224,7 +226,9 @@ class EngineBase(ABC):
         if not self._has_claim_v2:
             [(self._has_claim_v2,)] = self.database.read(_HAS_CLAIM_V2)
         self.database.write("SELECT true FROM {schema}.tidy_v1()")
-        self.database.write("SELECT true FROM {schema}.tidy_scheduler_v1($1)", (now_us,))
+        # A thread that skips locked jobs has further outcomes or heartbeats to write. The reaper does wait.
+        now = after_setting(NO_WAIT, "$1::bigint") if self.database.lock_clause else "$1"
+        self.database.write(f"SELECT true FROM {{schema}}.tidy_scheduler_v1({now})", (now_us,))
         self.trim_changes()
 
     def set_aside(self, job_id: bytes, version: int) -> None:
@@ -237,6 +241,11 @@ class EngineBase(ABC):
 def placeholders(first: int, count: int) -> str:
     """Return a list of numbered SQL parameters."""
     return ", ".join(f"${number}" for number in range(first, first + count))
+
+
+def after_setting(set_config: str, argument: str) -> str:
+    """Return an SQL function's argument that first calls `set_config`, so that the function runs with that setting."""
+    return f"CASE WHEN {set_config} <> '' THEN {argument} END"
 
 
 def _followed_by(function: str, statement: str, arguments: list[Any], extra: Sequence[Any]) -> tuple[str, list[Any]]:

@@ -16,7 +16,7 @@ from typing import Any, NamedTuple
 from telha_queue._internal._facade import token
 from telha_queue.config import MAX_INLINE_BYTES, MIN_PREFETCH_ATTEMPTS
 from telha_queue.engines.interface import JobRecords, Kinds, Prefetch
-from telha_queue.engines.postgres.base import placeholders
+from telha_queue.engines.postgres.base import NO_WAIT, after_setting, placeholders
 from telha_queue.engines.postgres.database import CLOSE_STEP_SECS, Database, statement
 from telha_queue.engines.postgres.failures import is_transient, sqlstate
 from telha_queue.engines.postgres.operations import Operations
@@ -57,8 +57,6 @@ _BOUND_ARGUMENT = 11
 _UNDEFINED = ("42883", "42704")
 """The SQLSTATEs of a missing function and a missing type."""
 _RETRY_SECS = 0.25
-_NO_WAIT = "set_config('telha.yields', 'on', true)"
-"""Makes a claim end as unfinished if the scheduler's lock is taken. Schemas before 5 ignore it."""
 _SHORT_WAIT = "set_config('lock_timeout', '100ms', true)"
 _POLL_SECS = 0.01
 
@@ -159,7 +157,7 @@ class Leasing(Operations):
         """
         if self.database.in_transaction or not (has_write or self.database.lock_clause):
             return ""
-        return _NO_WAIT if has_write or self._leases.rows else _SHORT_WAIT
+        return NO_WAIT if has_write or self._leases.rows else _SHORT_WAIT
 
     def _collect(self, claim: Claim, rows: Sequence[Sequence[Any]], sent: list[ClaimId]) -> JobRecords:
         """Return the jobs of a claim's rows, and claim again while it is unfinished or has found only corrupt rows."""
@@ -175,7 +173,7 @@ class Leasing(Operations):
                 leased += (jobs := self._accept(claim, rows))
                 if leased and not is_unfinished:
                     break
-                if is_unfinished and not jobs and self._scheduler_wait(has_write=False) == _NO_WAIT:
+                if is_unfinished and not jobs and self._scheduler_wait(has_write=False) == NO_WAIT:
                     break
                 bytes_left = claim.max_bytes - sum(job.payload_bytes for job in jobs)
                 claim = claim._replace(n=claim.n - len(jobs), max_bytes=bytes_left)
@@ -286,11 +284,11 @@ def _claim_statement(has_claim_v2: bool, write_arguments: int, prefetches: bool,
         arguments += f", CASE WHEN result > 0 THEN {room} END" if write_arguments else f", {room}"
     n = "$1::bigint * least(result, 1)" if write_arguments else "$1::bigint"
     if wait:
-        n = f"CASE WHEN {wait} <> '' THEN {n} END"
+        n = after_setting(wait, n)
     if not write_arguments:
         return f"SELECT {ROW_COLUMNS} FROM {claim}({n}, {arguments})"
     if lock_clause:  # that timeout is only for the write
-        n = f"CASE WHEN set_config('lock_timeout', NULL, true) <> '' THEN {n} END"
+        n = after_setting("set_config('lock_timeout', NULL, true)", n)
     return f"""
 SELECT result, {ROW_COLUMNS}
 FROM (SELECT {{schema}}.write_v1({placeholders(16, write_arguments)}){lock_clause} OFFSET 0) written (result)

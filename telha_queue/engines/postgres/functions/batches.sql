@@ -161,8 +161,12 @@ BEGIN
 END $$;
 
 -- Locks and returns the first jobs at p_places that may be leased together. Ignores budgets.
-CREATE OR REPLACE FUNCTION {schema}.lock_batch_v1(s {schema}.search_v1, p_places bytea[], p_max_bytes bigint)
-RETURNS {schema}.choice_v1[] LANGUAGE plpgsql AS $$
+--
+-- A fair front starts at the heads, so it omits the first jobs of a closed lane. A later job of that lane therefore
+-- cuts the batch, even if its key has just been freed.
+CREATE OR REPLACE FUNCTION {schema}.lock_batch_v1(
+    s {schema}.search_v1, p_places bytea[], p_max_bytes bigint, p_is_fair boolean, p_epoch bigint
+) RETURNS {schema}.choice_v1[] LANGUAGE plpgsql AS $$
 DECLARE
     l {schema}.job_limit;
     v_job {schema}.choice_v1;
@@ -171,7 +175,12 @@ DECLARE
             SELECT (
                 ctid, version, id, scope, kind, job_group, payload_bytes, greatest(s.now, moved_at)
             )::{schema}.choice_v1
-            FROM {schema}.job WHERE id = substr(wanted, 10) AND CASE
+            FROM {schema}.job j WHERE id = substr(wanted, 10) AND CASE
+                WHEN p_is_fair AND grouped AND (
+                    SELECT closed_until IS NOT NULL FROM {schema}.lane_v2
+                    WHERE (scope, epoch, job_group, kind) = (j.scope, p_epoch, j.job_group, j.kind)
+                        AND priority = {schema}.priority_of_v1(wanted)
+                ) THEN false
                 WHEN ready AND place = wanted THEN {schema}.is_due_v1(not_before, expires_at, moved_at, s.now)
             END
         ) FROM unnest(p_places) wanted

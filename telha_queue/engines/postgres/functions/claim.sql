@@ -110,9 +110,7 @@ BEGIN
     END IF;
     -- If two calls marked due jobs at once, one could lease a job of an ordered key ahead of the other's.
     IF v_is_scheduled OR (v_has_due AND v_limited_kinds IS NOT NULL) THEN
-        IF current_setting('telha.yields', true) IS DISTINCT FROM 'on' THEN
-            PERFORM {schema}.lock_scheduler_v1();
-        ELSIF NOT {schema}.try_scheduler_v1() THEN  -- outcomes must not wait for it; see leasing.py
+        IF NOT {schema}.lock_or_yield_v1() THEN
             RETURN NEXT {schema}.unfinished_claim_v1();
             RETURN;
         END IF;

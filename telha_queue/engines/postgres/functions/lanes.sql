@@ -12,10 +12,14 @@ BEGIN
     PERFORM pg_advisory_xact_lock(tableoid::integer, 1818324581) FROM {schema}.meta;  -- "lane"
 END $$;
 
--- Takes that lock if it is free, and returns whether it did.
-CREATE OR REPLACE FUNCTION {schema}.try_scheduler_v1() RETURNS boolean LANGUAGE plpgsql AS $$
+-- Returns whether it took that lock. It does not wait if the client has set `telha.yields`, so that no outcome does.
+CREATE OR REPLACE FUNCTION {schema}.lock_or_yield_v1() RETURNS boolean LANGUAGE plpgsql AS $$
 BEGIN
-    RETURN pg_try_advisory_xact_lock('{schema}.meta'::regclass::integer, 1818324581);
+    IF current_setting('telha.yields', true) = 'on' THEN
+        RETURN pg_try_advisory_xact_lock('{schema}.meta'::regclass::integer, 1818324581);
+    END IF;
+    PERFORM {schema}.lock_scheduler_v1();
+    RETURN true;
 END $$;
 
 -- The ready jobs that a row of lane_v2 stands for, in order. The planner inlines this function.

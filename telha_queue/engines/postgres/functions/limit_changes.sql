@@ -199,7 +199,9 @@ BEGIN
             ORDER BY at
         ) old GROUP BY b.name, key
     );
-    PERFORM {schema}.lock_scheduler_v1();
+    IF NOT {schema}.lock_or_yield_v1() THEN
+        RETURN;
+    END IF;
     DELETE FROM {schema}.turn WHERE at < v_unused_before;
     DELETE FROM {schema}.lease_list WHERE started_at < v_listed_before;
     DELETE FROM {schema}.lane_update_v2 WHERE ctid = ANY (ARRAY(

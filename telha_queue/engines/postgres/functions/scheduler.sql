@@ -470,7 +470,7 @@ BEGIN
         END IF;
     END IF;
     IF cardinality(v_batch) > 1 THEN
-        v_leased := {schema}.lock_batch_v1(s, v_batch, p_max_bytes);
+        v_leased := {schema}.lock_batch_v1(s, v_batch, p_max_bytes, p_filter IS NOT NULL, v_epoch);
     END IF;
     IF cardinality(v_leased) > 0 THEN
         RETURN QUERY SELECT * FROM {schema}.grant_v1(s, v_leased, p_version, p_worker, p_ttl, v_meta.generation_floor);
