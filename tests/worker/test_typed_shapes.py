@@ -159,3 +159,14 @@ def test_simple_models_skip_the_general_path(monkeypatch):
         form = TypedFormat.of_arguments({"model": cls})
         encoded = form.encode({"model": cls(A=values)})
         assert form.decode(encoded)["model"].model_fields_set == {"a"}
+
+
+@pytest.mark.parametrize("options", [{"default": [1]}, {"default_factory": lambda: [1]}])
+@pytest.mark.parametrize("change", [{"default": [], "default_factory": None}, {"default_factory": list}])
+def test_default_that_changes_after_the_first_use_is_written(options, change):
+    cls = create_model("Model", a=(list[int], Field(**options)))
+    form = TypedFormat.of_value(cls)
+    for name, value in change.items():
+        setattr(cls.model_fields["a"], name, value)
+    model = cls.model_construct(set(), a=[])
+    assert form.encode(model) == form._encode(model) == b'{"a":[]}'

@@ -19,6 +19,7 @@ from pydantic import BaseModel
 from pydantic_core import SchemaValidator, to_jsonable_python
 
 from telha_queue._internal._typed import Shape
+from telha_queue.worker.codecs.typed_equality import find_difference
 from telha_queue.worker.codecs.typed_models import may_omit
 
 ANY_SHAPE = Shape([str, int, bool, NoneType, float, list, tuple, dict])
@@ -72,7 +73,7 @@ class _Builder:
     def __init__(self, definitions: dict[str, Any], writes_tags: bool) -> None:
         self._unvisited = definitions
         self._defined: dict[str, Shape] = {}
-        self._may_omit = partial(may_omit, writes_tags)
+        self._writes_tags = writes_tags
 
     def build(self, node: Any) -> Shape:
         match _known(node)["type"]:
@@ -107,7 +108,17 @@ class _Builder:
             _require(key == field.get("validation_alias", name) and (key == name or key not in used_keys))
             used_keys.add(key)
             fields.append((name, key, self.build(schema["schema"] if schema["type"] == "default" else schema)))
-        return Shape([cls], fields=fields, may_omit=self._may_omit)
+        return Shape([cls], fields=fields, may_omit=partial(_may_omit, self._writes_tags, body["fields"]))
+
+
+def _may_omit(writes_tags: bool, fields: Mapping[str, Any], model: BaseModel, name: str) -> bool:
+    """Also check the schema's default, which the decoder uses. The class's may have been changed since."""
+    if not may_omit(writes_tags, model, name):
+        return False
+    schema, value = fields[name]["schema"], vars(model)[name]
+    if "default" in schema:
+        return find_difference(value, schema["default"]) is None
+    return schema.get("default_factory") is type(value)
 
 
 def _leaf(node: Any) -> Shape:
