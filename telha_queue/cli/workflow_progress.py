@@ -20,7 +20,7 @@ from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import CorruptRecord, InvalidArgument, JobNotFound, PermissionDenied
 from telha_queue.facade import arguments as check
 from telha_queue.facade.batching import batches
-from telha_queue.job import FINISHED_STATES, MAX_DEPENDENCIES, JobRecord, JobSpec, JobState, shown_error
+from telha_queue.job import FINISHED_STATES, MAX_DEPENDENCIES, JobRecord, JobSpec, JobState, explained_error
 from telha_queue.membership import DEADLINE_PASSED, IMPORTED_HEADER, RACE_LOST, moved_to
 from telha_queue.model.workflow_rows import PORTABLE_TYPES, RowKeys, Rows, step_fields
 from telha_queue.queue import Queue
@@ -80,7 +80,7 @@ def _collect(
         elif child.state is JobState.COMPLETED:
             rows[key] = child.result or b""
         else:
-            others.append((child, (shown_error(child) or "") if child.state is JobState.DEAD else None))
+            others.append((child, (explained_error(child) or "") if child.state is JobState.DEAD else None))
     return others
 
 

@@ -13,7 +13,7 @@ from uuid import UUID
 
 from telha_queue.config import SIGNAL_KIND, WAKE_KIND
 from telha_queue.data import STEPS_FAMILY
-from telha_queue.errors import BacklogFull, IdempotencyConflict, InvalidArgument, JobNotFound
+from telha_queue.errors import IdempotencyConflict, InvalidArgument, JobError
 from telha_queue.facade import arguments as check
 from telha_queue.facade.unfinished import last_interruption
 from telha_queue.job import FINISHED_STATES, MAX_DEPENDENCIES, JobRecord, JobSpec, JobState, Unique
@@ -110,7 +110,10 @@ def wake_after(workflow: JobRecord, jobs: Iterable[UUID] = ()) -> JobSpec:
 
 
 def wake_after_children(workflow: JobRecord, children: list[UUID]) -> JobSpec:
-    """Once an even sample that includes the last child has ended, few others remain, whatever their order."""
+    """Return a wake job that depends on as many children as it can.
+
+    Once an even sample that includes the last child has ended, few others remain, whatever their order.
+    """
     stride = -(-len(children) // MAX_DEPENDENCIES)
     return wake_after(workflow, children[::-stride])
 
@@ -187,7 +190,7 @@ def _hand_over(job: Job, workflow: JobRecord, children: Iterable[JobRecord | Non
         return False
     try:
         job.queue.enqueue(job.scope, **wake_after_children(workflow, unfinished)._asdict())
-    except (BacklogFull, JobNotFound):  # the workflow handles a full backlog, or a child that was just purged
+    except JobError:  # such as a full backlog, or a token that may not enqueue; waking early is always safe
         return False
     return True
 

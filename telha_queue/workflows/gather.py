@@ -14,7 +14,7 @@ from telha_queue._internal.named_tuples import field_names, field_values
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import BacklogFull, IdempotencyConflict, InvalidTransition
 from telha_queue.facade.batching import batches
-from telha_queue.job import JobRecord, JobSpec, JobState, shown_error
+from telha_queue.job import JobRecord, JobSpec, JobState, shown_error, worker_death
 from telha_queue.membership import DEADLINE_PASSED
 from telha_queue.model.workflow_rows import child_keys
 from telha_queue.scope import Scope
@@ -160,7 +160,7 @@ class Gather:
         return failure
 
     def _recheck_secs(self) -> float:
-        """Results must be read before they are purged."""
+        """Return the longest suspension, which lets the workflow read results before they are purged."""
         return min(RECHECK_SECS, self._replay.queue.config.purge_after_secs / 2 or RECHECK_SECS)
 
     def _wake_jobs(self) -> list[JobSpec]:
@@ -241,19 +241,24 @@ class Gather:
                 self._unfinished.append(child.job_id)
             else:
                 reason = "deadline" if was_cancelled(child, DEADLINE_PASSED) else child.dead_reason or ""
-                yield from self._record_failure(position, child, reason, shown_error(child))
+                yield from self._record_failure(position, child, reason, shown_error(child), worker_death(child))
 
     def _record_failure(
-        self, position: int, child: JobRecord | None, reason: str, error: str | None
+        self, position: int, child: JobRecord | None, reason: str, error: str | None, death: str | None = None
     ) -> list[tuple[bytes, bytes]]:
+        limit_bytes = self._replay.queue.config.max_payload_bytes
         if self._is_partial and error:  # an escaped character has up to 12 bytes
-            error = error[: min(_MAX_ERROR_CHARACTERS, self._replay.queue.config.max_payload_bytes // 24)]
-        row = self._dead[position] = json.dumps([str(child.job_id if child else UUID(int=0)), reason, error]).encode()
+            error = error[: min(_MAX_ERROR_CHARACTERS, limit_bytes // 24)]
+        fields = [str(child.job_id if child else UUID(int=0)), reason, error]
+        if death and len(json.dumps([*fields, death])) <= limit_bytes:
+            fields.append(death)
+        row = self._dead[position] = json.dumps(fields).encode()
         return [(self._replay.rows.failure(self.step.number, position), row)] if self._is_partial else []
 
     def _failure(self, position: int) -> ChildFailed:
-        job_id, reason, error, *_ = json.loads(self._dead[position])
-        return ChildFailed(UUID(job_id), kind=self._specs[position].kind, dead_reason=reason, error=error)
+        job_id, reason, error, *optional = json.loads(self._dead[position])
+        kind, death = self._specs[position].kind, optional[0] if optional else None
+        return ChildFailed(UUID(job_id), kind=kind, dead_reason=reason, error=error, worker_death=death)
 
     def _values(self) -> dict[int, Any]:
         values: dict[int, Any] = {}
@@ -278,8 +283,9 @@ class Gather:
     # Starting children
 
     def _start_and_suspend(self) -> None:
-        """Start a new gather in one write. Returns if it needs several, or a timer, or a wake job for each child.
+        """Start a new gather and release the workflow in one write, or return with nothing written.
 
+        It returns if a backlog is full, or the gather needs several writes, a timer or a wake job for each child.
         No job can have the key of a child yet, because this write is the first to reveal the generation.
         """
         replay, parent, positions = self._replay, self._parent, range(self.step.children)

@@ -13,7 +13,7 @@ from telha_queue.testing import run_due
 from telha_queue.worker import JSON, task
 from telha_queue.workflows import CONTROL_TASKS
 from tests.conftest import FAST_CONFIG
-from tests.workflows.harness import ACME, Calls, Run, child, workflow_task
+from tests.workflows.harness import ACME, DEATH, Calls, Run, child, crash, workflow_task
 
 
 class Payroll:
@@ -266,3 +266,16 @@ def test_damaged_progress_is_rejected_and_can_be_corrected(telha, open_queue, lo
     load(lines, *options)
     with Queue.open(tmp_path / "new") as queue:
         assert payroll.finish(queue) == ["ada", "deposit", "tax"]
+
+
+def test_copy_says_that_the_worker_of_a_child_died(telha, open_queue, load, tmp_path):
+    def function(flow):
+        flow.gather("all", [JobSpec("convert", max_attempts=1)])
+
+    with open_queue() as queue:
+        Run(queue, function).run()
+        crash(queue, "convert")
+    load(telha("jobs", "export").stdout, "--path", str(tmp_path / "new"), "--create")
+    with Queue.open(tmp_path / "new") as queue:
+        run_due(queue, [workflow_task(function)], scope=ACME)
+        assert f"{DEATH}, so the lease of w expired" in queue.list(ACME, kinds="flow")[0].last_error

@@ -9,6 +9,7 @@ from telha_queue.worker import JSON, task
 from telha_queue.workflows import CONTROL_TASKS, TaskSpec, read_steps, run_workflow, run_workflow_async, send_signal
 
 ACME = Scope.named("acme")
+DEATH = "the worker died (signal SIGSEGV)"
 
 
 def workflow_task(function, kind="flow"):
@@ -25,6 +26,13 @@ def workflow_task(function, kind="flow"):
 
 def child(child_task, *args):
     return TaskSpec.of(child_task.spec(*args), json.loads)
+
+
+def crash(queue, kind, note=DEATH):
+    """End an attempt as a worker does that finds its predecessor dead."""
+    lease = queue.lease_next(ACME, kinds=kind, worker_id="w")
+    queue.stats(lease, note)
+    queue.reclaim(lease)
 
 
 class Run:

@@ -2,6 +2,8 @@
 
 import json
 from collections import Counter
+from unittest.mock import Mock
+from uuid import UUID
 
 import pytest
 
@@ -9,14 +11,14 @@ from telha_queue import JobSpec, JobState, Scope
 from telha_queue.config import WAKE_KIND
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.engines.postgres import reaping
-from telha_queue.errors import JobNotFound
+from telha_queue.errors import JobNotFound, PermissionDenied
 from telha_queue.render.workflows import listed_wait
 from telha_queue.testing import run_due
 from telha_queue.worker import JSON, Permanent, task
 from telha_queue.workflows import CONTROL_TASKS, ChildFailed, TaskSpec, child_of, parent_id, retry_from
 from telha_queue.workflows.replay import Replay
 from telha_queue.workflows.status import read_status
-from tests.workflows.harness import ACME, Calls, Run, child, workflow_task
+from tests.workflows.harness import ACME, DEATH, Calls, Run, child, crash, workflow_task
 
 
 @pytest.fixture
@@ -346,13 +348,11 @@ def test_workflow_is_replayed_once_if_its_last_child_ends_first(queue):
     assert (run.result(), run.record.lease_generation) == ([*"abc"], 2)
 
 
-def test_workflow_wakes_if_the_next_wake_job_is_rejected(queue, monkeypatch):
-    def reject(*args, **options):
-        raise JobNotFound(run.job_id)
-
+@pytest.mark.parametrize("error", [JobNotFound(UUID(int=0)), PermissionDenied("no right")], ids=["purged", "denied"])
+def test_workflow_wakes_if_the_next_wake_job_is_rejected(queue, monkeypatch, error):
     run = Run(queue, lambda flow: flow.gather("all", by_hand(*"ab")))
     run.run()
-    monkeypatch.setattr(queue, "enqueue", reject)
+    monkeypatch.setattr(queue, "enqueue", Mock(side_effect=error))
     finish(queue, "b")
     assert run.run().lease_generation == 2
     finish(queue, "a")
@@ -369,3 +369,31 @@ def test_retention_purges_a_child_whose_failure_is_stored(make_queue, clock, cal
         assert states(queue, "echo") == remaining
     finish(queue, "b")
     assert run.result() == ["not_retryable", "b"]
+
+
+@pytest.mark.parametrize("partial", [False, True])
+def test_failure_says_that_the_worker_of_a_child_died(queue, partial):
+    def flow_function(flow):
+        try:
+            [failure] = flow.gather("all", [JobSpec("convert", max_attempts=1)], partial=partial)
+        except ChildFailed as error:
+            failure = error
+        flow.wait("go")  # so that the failure is read from its row
+        return [str(failure), failure.error]
+
+    run = Run(queue, flow_function)
+    run.run()
+    crash(queue, "convert")
+    run.run()
+    run.signal("go", True)
+    message, error = run.result()
+    assert error == "lease of w expired"
+    assert message.endswith(f"{error} because {DEATH}")
+
+
+def test_stored_failure_omits_a_note_that_does_not_fit(make_queue):
+    queue = make_queue(max_payload_bytes=1000)
+    run = Run(queue, lambda flow: [*map(str, flow.gather("all", [JobSpec("convert", max_attempts=1)], partial=True))])
+    run.run()
+    crash(queue, "convert", DEATH + "." * 1000)
+    assert run.result()[0].endswith("lease of w expired")
