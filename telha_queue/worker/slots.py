@@ -138,6 +138,11 @@ class Slots:
         return self._refills
 
     @property
+    def is_stopping(self) -> bool:
+        """Whether `stop` has been called."""
+        return self._is_stopping
+
+    @property
     def has_finished_jobs(self) -> bool:
         """Whether any job has ended without yet freeing its slot."""
         return bool(self._finished)
@@ -178,7 +183,7 @@ class Slots:
 
     def batch_capacity(self, room: int) -> int:
         """Return how many jobs may be leased now for a batch that has a slot, and room for that many."""
-        return 0 if self._throttled else min(room, self._jobs_left)
+        return 0 if self._is_stopping or self._throttled else min(room, self._jobs_left)
 
     def lease_capacity(self, share: Share) -> tuple[int, tuple[Exact, ...]]:
         """Return how many more jobs the share may lease now, and of which kinds."""
@@ -350,7 +355,7 @@ class Slots:
             self._is_stopping = True
             self._suspend_refills_locked()
             backlogs = [self._held, *self._backlogs.values()]
-            waiting = [job for backlog in backlogs for job in backlog if job.claim_outcome()]
+            waiting = [job for holder in chain(*backlogs) for job in holder.jobs if job.claim_outcome()]
             for backlog in backlogs:
                 backlog.clear()
             self._notify_locked()

@@ -174,6 +174,33 @@ def test_stop_releases_collected_jobs(queue, start_worker, wait_until):
 
 
 @on_memory
+@pytest.mark.parametrize(("concurrency", "slow_call"), [(4, 1), (1, 2)], ids=["first-lease", "top-up"])
+def test_stop_releases_batches_that_a_slow_lease_fills(queue, monkeypatch, wait_until, concurrency, slow_call):
+    sizes, calls, is_joined = [], [], threading.Event()
+    jobs = enqueue(queue, "embed", 2 * concurrency)
+    worker = Worker(queue, tasks=[recording(sizes, batch=2, batch_wait_secs=LONG_SECS)], concurrency=concurrency)
+    lease_many, join = queue.lease_many, worker._poller.join
+
+    def slow_lease(*args, **options):
+        calls.append(leases := lease_many(*args, **options))
+        assert len(calls) != slow_call or is_joined.wait(TIMEOUT_SECS)
+        return leases
+
+    def join_poller(*args, **options):
+        if not (args or options):  # the last wait, after the running jobs have been released
+            is_joined.set()
+        return join(*args, **options)
+
+    monkeypatch.setattr(queue, "lease_many", slow_lease)
+    monkeypatch.setattr(worker._poller, "join", join_poller)
+    worker.start()
+    wait_until(lambda: len(calls) == slow_call)
+    worker.stop(0)
+    assert {(job.state, job.attempts) for job in stored(queue, jobs)} == {(JobState.PENDING, 0)}
+    assert sizes == []
+
+
+@on_memory
 def test_job_cancelled_while_collected_is_not_passed_to_the_handler(queue, clock, start_worker, wait_until):
     sizes = []
     cancelled, _ = enqueue(queue, "embed", 2)

@@ -111,10 +111,10 @@ class BatchCollector:
     def collect(self, share: Share, jobs: Sequence[RunningJob]) -> None:
         """Start or collect jobs that were leased for a share's free slots, without calling the queue.
 
-        A new batch always gets a slot, because shares with batch tasks do not prefetch.
+        Until the worker stops, a new batch always gets a slot, because shares with batch tasks do not prefetch.
         """
         holders: list[RunningJob] = []
-        full: list[RunningJob] = []
+        full: list[RunningBatch] = []
         batches = self._open.copy()  # the poller must not see a batch before it has a slot
         for job in jobs:
             if job.task.limits.batch is None:
@@ -130,8 +130,10 @@ class BatchCollector:
                 full.append(batches.pop(kind))
         admitted = self._slots.add(share, holders)
         self._open = batches
-        if ready := [job for job in admitted if type(job) is not RunningBatch] + full:
+        if ready := [job for job in admitted if type(job) is not RunningBatch]:
             self._start(ready)
+        for batch in full:
+            self._start_unless_stopping(batch)
 
     def top_up(self) -> bool:
         """Lease more jobs for each open batch, and start those that are full or due. Returns whether any was leased."""
@@ -147,8 +149,7 @@ class BatchCollector:
         """Return the collected jobs to the queue without using an attempt, and free their slots."""
         while self._open:
             _, batch = self._open.popitem()
-            self._release(batch)
-            self._slots.release(batch)
+            self._give_back(batch)
 
     def _top_up(self, batch: RunningBatch) -> int:
         limit = self._slots.batch_capacity(batch.room)
@@ -162,4 +163,15 @@ class BatchCollector:
 
     def _close(self, batch: RunningBatch) -> None:
         del self._open[batch.task.kind]
-        self._start([batch])
+        self._start_unless_stopping(batch)
+
+    def _start_unless_stopping(self, batch: RunningBatch) -> None:
+        """A stop that overlaps a lease may have refused the batch a slot, or released only its earlier jobs."""
+        if self._slots.is_stopping:
+            self._give_back(batch)
+        else:
+            self._start([batch])
+
+    def _give_back(self, batch: RunningBatch) -> None:
+        self._release(batch)
+        self._slots.release(batch)
