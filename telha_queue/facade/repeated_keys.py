@@ -38,6 +38,13 @@ class ComparableSpec(JobSpec):
         vars(changed).update(vars(self))
         return changed
 
+    def __copy__(self) -> Self:
+        return self._replace()
+
+    def __getstate__(self) -> dict[str, Any]:
+        """Omit the task's functions, which cannot be serialized or deep-copied. The copy can still be enqueued."""
+        return {name: value for name, value in vars(self).items() if not callable(value)}
+
 
 class Holder(NamedTuple):
     """What a call is compared with."""

@@ -1,6 +1,8 @@
 """A repeated idempotency key is compared by the decoded arguments, however an App enqueues."""
 
 import asyncio
+import copy
+import pickle
 from collections import OrderedDict
 from collections.abc import Generator, Iterable
 from contextlib import closing
@@ -106,6 +108,13 @@ def test_modified_spec_keeps_its_scope_and_decoder(app: App) -> None:
     with app.testing() as queue:
         assert order.enqueue().result(60) == [None]
         assert queue.get_by_idempotency_key(Scope.named("other"), "k").kind == "save"
+
+
+def test_modified_spec_can_be_copied_and_sent_to_another_process(app: App) -> None:
+    spec = app.task(save).options(scope="other").spec({})._replace(priority=3, cost=2)
+    assert vars(copy.copy(spec)) == vars(spec)
+    for copied in copy.deepcopy(spec), pickle.loads(pickle.dumps(spec)):
+        assert (copied, copied.scope) == (spec, Scope.named("other"))
 
 
 def test_atomic_batch_keeps_its_dependencies_and_ignores_an_expired_holder(app: App) -> None:
