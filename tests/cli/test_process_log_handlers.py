@@ -96,3 +96,35 @@ def test_each_handler_and_filter_runs_once_in_its_process(path, tmp_path, setup,
         expected += [f"{label} filters {text} 7 in task" for text in ("slow", "failed")]
         expected.append(f"{label} emits failed {label} KeyError: 1 in worker")
     assert sorted((tmp_path / "notes").read_text().splitlines()) == sorted(expected)
+
+
+FORKING_SCRIPT = """
+import logging, multiprocessing
+from logging.handlers import RotatingFileHandler
+from telha_queue import App
+
+app, log, handler = App(PATH), logging.getLogger("shop"), RotatingFileHandler("shop.log")
+handler.addFilter(lambda record: True)
+log.addHandler(handler)
+
+def write(number):
+    for _ in range(20):
+        log.warning("x" * 100_000)
+
+@app.task(process=True, max_attempts=1)
+def render():
+    with multiprocessing.get_context("fork").Pool(4) as pool:
+        pool.map(write, range(4))
+
+if __name__ == "__main__":
+    handle = render.options(scope="app").enqueue()
+    app.worker().run(until_idle=True)
+    handle.result(0)
+"""
+
+
+@pytest.mark.matrix
+def test_forks_of_a_task_do_not_send_filtered_records_through_its_pipe(path, tmp_path):
+    (tmp_path / "tasks.py").write_text(FORKING_SCRIPT.replace("PATH", repr(str(path))))
+    subprocess.run([sys.executable, "tasks.py"], cwd=tmp_path, check=True, timeout=120)
+    assert (tmp_path / "shop.log").stat().st_size == 4 * 20 * 100_001

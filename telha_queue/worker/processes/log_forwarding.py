@@ -25,11 +25,11 @@ from telha_queue.worker.logs import all_loggers, enable_loggers
 from telha_queue.worker.processes.log_handlers import (
     HandlerSettings,
     Proxy,
-    destination,
     identify,
     needs_worker,
     replaces_workers_copy,
     unwrap,
+    writes_in_forks,
     writes_plain_text,
 )
 
@@ -168,8 +168,8 @@ class _Forwarder(logging.Handler):
             route = list(_route(logging.getLogger(record.name)))
             if self in [handler for _, handler in route if isinstance(handler, _Forwarder)][:-1]:
                 return
-            if os.getpid() != self._pid and any(destination(handler) for _, handler in route):
-                return  # forks share the pipe, but not its lock
+            if os.getpid() != self._pid and any(writes_in_forks(handler) for _, handler in route):
+                return
             own = [(identity, handler) for identity, handler in route if not isinstance(handler, _Forwarder)]
             self.send(_message(record, [identity for identity, handler in own if replaces_workers_copy(handler)]))
         except Exception:  # noqa: BLE001  # a logging error must not fail the job

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 import logging
+import os
 from collections.abc import Callable, Iterator
 from logging.handlers import BaseRotatingHandler, BufferingHandler, QueueHandler
 from typing import NamedTuple
@@ -40,8 +41,11 @@ class Proxy(logging.Handler):
         self.filters = copy.filters  # shared, because the import may still add some
         self.runs_filters = False
         self._send = send
+        self._pid = os.getpid()
 
     def handle(self, record: logging.LogRecord) -> bool:
+        if os.getpid() != self._pid and writes_in_forks(self):
+            return record.levelno >= self.copy.level and bool(self.copy.handle(record))
         accepted: object = self.runs_filters and record.levelno >= self.copy.level and self.copy.filter(record)
         if accepted:
             try:
@@ -96,6 +100,13 @@ def writes_plain_text(handler: logging.Handler) -> bool:
     """Whether the handler and its formatter are the standard ones, which need only a record's text."""
     is_standard = type(handler) in (logging.StreamHandler, logging.FileHandler)
     return is_standard and type(handler.formatter) in (logging.Formatter, type(None))
+
+
+def writes_in_forks(handler: logging.Handler) -> bool:
+    """Whether a fork of a task process writes this handler's records itself. Forks share the pipe, but not its lock."""
+    if isinstance(handler, Proxy):
+        return handler.runs_filters and needs_worker(handler.copy) and bool(destination(handler.copy))
+    return bool(destination(handler))
 
 
 def replaces_workers_copy(handler: logging.Handler) -> bool:
