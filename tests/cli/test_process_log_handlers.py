@@ -104,7 +104,7 @@ from logging.handlers import RotatingFileHandler
 from telha_queue import App
 
 app, log, handler = App(PATH), logging.getLogger("shop"), RotatingFileHandler("shop.log")
-handler.addFilter(lambda record: True)
+handler.filters = FILTERS
 log.addHandler(handler)
 
 def write(number):
@@ -124,7 +124,8 @@ if __name__ == "__main__":
 
 
 @pytest.mark.matrix
-def test_forks_of_a_task_do_not_send_filtered_records_through_its_pipe(path, tmp_path):
-    (tmp_path / "tasks.py").write_text(FORKING_SCRIPT.replace("PATH", repr(str(path))))
+@pytest.mark.parametrize("filters", ["[bool]", pytest.param("[]", marks=pytest.mark.linux)])
+def test_long_records_from_the_forks_of_a_task_arrive_whole(path, tmp_path, filters):
+    (tmp_path / "tasks.py").write_text(FORKING_SCRIPT.replace("PATH", repr(str(path))).replace("FILTERS", filters))
     subprocess.run([sys.executable, "tasks.py"], cwd=tmp_path, check=True, timeout=120)
     assert (tmp_path / "shop.log").stat().st_size == 4 * 20 * 100_001

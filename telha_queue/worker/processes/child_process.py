@@ -13,12 +13,13 @@ import sys
 import threading
 import time
 import traceback
+from contextlib import suppress
 from multiprocessing import parent_process
 from multiprocessing.connection import Connection
 from queue import SimpleQueue
 from typing import NamedTuple
 
-from telha_queue._internal.platform import HANGUP_SIGNAL
+from telha_queue._internal.platform import HANGUP_SIGNAL, IS_LINUX
 from telha_queue.errors import ConfigError, JobError
 from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
@@ -175,7 +176,17 @@ class _Channel:
 
     def send(self, message: bytes) -> None:
         with self._send_lock:
-            self._connection.send_bytes(message)
+            self._lock_pipe(True)
+            try:
+                self._connection.send_bytes(message)
+            finally:
+                self._lock_pipe(False)
+
+    def _lock_pipe(self, is_locked: bool) -> None:
+        """Exclude the handler's forks, which send their log records here too. Only Linux can lock a socket."""
+        if IS_LINUX:
+            with suppress(OSError):  # a sandbox may lack the call
+                os.lockf(self._connection.fileno(), os.F_LOCK if is_locked else os.F_ULOCK, 0)
 
     def end_call(self) -> None:
         """Forget the current jobs. Must precede their outcomes, after which the next jobs may arrive."""
