@@ -297,6 +297,10 @@ def shown_error(job: JobRecord) -> str | None:
     return None if job.state == JobState.COMPLETED else job.last_error or None
 
 
+WORKER_DIED = "the worker died"
+"""Starts the note that `worker_death` looks for in a job's trail."""
+
+
 def worker_death(job: JobRecord) -> str | None:
     """Return a note such as "the worker died (signal SIGSEGV)", if that is known to have caused `shown_error`."""
     error = shown_error(job) or ""
@@ -305,7 +309,7 @@ def worker_death(job: JobRecord) -> str | None:
     # The worker that reclaims a lease adds the note just before it ends the attempt.
     for event, previous in pairwise(reversed(job.events)):
         if event.transition in ("reaped", "dead", "failed") and event.detail is not None:
-            is_note = previous.transition == "stats" and (previous.detail or "").startswith("the worker died")
+            is_note = previous.transition == "stats" and (previous.detail or "").startswith(WORKER_DIED)
             return previous.detail if is_note else None
     return None
 

@@ -21,7 +21,7 @@ class Phase(IntEnum):
     """A job with a timeout waits for its child process or for the event loop. Other jobs skip this phase."""
     RUNNING = 2
     FINISHING = 3
-    """The handler has returned or was skipped. In a batch, only the holder enters this phase, and no other."""
+    """The handler has returned or was skipped. A `RunningBatch` enters this phase in place of its members."""
 
 @disjoint_base
 class JobBase:
@@ -74,19 +74,19 @@ class RunningJobBase(JobBase):
     is_hung: bool
     """True while a cancelled coroutine keeps running past the cancellation timeout."""
 
-    # The thread that reports progress.
+    # The thread that reports progress. `LeaseMonitor.set_timeouts` also restarts `progressed_at`.
     progressed_at: float
     """The monotonic time of the last progress. It replaces the keeper's once the lease is lost."""
     has_progress: bool
     _throttle: Any
 
-    # The handler's thread, the monitor or the owner, through `LeaseMonitor.set_timeouts`.
+    # The handler's thread, the monitor or the stopper, through `LeaseMonitor.set_timeouts`.
     timeouts: tuple[float, float] | None
     """The monotonic time at which `timeout_secs` elapses, and `progress_secs`. Either may be infinite."""
 
     # The first thread to call `claim_outcome`: the handler's, the monitor, or one that releases the job.
     has_outcome: bool
-    """True once the outcome is claimed."""
+    """True once the outcome is claimed. The monitor or the stopper sets it on a `RunningBatch`, to end its handler."""
     outcome: Any
     """`LimitedOutcomes` may leave it for another thread to set. Once submitted, only the writer replaces it."""
 

@@ -38,6 +38,8 @@ class ComparableSpec(JobSpec):
         vars(changed).update(vars(self))
         return changed
 
+    __replace__ = _replace  # for `copy.replace`
+
     def __copy__(self) -> Self:
         return self._replace()
 

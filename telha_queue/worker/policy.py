@@ -108,7 +108,7 @@ def warn_of_ignored_attempts(warnings: WarnOnce, task: AnyTask, record: JobRecor
         )  # fmt: skip
 
 
-def is_last_attempt(task: AnyTask, record: JobRecord, config: QueueConfig) -> bool:
+def would_die_of_crash(task: AnyTask, record: JobRecord, config: QueueConfig) -> bool:
     """Whether a job that has failed before would die of a crash in this attempt."""
     max_attempts = record.max_attempts or task.limits.default_max_attempts or config.max_attempts
     return record.attempts + 1 >= max_attempts or 0 < config.max_crashes - 1 <= record.crashes

@@ -48,12 +48,12 @@ class Slots:
 
     - *poller*: the poller's thread.
     - *writer*: the one thread that is writing outcomes. That is the writer's own thread, or an idle handler thread.
-    - *leaser*: the poller, or the writer during a refill.
+    - *leaser*: the thread that is leasing: the poller, or the writer during a refill.
     - *handler*: a pool thread or the event loop, after a handler has returned. For an async job that skips its
       handler, it is the thread that starts the job.
     - *monitor*: the lease monitor's thread.
-    - *watcher*: the thread of `AutoPrefetch`.
-    - *owner*: the thread that runs or stops the worker.
+    - *timer*: the thread of `AutoPrefetch`.
+    - *stopper*: the thread that runs the worker, or another that stops it.
 
     Every change requires the lock, except where the constructor says otherwise. Properties read without it.
     """
@@ -75,7 +75,7 @@ class Slots:
         self._drained = threading.Condition(self._lock)
 
         # Changed together. The leaser fills slots. The writer or a handler frees them, and passes them to waiting jobs.
-        # So do the monitor (hung threads, overdue writes), the poller (held jobs, open batches) and the owner (stop).
+        # So do the monitor (hung threads, overdue writes), the poller (held jobs, open batches) and the stopper (stop).
         self._permits = permits
         self._limits = KindLimits.of(tasks, processes)
         self._running: set[RunningJob] = set()
@@ -92,7 +92,7 @@ class Slots:
         self.add_outcome = self._outcomes.append
 
         self._held: deque[RunningJob] = deque()
-        """Jobs for the next free slots. The writer adds, handlers and the leaser start, the watcher and owner clear."""
+        """Jobs for the next free slots. The writer adds, handlers and the leaser start, the timer and stopper clear."""
         self._held_until = 0.0
         """No held job starts after this time. The writer sets it."""
         self._unwritten_bytes = 0
@@ -100,7 +100,7 @@ class Slots:
         self._throttled: set[RunningJob] = set()
         """Jobs whose cooldowns are not yet stored, which pauses leasing. Handlers add; the writer removes."""
         self._refills = not prefetch
-        """The monitor and the owner clear it; the writer sets it again."""
+        """The monitor and the stopper clear it; the writer sets it again."""
         self._shares_without_prefetch: set[str] = set()
         """The poller replaces it."""
         self._leases = 0
@@ -108,11 +108,11 @@ class Slots:
         self._jobs_leased = 0
         """The leaser adds."""
         self._jobs_left = _UNLIMITED
-        """The owner sets it; the leaser subtracts."""
+        """The stopper sets it; the leaser subtracts."""
         self._is_backlogged = False
         """Whether leasing waits for a write. The leaser sets it; the writer clears it."""
         self._is_stopping = False
-        """The owner sets it."""
+        """The stopper sets it."""
         self._version = 0
         """Any thread increases it."""
         self.suspend_prefetch(set())

@@ -42,7 +42,7 @@ class TypedCodec:
         self._is_batch = is_batch
         self._function = function
         self._parameters = parameters
-        self._warnings = TypedWarnings(self._label)
+        self._warnings = TypedWarnings(f"task {self._label}")
 
     def encode(self, arguments: dict[str, Any]) -> bytes:
         encode = self._arguments.encode

@@ -84,7 +84,7 @@ def _depends_on_order(task: AnyTask, items: list[object]) -> bool:
     return is_used and any(item is not items[0] for item in items)
 
 
-def spare(attempt: Attempt, outcome: Outcome) -> Outcome:
+def retry_if_shared(attempt: Attempt, outcome: Outcome) -> Outcome:
     """Retry a job at once, in a smaller batch, if its permanent error may have been caused by another job."""
     may_retry = attempt.is_error_shared and attempt.job.attempt != attempt.job.record.max_attempts
     if may_retry and isinstance(outcome, Failed) and not outcome.retryable:

@@ -17,7 +17,7 @@ from telha_queue.config import QueueConfig
 from telha_queue.job import Exact, JobRecord
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.lanes import Share
-from telha_queue.worker.policy import is_last_attempt
+from telha_queue.worker.policy import would_die_of_crash
 from telha_queue.worker.slots import Slots
 from telha_queue.worker.task import AnyTask
 
@@ -27,7 +27,7 @@ def batch_size(task: AnyTask, record: JobRecord, config: QueueConfig) -> int:
     size = task.limits.batch or 1
     if not record.attempts:
         return size
-    if is_last_attempt(task, record, config):
+    if would_die_of_crash(task, record, config):
         return 1
     return max(size >> 2 * record.attempts, 1)
 
@@ -36,6 +36,7 @@ class RunningBatch(RunningJob):
     """The holder of a batch's slot, and of its thread, coroutine or process.
 
     Leases, timeouts and outcomes belong to its `members`. Here, `has_outcome` means that the handler is to be stopped.
+    The leaser adds members while the batch is open. The thread that starts it removes those that must not run.
     """
 
     __slots__ = ("due_at", "members", "size")

@@ -226,9 +226,8 @@ class Executor:
         The outcome is left to the handler, so the slot stays occupied until it has really ended.
         """
         holder.is_interrupted = True
-        if not (
-            holder.has_outcome or holder.phase is Phase.FINISHING
-        ):  # a second cancellation would cut its clean-up short
+        # A second cancellation would cut its clean-up short.
+        if not (holder.has_outcome or holder.phase is Phase.FINISHING):
             self._stop_handler(holder, may_abandon=False)
 
     def share_lock(self, lock_file: LockFile) -> None:

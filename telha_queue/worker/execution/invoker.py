@@ -19,7 +19,7 @@ from types import AsyncGeneratorType, CoroutineType, GeneratorType
 from typing import Any, TypeVar
 
 from telha_queue.config import CONTROL_KINDS, HARD_PAYLOAD_BYTES
-from telha_queue.worker.execution.batch_call import Attempt, fail_remaining, run_batch_handler, spare
+from telha_queue.worker.execution.batch_call import Attempt, fail_remaining, retry_if_shared, run_batch_handler
 from telha_queue.worker.execution.event_loop import LoopThread
 from telha_queue.worker.execution.forks import ForkBoundary
 from telha_queue.worker.execution.outcome import CANCELLED, DONE, Done, Failed, Outcome, failure_of, limit_result_size
@@ -163,7 +163,7 @@ class Invoker:
             self._boundary.check(error)
             fail_remaining(attempts, error)
         with self._boundary:  # middleware may fork too
-            return [spare(attempt, await self._exit(task, attempt)) for attempt in reversed(attempts)][::-1]
+            return [retry_if_shared(attempt, await self._exit(task, attempt)) for attempt in reversed(attempts)][::-1]
 
     async def _observe_batch(self, run: Coroutine[Any, Any, None]) -> None:
         with self.telemetry.attempt(None):

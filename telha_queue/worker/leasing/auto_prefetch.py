@@ -97,9 +97,8 @@ class AutoPrefetch:
         while True:
             time.sleep(_TICK_SECS)
             if overdue := self._slots.take_overdue():
-                self._give_back(
-                    overdue
-                )  # that write also refills the slots of the jobs that finished after the deadline
+                # That write also refills the slots of the jobs that finished after the deadline.
+                self._give_back(overdue)
             with self._lock:
                 held_secs = time.monotonic() - self._held_at
                 is_over = held_secs > HOLD_SECS and not self._slots.has_held_jobs

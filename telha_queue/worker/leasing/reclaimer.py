@@ -17,7 +17,7 @@ from typing import BinaryIO
 from telha_queue._internal.skip_locked import skipping_locked
 from telha_queue.config import MAX_CHECKED_LEASES
 from telha_queue.errors import JobError, JobLocked, JobNotFound, LeaseConflict, PermissionDenied, UnsupportedByEngine
-from telha_queue.job import DeadJob, JobRecord, JobState, Lease
+from telha_queue.job import WORKER_DIED, DeadJob, JobRecord, JobState, Lease
 from telha_queue.model.workflow_rows import Rows
 from telha_queue.queue import MAX_LIST, Queue
 from telha_queue.reaper import log_dead
@@ -138,7 +138,7 @@ class Reclaimer:
 
     def _reclaim(self, worker: DeadWorker, candidates: list[Lease]) -> None:
         """Raises JobLocked if any job remains for the next pass."""
-        death = f"died ({worker.cause})" if worker.cause else "died"
+        cause = f" ({worker.cause})" if worker.cause else ""
         count, locked = 0, 0
         for first in range(0, len(candidates), MAX_CHECKED_LEASES):
             leases = candidates[first : first + MAX_CHECKED_LEASES]
@@ -147,14 +147,14 @@ class Reclaimer:
                     if status == "cancelled":
                         self._end_cancelled(lease)
                     elif status == "held":
-                        self._end_lease(lease, f"the worker {death}")
+                        self._end_lease(lease, WORKER_DIED + cause)
                         count += 1
                 except JobLocked:
                     locked += 1
                 except (LeaseConflict, JobNotFound):
                     pass
         if count:
-            log.warning("worker %s %s; reclaimed %d of its jobs", worker.worker_id, death, count)
+            log.warning("worker %s died%s; reclaimed %d of its jobs", worker.worker_id, cause, count)
         if locked:
             raise JobLocked
 

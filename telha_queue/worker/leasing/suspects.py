@@ -28,7 +28,7 @@ from telha_queue.worker.execution.batch_collector import batch_size
 from telha_queue.worker.execution.outcome import Outcome, Requeued
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.leasing.releasing import release_all
-from telha_queue.worker.policy import is_last_attempt
+from telha_queue.worker.policy import would_die_of_crash
 from telha_queue.worker.task import AnyTask
 
 MIN_DELAY_SECS, MAX_DELAY_SECS = 1.5, 2.5
@@ -64,10 +64,10 @@ class _Turn:
 
     def reset(self) -> None:
         self.lock = threading.Lock()
-        self.holders: dict[JobRecord, Suspects] = {}
+        self.members: dict[JobRecord, Suspects] = {}
         """The leased suspects that will run or have run, and their workers."""
         self.batch_room = 0
-        """How many more suspects may join the holders, whose batch has not started."""
+        """How many more suspects may join the members, whose batch has not started."""
         self.quiet_at = 0.0
 
 
@@ -93,7 +93,7 @@ class Suspects:
         self._put_outcome = put_outcome
         self._poll_again = poll_again
         self._admitted: dict[RunningJob, JobRecord] = {}
-        """This worker's holders of the turn, with their keys in it. A handler's calls can replace `job.record`."""
+        """This worker's members of the turn, with their keys in it. A handler's calls can replace `job.record`."""
         self._delayed: set[RunningJob] = set()
         """Those of them that wait for `quiet_at`."""
         self._released: dict[tuple[Scope, UUID], _Release] = {}
@@ -116,12 +116,12 @@ class Suspects:
         finally:
             with _turn.lock:
                 for job in jobs:
-                    if job.record in _turn.holders:
+                    if job.record in _turn.members:
                         self._admitted[job] = job.record
                         self._released.pop((job.record.scope, job.job_id), None)
                 self._delayed.update(job for job in jobs if job.record in able_to_wait)
                 for untracked in set(suspects).difference(job.record for job in jobs):
-                    _turn.holders.pop(untracked, None)
+                    _turn.members.pop(untracked, None)
                 if any(map(_follows_backoff, suspects)):
                     _turn.quiet_at = time.monotonic() + QUIET_SECS
         return jobs
@@ -149,7 +149,7 @@ class Suspects:
         if self._admitted:
             with _turn.lock:
                 for job in self._admitted.keys() & jobs:
-                    _turn.holders.pop(self._admitted.pop(job), None)
+                    _turn.members.pop(self._admitted.pop(job), None)
                     self._delayed.discard(job)
 
     def close(self) -> None:
@@ -170,7 +170,7 @@ class Suspects:
         now_us = self._queue.now_us()
         with _turn.lock:
             self._forget_due(now_us)
-            if now_us != before_us or _turn.holders or not self._released:
+            if now_us != before_us or _turn.members or not self._released:
                 return
             (scope, job_id), _ = self._released.popitem()
         with suppress(JobError):  # on a manual clock, the delay would never end
@@ -180,7 +180,7 @@ class Suspects:
         task = self._tasks[record.kind]
         if task.limits.is_process or record.kind in CONTROL_KINDS:  # these run no user code in this process
             return False
-        return record.crashes >= (1 if is_last_attempt(task, record, self._queue.config) else 2)
+        return record.crashes >= (1 if would_die_of_crash(task, record, self._queue.config) else 2)
 
     def _able_to_wait(self, suspects: Sequence[JobRecord]) -> set[JobRecord]:
         """Omit the jobs that have waited enough, could expire, or would use up a rate or budget with each lease."""
@@ -201,18 +201,23 @@ class Suspects:
     def _assign_turn(self, suspects: Sequence[JobRecord], able_to_wait: set[JobRecord]) -> set[JobRecord]:
         """Give the turn to the suspects that cannot wait, or else to one call if it is free. Returns the others."""
         waiting = set()
-        config = self._queue.config
         with _turn.lock:
             for record in sorted(suspects, key=able_to_wait.__contains__):
-                room = batch_size(self._tasks[record.kind], record, config) - len(_turn.holders)
-                for holder, worker in _turn.holders.items():
-                    room = min(room, _turn.batch_room) if worker is self and holder.kind == record.kind else 0
+                room = self._room_for(record)
                 if room > 0 or record not in able_to_wait:
-                    _turn.holders[record] = self
+                    _turn.members[record] = self
                     _turn.batch_room = room - 1 if record in able_to_wait else 0
                 else:
                     waiting.add(record)
         return waiting
+
+    def _room_for(self, record: JobRecord) -> int:
+        """Return how many suspects like this one the turn can still take. Requires the turn's lock."""
+        room = batch_size(self._tasks[record.kind], record, self._queue.config) - len(_turn.members)
+        if not _turn.members:
+            return room
+        is_same_batch = all(worker is self and other.kind == record.kind for other, worker in _turn.members.items())
+        return min(room, _turn.batch_room) if is_same_batch else 0
 
     def _release(self, records: Sequence[JobRecord], track: Callable[[Sequence[JobRecord]], list[RunningJob]]) -> None:
         """Release jobs in the leasing thread, so that few suspects are leased at any time. The writer retries."""
