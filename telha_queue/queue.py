@@ -38,6 +38,7 @@ from telha_queue.data import Data
 from telha_queue.engines.interface import (
     MAX_LEASE_BYTES,
     Engine,
+    JobGroup,
     LeaseToken,
     LimitSpec,
     NewJob,
@@ -1442,11 +1443,14 @@ class Queue(QueueBase):
         for scope in work.groups:
             if scope.key not in self._named_scopes and scope.name is not None:
                 self._store_scope_name(scope.key, scope.name)
-        groups, now_us = work.engine_groups(), self._now_us()
-        jobs = [job for group in groups for job in group.jobs]
-        for job in jobs:
-            job.count_from(now_us)
-        if debounced := [job for job in jobs if job.max_wait_us]:
+        groups, debounced, now_us = [], [], self._now_us()
+        for scope, jobs in work.groups.items():
+            groups.append(JobGroup(scope.key, jobs))
+            for job in jobs:
+                job.count_from(now_us)
+                if job.max_wait_us:
+                    debounced.append(job)
+        if debounced:
             exact_now_us = cache(self._exact_now_us)  # one call to the owner at most
             for job in debounced:
                 check.debounce_times(job, exact_now_us)

@@ -10,7 +10,7 @@ from telha_queue._internal._facade import new_job, new_jobs, scope_key, token
 from telha_queue._internal.named_tuples import field_values
 from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS
 from telha_queue.data import row_key
-from telha_queue.engines.interface import DataWrite, JobGroup, JobRecords, JobUpdate, NewJob, TransactionResult
+from telha_queue.engines.interface import DataWrite, JobRecords, JobUpdate, NewJob, TransactionResult
 from telha_queue.errors import InvalidArgument, PayloadTooLarge
 from telha_queue.facade import arguments as check
 from telha_queue.job import JobRecord, JobSpec, Lease
@@ -34,10 +34,6 @@ class WriteSet(NamedTuple):
     puts: list[DataWrite]
     specs: list[JobSpec]
     """Those given to `enqueue_many`, which may be able to resolve the conflict of an idempotency key."""
-
-    def engine_groups(self) -> list[JobGroup]:
-        """Return the new jobs in the form that `Engine.transact` takes."""
-        return [JobGroup(scope.key, jobs) for scope, jobs in self.groups.items()]
 
 
 class Transaction:

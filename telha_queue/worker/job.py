@@ -10,7 +10,7 @@ import logging
 import os
 import threading
 from collections.abc import Callable, Generator, Iterator, Mapping
-from contextlib import contextmanager, suppress
+from contextlib import AbstractContextManager, contextmanager, suppress
 from datetime import timedelta
 from functools import partial
 from typing import Any, Protocol
@@ -316,15 +316,9 @@ class Job(JobBase):
         """Return what takes the place of an `OutputWriter` in a process without the queue."""
         return None
 
-    @contextmanager
-    def _fenced(self, *, resets_attempts: bool = False) -> Iterator[Transaction]:
+    def _fenced(self, *, resets_attempts: bool = False) -> AbstractContextManager[Transaction]:
         """Open a transaction that commits only while the lease is held, and counts as progress."""
-        with self.queue._shared_transaction() as tx:
-            tx.extend(self.record, resets_attempts=resets_attempts)
-            yield tx
-        if resets_attempts and self.record.attempts:
-            self.record = tx.jobs[0]
-        self._report_progress(None)
+        return _Fenced(self, resets_attempts)
 
     def _on_conflict(self) -> None:
         """Note that the queue has rejected a write under this lease."""
@@ -387,3 +381,25 @@ class Job(JobBase):
 
     def __repr__(self) -> str:
         return f"<Job {self.job_id} ({self.kind}), attempt {self.record.attempts + 1}>"
+
+
+class _Fenced:
+    """See `Job._fenced`. Each step of a workflow enters it, and a generator would cost several times as much."""
+
+    __slots__ = ("_job", "_resets_attempts", "_tx")
+
+    def __init__(self, job: Job, resets_attempts: bool) -> None:
+        self._job, self._resets_attempts = job, resets_attempts
+
+    def __enter__(self) -> Transaction:
+        tx = self._tx = self._job.queue._shared_transaction().__enter__()
+        tx.extend(self._job.record, resets_attempts=self._resets_attempts)
+        return tx
+
+    def __exit__(self, error_type: object, *_: object) -> None:
+        self._tx.__exit__(error_type)
+        if error_type is None:
+            job = self._job
+            if self._resets_attempts and job.record.attempts:
+                job.record = self._tx.jobs[0]
+            job._report_progress(None)

@@ -81,7 +81,7 @@ class _BaseFlow:
                     f"the value of step {step.name!r} cannot be stored: {reason}; "
                     "unless it is JSON data, call a function of your own whose return annotation matches it"
                 ) from None
-            return self._replay.end(step._replace(value=encoded))
+            return self._replay.end(step, value=encoded)
 
 
 class Flow(_BaseFlow):

@@ -65,7 +65,7 @@ class InputOrder:
 
     def reordering(self, name: str, digest: str) -> str | None:
         """Return an error message if this input is displaced."""
-        return self._reordering(name, _keys(name, digest))
+        return self._reordering(name, _keys(name, digest)) if self._displaced else None
 
     def _reordering(self, name: str, keys: set[tuple[str, str]]) -> str | None:
         if (number := min((self._displaced[key] for key in keys if key in self._displaced), default=None)) is None:
@@ -78,7 +78,7 @@ class InputOrder:
 
     def excuse(self, name: str, digest: str, call: Call | None) -> None:
         """Forget that a call's input is displaced, if it is a stray that steps have changed."""
-        if call is None or not (keys := _keys(name, digest) & self._displaced.keys()):
+        if call is None or not self._displaced or not (keys := _keys(name, digest) & self._displaced.keys()):
             return
         if any(_keys(name, earlier) & self._strays for earlier in self._earlier_digests(call)):
             for key in keys:

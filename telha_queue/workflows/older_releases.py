@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 def answers_differently(declared: tuple[str, ...], name: str) -> bool:
     """Whether release 0.2.0, which answers from the name of the following step alone, would answer otherwise."""
-    return any((entry[0] == "+") != (entry[1:] == name) for entry in declared)
+    return bool(declared) and any((entry[0] == "+") != (entry[1:] == name) for entry in declared)
 
 
 def used_built_in_sets(following: Step) -> bool:

@@ -384,11 +384,16 @@ class Replay:
 
     # Writing under the lease
 
-    def end(self, step: Step, consumed_key: bytes | None = None, rows: Iterable[tuple[bytes, bytes]] = ()) -> Step:
-        """Store a step with its further `rows`, reset the job's attempts, and delete the signal that it consumed."""
+    def end(
+        self, step: Step, consumed_key: bytes | None = None, rows: Iterable[tuple[bytes, bytes]] = (), **fields: Any
+    ) -> Step:
+        """Store a step with its further `rows`, reset the job's attempts, and delete the signal that it consumed.
+
+        `fields` replace those of the step, which saves the caller a copy.
+        """
         # What follows a failure is emitted again on resuming.
         position = self._output.mark() if step.exception is None else step.output
-        step, row = self._encode(step, output=position, ended_at=self.queue.now_us())
+        step, row = self._encode(step, output=position, ended_at=self.queue.now_us(), **fields)
         try:
             with self.writing(is_progress=True) as tx:
                 tx.put(STEPS_FAMILY, self.rows.step(step.number), row)

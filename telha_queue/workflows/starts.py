@@ -59,7 +59,7 @@ def start(replay: Replay, step_type: str, name: str, spec: JobSpec) -> UUID:
             failure = error
         else:
             if step.ended_at is None:
-                replay.end(step._replace(value=json.dumps(str(job_id)).encode()))
+                replay.end(step, value=json.dumps(str(job_id)).encode())
             return job_id
     replay.fail(step, failure)
     try:
