@@ -73,9 +73,9 @@ def parse_with_folder(parser: argparse.ArgumentParser, folder_help: str) -> argp
 
 
 @contextlib.contextmanager
-def open_shared(path: Path | str, durability: str) -> Iterator[Queue]:
-    """Yield a shared queue. As the first client, it sets the durability of the owner, and so of the other clients."""
-    with Queue.open(path, QueueConfig(durability=durability), shared=True) as queue:
+def open_shared(path: Path | str, durability: str, **settings: float) -> Iterator[Queue]:
+    """Yield a shared queue. As the first client, it gives its settings to the owner, and so to the other clients."""
+    with Queue.open(path, QueueConfig(durability=durability, **settings), shared=True) as queue:
         yield queue
     Queue.open(path).close()  # stops the idle owner before its directory is deleted
 

@@ -60,7 +60,7 @@ class Programs:
         self.log = directory / "programs.log"
         self._fields = {"app": app, **settings}
         # Inherited settings would override the defaults and the benchmark's own servers.
-        prefixes = ("TELHA", "PG", "BLITZQ", "ARDIQ", "GYLO")
+        prefixes = ("TELHA", "PG", "BLITZQ", "ARDIQ", "CAULI", "GYLO")
         self._env = ["env", *(f"-u{name}" for name in os.environ if name.startswith(prefixes))]
         self._env += [f"PYTHONPATH={directory}", f"PATH={self._python.parent}:{os.environ.get('PATH', os.defpath)}"]
         self._env += [f"BENCH_{name.upper()}={value}" for name, value in settings.items()]

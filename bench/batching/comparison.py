@@ -9,7 +9,7 @@ from itertools import product
 from typing import Any
 
 from bench.batching import BULK_TASKS
-from bench.batching.systems import PEERS, POSTGRES, STORES, WITH_HOOKS, measure
+from bench.batching.systems import PEERS, POSTGRES, STORES, WITH_HOOKS, WITH_REAPING, measure
 from bench.load import Options
 from bench.peers.__main__ import log
 from bench.peers.adapters.postgresql import SERVER_SETTINGS
@@ -21,7 +21,7 @@ MAX_SPEED_RATIO = 1.25
 """Optimized builds of adjacent versions differ by less, and an unoptimized build by more."""
 
 PLAIN_CASES = tuple(product(BULK_TASKS, STORES))
-ALL_CASES = (*PLAIN_CASES, (WITH_HOOKS, "sync"))
+ALL_CASES = (*PLAIN_CASES, (WITH_HOOKS, "sync"), (WITH_REAPING, "sync"))
 """Pairs of a workload and a store. Hooks cost the same on every store."""
 
 Rates = dict[str, dict[str, list[int]]]

@@ -16,7 +16,7 @@ from pathlib import Path
 from types import ModuleType
 
 from bench.batching import BULK_TASKS
-from bench.batching.apps import EMBEDDING, HAS_RESULT, WORKLOAD, started
+from bench.batching.apps import EMBEDDING, HAS_RESULT, JOINED, WORKLOAD, started
 from bench.peers.protocol import expect
 
 WARM_UP_CALLS = 12
@@ -35,7 +35,8 @@ async def measure(app: ModuleType) -> dict[str, float]:
     finished_at = await _wait_for_outcomes(app)
     if HAS_RESULT:
         expect(list(await app.read_result(jobs[0])) == EMBEDDING, "the stored result is wrong")
-    return rates | {"drain": len(started) / (finished_at - min(started.times()))}
+    joined_at = max(map(float, JOINED.read_text().split()))  # the second worker may take much longer to start
+    return rates | {"drain": sum(each >= joined_at for each in started.times()) / (finished_at - joined_at)}
 
 
 async def _enqueue(app: ModuleType, calls: list[tuple[int, str]]) -> dict[str, float]:

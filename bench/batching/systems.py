@@ -30,6 +30,11 @@ DOCUMENT_CHARS = 20_000
 POSTGRES = "PostgreSQL"
 WITH_HOOKS = "small with hooks"
 """The small workload with a lifespan resource and a middleware. The peers run it without any."""
+WITH_REAPING = "document with reaping"
+"""The document workload with several reaper passes, which otherwise come only after the run has ended."""
+REAPER_INTERVAL_SECS = 0.25
+BACKLOGS = {"small": (40_000, 20_000), "document": (8000, 3000)}
+"""By workload, on a directory or Redis and on PostgreSQL. All systems get the same, since it affects their cost."""
 
 
 class System(NamedTuple):
@@ -37,9 +42,6 @@ class System(NamedTuple):
     """Its module in apps/ and, for a peer, its distribution."""
     workers: tuple[str, ...]
     """The commands that start two worker processes."""
-    small_tasks: int
-    documents: int
-    """Each backlog takes a little under a second to drain."""
     handler: str = "async def"
 
     @property
@@ -51,20 +53,19 @@ class System(NamedTuple):
         return self.app if self.is_peer else f"{SUBJECT}, `{self.handler}`"
 
 
-def _subjects(small_tasks: int, documents: int) -> list[System]:
-    workers = ("telha_queue.cli worker {app}:app --processes 2",)
-    return [System("telha", workers, small_tasks, documents, handler) for handler in ("def", "async def")]
-
-
-BLITZQ = System("blitzq", ("blitzq worker {app}:app --workers 2",), 20_000, 5000)
-ARDIQ = System("ardiq", 2 * ("ardiq run {app}:app --quiet",), 6000, 4000)
-GYLO = System("gylo", ("./gylo worker --app {app}:app --processes 2 --database-url {location}",), 15_000, 2000)
-PGQUEUER = System("pgqueuer", 2 * ("{app}",), 8000, 1200)
-PEERS = (BLITZQ, ARDIQ, GYLO, PGQUEUER)
+SUBJECTS = [
+    System("telha", ("telha_queue.cli worker {app}:app --processes 2",), handler) for handler in ("def", "async def")
+]
+BLITZQ = System("blitzq", ("blitzq worker {app}:app --workers 2",))
+ARDIQ = System("ardiq", 2 * ("ardiq run {app}:app --quiet",))
+CAULI = System("cauli", ("{app}",))
+GYLO = System("gylo", ("./gylo worker --app {app}:app --processes 2 --database-url {location}",))
+PGQUEUER = System("pgqueuer", 2 * ("{app}",))
+PEERS = (BLITZQ, ARDIQ, CAULI, GYLO, PGQUEUER)
 STORES = {
-    "os": [*_subjects(36_000, 5000), BLITZQ, ARDIQ],
-    "sync": [*_subjects(30_000, 5000), BLITZQ, ARDIQ],
-    POSTGRES: [*_subjects(9000, 1600), GYLO, PGQUEUER],
+    "os": [*SUBJECTS, BLITZQ, ARDIQ, CAULI],
+    "sync": [*SUBJECTS, BLITZQ, ARDIQ, CAULI],
+    POSTGRES: [*SUBJECTS, GYLO, PGQUEUER],
 }
 
 
@@ -80,10 +81,15 @@ def measure(
     system: System, store: str, workload: str, options: Options, peers_python: str, postgres: Server | None
 ) -> dict[str, float]:
     """Return each phase's tasks per second, on a new store."""
-    workload, hooks = ("small", "on") if workload == WITH_HOOKS else (workload, "off")
-    tasks, texts = (system.documents, documents()) if workload == "document" else (system.small_tasks, [DOCUMENT])
+    hooks = "on" if workload == WITH_HOOKS else "off"
+    settings = {"reaper_interval_secs": REAPER_INTERVAL_SECS} if workload == WITH_REAPING else {}
+    workload = workload.split()[0]
+    tasks, texts = BACKLOGS[workload][store == POSTGRES], documents() if workload == "document" else [DOCUMENT]
     python = peers_python if system.is_peer else sys.executable
-    with scratch_directory(options.folder) as directory, _open_store(system, store, directory, postgres) as location:
+    with (
+        scratch_directory(options.folder) as directory,
+        _open_store(system, store, directory, postgres, settings) as location,
+    ):
         Ledger.create(directory / "started", options.size(tasks, 20))
         (directory / "texts").write_text(json.dumps(texts))
         app = f"bench.batching.apps.{system.app}"
@@ -99,16 +105,16 @@ def measure(
 
 
 @contextmanager
-def _open_store(system: System, store: str, directory: Path, postgres: Server | None) -> Iterator[str]:
+def _open_store(system: System, store: str, directory: Path, postgres: Server | None, settings: dict[str, float]) -> Iterator[str]:
     if store == POSTGRES:
         with database(postgres) as url:
             # gylo rejects a user name before an empty host, so pass it as a parameter.
             login, _, rest = url.removeprefix("postgresql://").partition("@")
             yield f"postgresql://{rest}&user={login}"
     elif not system.is_peer:
-        with open_shared(directory / "queue", store):
+        with open_shared(directory / "queue", store, **settings):
             yield str(directory / "queue")
-    elif system.app == BLITZQ.app:  # it sets TCP options, which a Unix socket rejects
+    elif system in (BLITZQ, CAULI):  # they set TCP options, which a Unix socket rejects
         with socket.create_server(("127.0.0.1", 0)) as unused:
             port = unused.getsockname()[1]
         with redis_server(directory, Durability(store), port):

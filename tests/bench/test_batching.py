@@ -40,8 +40,9 @@ def test_system_runs_every_task(store, system, workload, request, require_redis)
 
 
 @pytest.mark.matrix
-def test_workload_with_hooks_runs_every_task():
-    rates = systems.measure(systems.STORES["sync"][0], "sync", systems.WITH_HOOKS, OPTIONS, sys.executable, None)
+@pytest.mark.parametrize("workload", [systems.WITH_HOOKS, systems.WITH_REAPING])
+def test_variant_of_a_workload_runs_every_task(workload):
+    rates = systems.measure(systems.STORES["sync"][0], "sync", workload, OPTIONS, sys.executable, None)
     assert rates["drain"] > 0
 
 
@@ -69,4 +70,4 @@ def test_deadline_skips_only_whole_rounds(deadline, rounds, tmp_path, monkeypatc
     monkeypatch.setattr("tests.postgres.servers.Server", lambda *_, **__: nullcontext())
     monkeypatch.setattr(comparison, "measure", lambda *_: {"drain": 7})
     rates = comparison.run(Options(False, tmp_path), sys.executable, deadline)
-    assert [each for row in rates.values() for each in row.values()] == [[7] * rounds] * 24
+    assert [each for row in rates.values() for each in row.values()] == [[7] * rounds] * 28
