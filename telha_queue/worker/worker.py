@@ -29,6 +29,7 @@ from typing import Any, Literal, Self
 from telha_queue._internal.platform import after_fork
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue._internal.times import to_secs
+from telha_queue.engines.optional import has_database
 from telha_queue.errors import (
     ConfigError,
     InvalidArgument,
@@ -240,11 +241,11 @@ class Worker:
             on_locked=self._end_throttles,
             on_answer=deadline.note_answer,
         )
-        self._prefetch = (
-            AutoPrefetch(self._slots, tasks, self._writer.put_releases, self._writer.wake)
-            if settings.prefetch == "auto"
-            else None
-        )
+        self._prefetch = None
+        if settings.prefetch == "auto":
+            self._prefetch = AutoPrefetch(
+                self._slots, tasks, self._writer.put_releases, self._writer.wake, has_database=has_database(queue._engine)
+            )
         self._monitor = LeaseMonitor(
             self._keeper, lambda job, reason: self._executor.on_lease_ended(job, reason), self._on_tick
         )

@@ -15,6 +15,7 @@ from tests.polling import TIMEOUT_SECS
 
 ACME = Scope.named("acme")
 HELD = 8
+MEASURE_RATE = auto_prefetch.AutoPrefetch._measure_rate
 
 
 @pytest.fixture(autouse=True)
@@ -224,6 +225,17 @@ def test_app_holds_tasks_by_default_but_no_part_of_a_workflow(monkeypatch):
 def test_unknown_word_is_rejected():
     with pytest.raises(ConfigError, match="'auto' or an integer"):
         most_held(prefetch="fast")
+
+
+@pytest.mark.parametrize(("has_database", "jobs_per_sec"), [(False, 250), (True, 500)])
+def test_rate_leaves_out_more_of_the_time_in_calls_to_a_database(monkeypatch, has_database, jobs_per_sec):
+    monkeypatch.setattr(auto_prefetch, "HOLD_SECS", 0.25)
+    monkeypatch.setattr(auto_prefetch, "longest_run_secs", max)
+    monkeypatch.setattr(auto_prefetch, "time", SimpleNamespace(monotonic=iter([0, 1]).__next__))
+    prefetch = auto_prefetch.AutoPrefetch(None, [], None, None, has_database=has_database)
+    prefetch.note_finished([0] * 100)
+    prefetch.note_stall(0.99)
+    assert MEASURE_RATE(prefetch) == pytest.approx(jobs_per_sec)
 
 
 def test_long_job_ends_holding(monkeypatch):

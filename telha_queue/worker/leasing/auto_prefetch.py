@@ -28,6 +28,8 @@ HOLD_SECS = 0.25
 _TICK_SECS = 0.025
 _MAX_STALL = 0.6
 """The most time that the rate leaves out. On a slow queue, this keeps a write to about 125 ms, so it is not overdue."""
+_MAX_DATABASE_STALL = 1 - WORK_SECS / HOLD_SECS
+"""Larger calls cost PostgreSQL much less per job. They may take `HOLD_SECS`, which leaves held jobs their whole time."""
 
 
 class AutoPrefetch:
@@ -39,7 +41,10 @@ class AutoPrefetch:
         tasks: Sequence[AnyTask],
         release: Callable[[Sequence[RunningJob]], None],
         wake_writer: Callable[[], None],
+        *,
+        has_database: bool = False,
     ) -> None:
+        self._max_stall = _MAX_DATABASE_STALL if has_database else _MAX_STALL
         self._slots = slots
         self._release = release
         self._wake_writer = wake_writer
@@ -87,7 +92,7 @@ class AutoPrefetch:
         """Return the recent jobs per second. It includes idle time, so an earlier burst does not count."""
         now = time.monotonic()
         if (elapsed_secs := now - self._counted_since) >= _TICK_SECS:
-            rate = self._counted_jobs / (elapsed_secs - min(self._stalled_secs, _MAX_STALL * elapsed_secs))
+            rate = self._counted_jobs / (elapsed_secs - min(self._stalled_secs, self._max_stall * elapsed_secs))
             # A call that leases more jobs than it finishes seems slow, so the latest rate alone would oscillate.
             self._jobs_per_sec += (rate - self._jobs_per_sec) * (0.5 if elapsed_secs < HOLD_SECS else 1)
             self._counted_since, self._counted_jobs, self._stalled_secs = now, 0, 0.0
