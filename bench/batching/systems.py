@@ -105,7 +105,9 @@ def measure(
 
 
 @contextmanager
-def _open_store(system: System, store: str, directory: Path, postgres: Server | None, settings: dict[str, float]) -> Iterator[str]:
+def _open_store(
+    system: System, store: str, directory: Path, postgres: Server | None, settings: dict[str, float]
+) -> Iterator[str]:
     if store == POSTGRES:
         with database(postgres) as url:
             # gylo rejects a user name before an empty host, so pass it as a parameter.

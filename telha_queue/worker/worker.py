@@ -244,7 +244,11 @@ class Worker:
         self._prefetch = None
         if settings.prefetch == "auto":
             self._prefetch = AutoPrefetch(
-                self._slots, tasks, self._writer.put_releases, self._writer.wake, has_database=has_database(queue._engine)
+                self._slots,
+                tasks,
+                self._writer.put_releases,
+                self._writer.wake,
+                has_database=has_database(queue._engine),
             )
         self._monitor = LeaseMonitor(
             self._keeper, lambda job, reason: self._executor.on_lease_ended(job, reason), self._on_tick

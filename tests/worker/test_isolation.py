@@ -9,7 +9,6 @@ import importlib
 import sys
 import threading
 from queue import SimpleQueue
-from types import SimpleNamespace
 
 import pytest
 
@@ -18,7 +17,6 @@ from telha_queue.testing import memory_queue, run_due
 from telha_queue.worker import Job, task
 from telha_queue.worker.execution import event_loop
 from telha_queue.worker.execution.thread_pool import ThreadPool
-from tests.selection import scaled
 
 ACME = Scope.named("acme")
 SLOW_MODULE = """
@@ -178,7 +176,7 @@ def test_pool_that_cannot_start_a_thread_uses_those_it_has(monkeypatch, caplog):
     assert "can't start new thread" in caplog.text
 
 
-def test_slow_item_after_quick_ones_delays_no_other(monkeypatch):
+def test_slow_item_after_quick_ones_delays_no_other():
     def run(item):
         if item == "slow":
             assert last_ran.wait(20)
@@ -191,26 +189,9 @@ def test_slow_item_after_quick_ones_delays_no_other(monkeypatch):
             if batch := next(batches, None):
                 pool.submit(*batch)
 
-    monkeypatch.setattr("telha_queue.worker.execution.thread_pool._QUICK_ITEM_SECS", 20)
     last_ran, finished, is_submitting = threading.Event(), threading.Event(), threading.Lock()
     batches = iter([["quick"] * 8] * 200 + [["slow", "last"]])
     pool = ThreadPool("test", 2, run, submit_more)
     pool.submit("quick")
     assert finished.wait(20)
     pool.stop()
-
-
-def test_nap_ends_if_its_thread_is_delayed_past_the_timeout(monkeypatch):
-    # Any delay exceeds this timeout. With a stopped clock all items are quick, so the thread naps repeatedly.
-    monkeypatch.setattr("telha_queue.worker.execution.thread_pool._NAP_SECS", 1e-9)
-    monkeypatch.setattr("telha_queue.worker.execution.thread_pool.time", SimpleNamespace(monotonic=lambda: 0))
-    was_idle = threading.Event()
-    pool = ThreadPool("test", 1, lambda item: None, was_idle.set)
-    try:
-        for _ in range(scaled(10_000)):
-            pool.submit(*range(8))
-            for _ in range(3):
-                assert was_idle.wait(20)
-                was_idle.clear()
-    finally:
-        pool.stop()

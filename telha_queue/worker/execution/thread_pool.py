@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import logging
 import threading
-import time
 from collections import deque
 from collections.abc import Callable
 from contextvars import Context
@@ -18,11 +17,6 @@ log = logging.getLogger("telha_queue.worker")
 
 T = TypeVar("T")
 
-_NAP_SECS = 0.002
-"""The longest that an item waits behind the first slow one after a run of quick ones."""
-_QUICK_ITEM_SECS = 50e-6
-_MIN_QUICK_RUN = 4
-
 
 class ThreadPool(Generic[T]):
     """Calls `run` on submitted items in up to `max_threads` threads. Thread-safe.
@@ -30,9 +24,6 @@ class ThreadPool(Generic[T]):
     One thread is woken at a time, and it wakes the next before it runs an item if more are queued. A run of short
     items therefore needs no thread switch, and no item waits for a slow one. A thread that finds no item calls
     `on_idle` before it sleeps.
-
-    Even that one wakeup costs as much as several items of a few microseconds. While the pool runs only such items, its
-    threads wake no other. Instead, one idle thread naps, and takes over if it finds items waiting.
     """
 
     def __init__(
@@ -47,10 +38,7 @@ class ThreadPool(Generic[T]):
         """A held lock for each sleeping thread; releasing it wakes the thread."""
         self._lock = threading.Lock()
         self.has_standby = False
-        """True if a thread is about to take an item or to call `on_idle` without being woken."""
-        self._is_waking = False
-        self._is_napping = False
-        self._quick_until = 0.0
+        """True if a thread has been woken, and is about to take an item or to call `on_idle`."""
         self._is_stopped = False
         self._count = 0
         self._last_number = 0
@@ -60,8 +48,7 @@ class ThreadPool(Generic[T]):
     def submit(self, *items: T) -> None:
         """Run each item in an idle or new thread, or queue it if the pool is full."""
         self._items.extend(items)
-        if not (self.has_standby and threading.get_ident() in self._busy_ids):
-            self._wake_one()
+        self._wake_one()
 
     def may_abandon(self) -> bool:
         """Return True while fewer than `max_threads` threads are abandoned."""
@@ -90,13 +77,13 @@ class ThreadPool(Generic[T]):
 
     def _wake_one(self) -> None:
         with self._lock:
-            if self._is_waking or not self._items:
+            if self.has_standby or not self._items:
                 return
             if self._sleepers:
                 self._sleepers.popleft().release()
-                self.has_standby = self._is_waking = True
+                self.has_standby = True
             elif self._count < self._max_threads and self._add_thread_locked():
-                self.has_standby = self._is_waking = True
+                self.has_standby = True
 
     def _add_thread_locked(self) -> bool:
         self._last_number += 1
@@ -117,7 +104,7 @@ class ThreadPool(Generic[T]):
         wakeup.acquire()
         while True:
             with self._lock:
-                self.has_standby = self._is_waking = False
+                self.has_standby = False
                 self._busy_ids.add(ident)
             while ident in self._busy_ids:
                 self._run_items(ident)
@@ -133,24 +120,10 @@ class ThreadPool(Generic[T]):
                             self._count -= 1
                             return
                         self._sleepers.append(wakeup)
-                        naps = not self._is_napping and time.monotonic() < self._quick_until
-                        if naps:
-                            self.has_standby = self._is_napping = True
-            if naps:
-                self._nap(wakeup)
-            else:
-                wakeup.acquire()
-
-    def _nap(self, wakeup: threading.Lock) -> None:
-        # Before Python 3.13, `SimpleQueue.get(timeout)` can block forever if the thread is delayed past the timeout.
-        if not wakeup.acquire(timeout=_NAP_SECS):
-            with self._lock:
-                if not wakeup.acquire(blocking=False):  # otherwise it was released just after the timeout
-                    self._sleepers.remove(wakeup)
-        self._is_napping = False
+            wakeup.acquire()
 
     def _run_items(self, ident: int) -> None:
-        items, count, started_at = self._items, 0, time.monotonic()
+        items = self._items
         while items and ident not in self._abandoned_ids:
             try:
                 item = items.popleft()
@@ -160,8 +133,3 @@ class ThreadPool(Generic[T]):
                 self._wake_one()
             self._run(item)
             del item  # it may hold an exception, whose traceback keeps this frame
-            count += 1
-        if count:
-            now = time.monotonic()
-            is_quick = count >= _MIN_QUICK_RUN and now - started_at < count * _QUICK_ITEM_SECS
-            self._quick_until = now + _NAP_SECS if is_quick else 0

@@ -29,7 +29,7 @@ _TICK_SECS = 0.025
 _MAX_STALL = 0.6
 """The most time that the rate leaves out. On a slow queue, this keeps a write to about 125 ms, so it is not overdue."""
 _MAX_DATABASE_STALL = 1 - WORK_SECS / HOLD_SECS
-"""Larger calls cost PostgreSQL much less per job. They may take `HOLD_SECS`, which leaves held jobs their whole time."""
+"""Larger calls cost PostgreSQL much less per job. They may take `HOLD_SECS`, which leaves held jobs as long."""
 
 
 class AutoPrefetch:
