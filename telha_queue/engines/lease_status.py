@@ -16,7 +16,13 @@ def check_leases(engine: Engine, tokens: Sequence[LeaseToken]) -> list[LeaseStat
     """Return the status of each lease, in one call if the jobs are in another process."""
     if tokens and checks_leases(engine):
         return engine.check_leases(tokens)
-    return [_read_status(engine, token) for token in tokens]
+    by_job: dict[tuple[bytes | None, bytes], list[int]] = {}
+    for index, token in enumerate(tokens):
+        by_job.setdefault((token.scope, token.job_id), []).append(index)
+    statuses: dict[int, LeaseStatus] = {}
+    for indexes in by_job.values():  # each record is read once, and only one is in memory
+        statuses.update(zip(indexes, _read_statuses(engine, [tokens[index] for index in indexes]), strict=True))
+    return [statuses[index] for index in range(len(tokens))]
 
 
 def status_of(token: LeaseToken, job: JobRecord) -> LeaseStatus:
@@ -37,11 +43,13 @@ def status_of(token: LeaseToken, job: JobRecord) -> LeaseStatus:
     return "cancelled" if end == "cancelled" and job.events_dropped and not later_leases else "lost"
 
 
-def _read_status(engine: Engine, token: LeaseToken) -> LeaseStatus:
+def _read_statuses(engine: Engine, tokens: list[LeaseToken]) -> list[LeaseStatus]:
+    """Return the statuses of leases on one job."""
+    scope, job_id = tokens[0].scope, tokens[0].job_id
     try:
-        job = engine.find(token.job_id) if token.scope is None else engine.get(token.scope, token.job_id)
+        job = engine.find(job_id) if scope is None else engine.get(scope, job_id)
     except JobNotFound:
-        return "missing"
+        return ["missing"] * len(tokens)
     except CorruptRecord:
-        return "lost"
-    return status_of(token, job)
+        return ["lost"] * len(tokens)
+    return [status_of(token, job) for token in tokens]

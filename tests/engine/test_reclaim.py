@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from unittest.mock import Mock
 from uuid import UUID
 
 import pytest
@@ -12,6 +13,7 @@ from telha_queue.errors import InvalidArgument, JobNotFound, LeaseConflict
 from telha_queue.job import Lease
 from telha_queue.model.transitions import TRAIL_EVENTS
 from telha_queue.server.throughput import ThroughputCounter
+from telha_queue.testing import memory_queue
 
 ACME, OTHER = Scope.named("acme"), Scope.named("other")
 
@@ -142,6 +144,14 @@ def test_cancellation_is_found_in_a_trimmed_trail(queue):
         queue.stats(lease, "working")
     assert "leased" not in [event.transition for event in queue.cancel(ACME, lease.job_id).events]
     assert queue.check_leases([lease]) == ["cancelled"]
+
+
+def test_repeated_lease_costs_one_record(clock, monkeypatch):
+    queue = memory_queue(clock=clock)
+    lease = new_lease(queue)
+    monkeypatch.setattr(queue._engine, "get", get := Mock(wraps=queue._engine.get))
+    assert queue.check_leases([lease, lease._replace(worker_id="v")] * 50) == ["held", "lost"] * 50
+    assert get.call_count == 1
 
 
 def test_largest_check_keeps_its_order(queue):

@@ -1,8 +1,9 @@
-"""The PostgreSQL engine, composed of six parts. A part uses no other, except through what `EngineBase` declares.
+"""The PostgreSQL engine, composed of seven parts. A part uses no other, except through what `EngineBase` declares.
 
 - `HotPaths` changes jobs. It tries one round trip, with `Leasing` for claims, and falls back to `Operations`, which
   runs the shared rules. `Skipping` lets its callers pass locked jobs.
 - `Reads` finds and lists jobs.
+- `LeaseChecks` finds the status of leases.
 - `LimitsAndPauses` stores what holds jobs back.
 - `Monitoring` counts jobs and lists workers.
 - `ChangeFeed` numbers and reads changes.
@@ -23,6 +24,8 @@ from telha_queue.engines.interface import Capabilities, JobRecords, Kinds
 from telha_queue.engines.postgres.change_feed import ChangeFeed
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.fsck import check_jobs
+from telha_queue.engines.postgres.kept_jobs import KeptJobs
+from telha_queue.engines.postgres.lease_checks import LeaseChecks
 from telha_queue.engines.postgres.limits_and_pauses import LimitsAndPauses
 from telha_queue.engines.postgres.monitoring import Monitoring
 from telha_queue.engines.postgres.reads import Reads
@@ -36,11 +39,15 @@ from telha_queue.job import ID_BYTES, JobRecord, ReapReport
 from telha_queue.reports import FsckReport, Setting
 
 
-class PostgresEngine(Skipping, Reads, LimitsAndPauses, Monitoring, ChangeFeed, Waits):
+class PostgresEngine(Skipping, Reads, LeaseChecks, LimitsAndPauses, Monitoring, ChangeFeed, Waits):
     """Stores jobs in one PostgreSQL schema, which any number of engines may share. See `Engine` for the contract."""
 
     capabilities = Capabilities(durable=True, single_owner=False, networked=True)
     recovered = None
+
+    def _reset_process_state(self) -> None:
+        super()._reset_process_state()
+        self._kept_jobs = KeptJobs(self.database)
 
     @property
     def failure(self) -> str | None:
@@ -76,7 +83,7 @@ class PostgresEngine(Skipping, Reads, LimitsAndPauses, Monitoring, ChangeFeed, W
         return leased
 
     def reap_expired(self, now_us: int) -> ReapReport:
-        return skipping_locked(ReaperPass(self, self._settings, now_us).run)
+        return skipping_locked(ReaperPass(self, self._settings, self._kept_jobs, now_us).run)
 
     def fsck(self, repair: bool) -> FsckReport:
         self._settings.reload_if_stale()

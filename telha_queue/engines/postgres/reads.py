@@ -12,8 +12,7 @@ from typing import Any
 from uuid import UUID
 
 from telha_queue._internal._codec import prefix_successor
-from telha_queue.engines.interface import JobRecords, Kinds, LeaseToken, ScopeNames
-from telha_queue.engines.lease_status import status_of
+from telha_queue.engines.interface import JobRecords, Kinds, ScopeNames
 from telha_queue.engines.postgres.base import EngineBase, placeholders
 from telha_queue.engines.postgres.failures import LOCK_NOT_AVAILABLE, sqlstate
 from telha_queue.engines.postgres.parameters import kind_bounds
@@ -22,7 +21,7 @@ from telha_queue.engines.postgres.rows import ROW_COLUMNS, read_row
 from telha_queue.engines.postgres.scope_names import STORE_NAME
 from telha_queue.engines.postgres.working_set import DATA_ROW
 from telha_queue.errors import CorruptRecord, JobError, JobNotFound, PermissionDenied
-from telha_queue.job import FINISHED_STATES, ID_BYTES, JobRecord, JobState, LeaseStatus, id_range, position_at
+from telha_queue.job import FINISHED_STATES, ID_BYTES, JobRecord, JobState, id_range, position_at
 from telha_queue.scope import SCOPE_BYTES, Scope, scope_as_stored, warn_if_lookalike
 
 _AFTER_ALL_PLACES = b"\xff" * 26
@@ -31,10 +30,6 @@ _FINISHED_AMONG = f"""
     SELECT n - 1, job.* FROM unnest($1::bytea[]) WITH ORDINALITY AS wanted (job_id, n) LEFT JOIN LATERAL (
         SELECT state AS stage, {ROW_COLUMNS} FROM {{schema}}.job WHERE id = job_id LIMIT 1
     ) job ON true WHERE stage IS NULL OR stage >= 2"""
-_LEASED_JOBS = f"""
-    SELECT n - 1, job.* FROM unnest($1::bytea[], $2::bytea[]) WITH ORDINALITY AS wanted (job_id, job_scope, n),
-        LATERAL (SELECT {ROW_COLUMNS} FROM {{schema}}.job WHERE id = job_id LIMIT 1) job
-    WHERE scope = job_scope"""
 _DEPENDENTS = f"""
     SELECT dependent, job.* FROM {{schema}}.link,
         LATERAL (SELECT {ROW_COLUMNS} FROM {{schema}}.job WHERE id = dependent LIMIT 1) job
@@ -88,15 +83,6 @@ class Reads(EngineBase):
         """See `FinishedReader`."""
         rows = self.database.read(_FINISHED_AMONG, ([key[-ID_BYTES:] for key in keys],), prepare=True)
         return {row[0]: row[1] and next(self._intact_jobs([row[2:]]), None) for row in rows}
-
-    def check_leases(self, tokens: Sequence[LeaseToken]) -> builtins.list[LeaseStatus]:
-        """See `LeaseChecker`."""
-        statuses: builtins.list[LeaseStatus] = ["missing"] * len(tokens)
-        wanted = [token.job_id for token in tokens], [token.scope for token in tokens]
-        for row in self.database.read(_LEASED_JOBS, wanted, prepare=True):
-            index, job = row[0], next(self._intact_jobs([row[1:]]), None)
-            statuses[index] = "lost" if job is None else status_of(tokens[index], job)
-        return statuses
 
     def list(
         self,

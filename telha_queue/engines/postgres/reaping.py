@@ -5,43 +5,38 @@ Only one of them archives and purges at a time, because all would choose and rea
 
 from __future__ import annotations
 
-from collections.abc import Callable, Generator, Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
-from functools import partial
+from functools import cache, partial
 from itertools import product
-from typing import TypeVar
+from typing import NamedTuple, TypeVar
 
+from telha_queue.engines.postgres.kept_jobs import KeptJobs, Position, Section, read_step_rows
 from telha_queue.engines.postgres.operations import Operations
-from telha_queue.engines.postgres.session import Rows
 from telha_queue.engines.postgres.settings import SettingsCache
 from telha_queue.engines.postgres.working_set import PAGE_JOBS, WorkingSet
 from telha_queue.engines.rules import retention, updates
-from telha_queue.job import FINISHED_STATES, DeadJob, JobState, ReapReport
+from telha_queue.job import FINISHED_STATES, DeadJob, ReapReport
+from telha_queue.model.workflow_rows import place_of
 
 T = TypeVar("T")
 
 SCAN_JOBS = 4096
-"""How many ids one query returns. Retention takes as many from each of its queries in a pass."""
-AWAITED_SAMPLE_JOBS = 32
-"""How many dead jobs with blocked dependents a pass examines. Few can be purged, so they must not crowd out others."""
+"""How many ids one query returns. Each of retention's scans archives or purges as many in a pass."""
+_THREAD_WAIT_SECS = 0.2
+"""How long a pass waits for another thread's retention, which is brief unless there is a backlog."""
 
 # Skipping locked rows keeps an application's open transaction from stalling the pass.
-_CANDIDATES = """
-SELECT id, moved_at FROM {{schema}}.job WHERE kind <> '' AND {} ORDER BY {} LIMIT $2 FOR NO KEY UPDATE SKIP LOCKED
-"""
-_MAY_BE_AWAITED = """(state = 4 AND EXISTS (
-    SELECT FROM {schema}.link WHERE dependency = job.id AND (
-        SELECT state = 0 AND NOT ready AND not_before IS NULL FROM {schema}.job other WHERE other.id = dependent
-    ) OFFSET 0
-))"""
-_FINISHED = "state >= 2 AND moved_at BETWEEN $5 AND $1 AND archived = $3 AND state = $4"
+_CANDIDATES = "SELECT id FROM {{schema}}.job WHERE kind <> '' AND {} ORDER BY {} LIMIT $2 FOR NO KEY UPDATE SKIP LOCKED"
 _OVERDUE = _CANDIDATES.format("state = 1 AND deadline <= $1", "scope, place")
 _EXPIRED = _CANDIDATES.format("expires_at <= $1", "expires_at")
-_ARCHIVABLE = _CANDIDATES.format(_FINISHED, "moved_at")
-_PURGEABLE = _CANDIDATES.format(f"{_FINISHED} AND NOT {_MAY_BE_AWAITED}", "moved_at")
-_AWAITED = _CANDIDATES.format(f"{_FINISHED} AND {_MAY_BE_AWAITED}", "random()")
+# This includes locked rows, which a scan must remember before it resumes beyond them. The write skips them.
+_FINISHED = """
+SELECT moved_at, id FROM {schema}.job
+WHERE kind <> '' AND state >= 2 AND archived = $1 AND state = $2 AND (moved_at, id) > ($3, $4) AND moved_at <= $5
+ORDER BY moved_at, id LIMIT $6
+"""
 _PENDING_RELEASES = "SELECT id FROM {schema}.pending_release WHERE id > $1 ORDER BY id LIMIT $2"
-_FIRST_FINISHED = f"SELECT moved_at FROM {{schema}}.job WHERE {_FINISHED} ORDER BY moved_at LIMIT $2"
 _TRY_RETENTION_LOCK = "SELECT pg_try_advisory_xact_lock('{schema}.meta'::regclass::integer, 1886745191)"  # "purg"
 
 
@@ -49,22 +44,33 @@ class _RetentionTaken(Exception):
     """Another process is archiving or purging, and will continue while there is a backlog."""
 
 
+class _Retired(NamedTuple):
+    """The result of one write of retention."""
+
+    examined_ids: set[bytes]
+    archived: int
+    purged: int
+    holds: list[retention.Hold]
+
+
 class ReaperPass:
     """One call of `Engine.reap_expired`."""
 
-    def __init__(self, engine: Operations, settings: SettingsCache, now_us: int) -> None:
+    def __init__(self, engine: Operations, settings: SettingsCache, kept: KeptJobs, now_us: int) -> None:
         self._engine = engine
         self._settings = settings
+        self._kept = kept
         self._now_us = now_us
+        self._archived = self._purged = 0
 
     def run(self) -> ReapReport:
         self._settings.reload_if_stale()
         reclaimed, dead, corrupt = self._reclaim_leases()
         expired = sum(self._sweep(updates.expire, self._scan(_EXPIRED, self._now_us)))
         self._finish_releases()
-        archived, purged = self._apply_retention()
+        self._apply_retention()
         self._engine.tidy(self._now_us)
-        return ReapReport(reclaimed, len(dead), tuple(dead), corrupt, expired, archived, purged)
+        return ReapReport(reclaimed, len(dead), tuple(dead), corrupt, expired, self._archived, self._purged)
 
     def _reclaim_leases(self) -> tuple[int, list[DeadJob], int]:
         """Return how many jobs are pending again, the jobs that died, and how many corrupt rows were found."""
@@ -85,60 +91,81 @@ class ReaperPass:
             self._engine.release_dependents(job_ids)
             after = job_ids[-1]
 
-    def _apply_retention(self) -> tuple[int, int]:
-        archived = purged = 0
-        with suppress(_RetentionTaken):
-            for page_archived, page_purged in self._retire_all():
-                archived += page_archived
-                purged += page_purged
-        return archived, purged
+    def _apply_retention(self) -> None:
+        if self._kept.lock.acquire(timeout=_THREAD_WAIT_SECS):
+            try:
+                with suppress(_RetentionTaken):
+                    self._retire_all()
+            finally:
+                self._kept.lock.release()
 
-    def _retire_all(self) -> Iterator[tuple[int, int]]:
+    def _retire_all(self) -> None:
         archive_cutoff_us, purge_cutoff_us = retention.cutoffs_us(self._settings.config, self._now_us)
+        self._kept.refresh(purge_cutoff_us)
+        self._revisit()
         if purge_cutoff_us >= 0:
-            for is_archived, state in product((True, False), FINISHED_STATES):
-                is_drained = yield from self._retire(_PURGEABLE, purge_cutoff_us, SCAN_JOBS, is_archived, state)
-                # Sampling reads every due row, so it waits until the backlog is gone.
-                if state == JobState.DEAD and is_drained:
-                    yield from self._retire(_AWAITED, purge_cutoff_us, AWAITED_SAMPLE_JOBS, is_archived, state)
+            for section in product((False, True), FINISHED_STATES):
+                self._retire_section(section, purge_cutoff_us, self._kept.resume_after)
         if archive_cutoff_us >= 0:
             for state in FINISHED_STATES:
-                yield from self._retire(_ARCHIVABLE, archive_cutoff_us, SCAN_JOBS, False, state)
+                self._retire_section((False, state), archive_cutoff_us, {})
 
-    def _retire(
-        self, query: str, cutoff_us: int, most_jobs: int, is_archived: bool, state: JobState
-    ) -> Generator[tuple[int, int], None, bool]:
-        """Yield how many jobs of each page were archived and purged. Returns whether the candidates ran out.
+    def _revisit(self) -> None:
+        job_ids, most_purged = [*self._kept.to_revisit], self._purged + SCAN_JOBS
+        for start in range(0, len(job_ids), PAGE_JOBS):
+            if self._purged < most_purged:
+                self._retire(job_ids[start : start + PAGE_JOBS])
+
+    def _retire_section(self, section: Section, cutoff_us: int, resume_after: dict[Section, Position]) -> None:
+        """Scan the jobs that finished by the cutoff. Kept jobs do not count, so they cannot crowd out the others."""
+        is_archived, state = section
+        after = resume_after.get(section, (0, b""))
+        most_changed = self._archived + self._purged + SCAN_JOBS
+        while (size := min(PAGE_JOBS, most_changed - self._archived - self._purged)) > 0:
+            page = self._engine.database.read(_FINISHED, (is_archived, int(state), *after, cutoff_us, size))
+            kept_ids = self._retire([job_id for _, job_id in page]) if page else set()
+            for after in page:
+                if after[1] in kept_ids:
+                    resume_after[section] = after
+            if len(page) < size:
+                return
+
+    def _retire(self, job_ids: list[bytes]) -> set[bytes]:
+        """Apply retention to a page of jobs, and return the ids of those that it keeps although they are old enough.
 
         Each page takes the lock in its own transaction, because a pooler keeps no lock between transactions.
         """
-        database = self._engine.database
+        database, kept = self._engine.database, self._kept
 
-        def rule(rows: WorkingSet, job_ids: Sequence[bytes], now_us: int) -> tuple[int, int]:
-            return retention.apply(rows, self._settings.config, job_ids, now_us)
-
-        def retire_page(size: int, from_us: int) -> tuple[Rows, list[tuple[int, int]]]:
+        def retire_alone() -> list[_Retired]:
             if not database.read(_TRY_RETENTION_LOCK)[0][0]:
                 raise _RetentionTaken
-            page = database.read(query, (cutoff_us, size, is_archived, int(state), from_us))
-            return page, list(self._sweep(rule, iter([[job_id for job_id, _ in page]])))
+            return list(self._sweep(self._retention_rule, iter([job_ids])))
 
-        if not (first := database.read(_FIRST_FINISHED, (cutoff_us, 1, is_archived, int(state), 0))):
-            return True
-        [(from_us,)] = first
-        done = 0
-        while done < most_jobs:
-            self._settings.reload_if_stale()  # a pass over a backlog is long
-            size = min(PAGE_JOBS, most_jobs - done)
-            page, counts = database.transaction_once(self._engine._new_call(), partial(retire_page, size, from_us))
-            yield from counts
-            if len(page) < size:
-                return True
-            # The children that a workflow still needs must not crowd out the jobs behind them.
-            retired = sum(map(sum, counts))
-            done += size if query == _AWAITED else retired
-            from_us = max(page[-1][1], from_us if retired else from_us + 1)  # skips earlier pages' dead index entries
-        return False
+        self._settings.reload_if_stale()  # a pass over a backlog is long
+        results = database.transaction_once(self._engine._new_call(), retire_alone)
+        kept.to_revisit.update(dict.fromkeys(job_ids))  # the locked ones remain
+        for result in results:
+            self._archived += result.archived
+            self._purged += result.purged
+            for hold in result.holds:
+                kept.add(hold)
+            for job_id in result.examined_ids:
+                kept.to_revisit.pop(job_id, None)
+        return {hold.job.fields.job_id for result in results for hold in result.holds}
+
+    def _retention_rule(self, rows: WorkingSet, job_ids: Sequence[bytes], now_us: int) -> _Retired:
+        @cache
+        def step_rows() -> dict[bytes, bytes | None]:
+            jobs = filter(None, map(rows.find, job_ids))
+            children = [(job.scope, place) for job in jobs if (place := place_of(job.fields))]
+            return read_step_rows(self._engine.database, children)
+
+        holds: list[retention.Hold] = []
+        archived, purged = retention.apply(
+            rows, self._settings.config, job_ids, now_us, read_row=lambda key: step_rows()[key], on_kept=holds.append
+        )
+        return _Retired({*job_ids, *rows.corrupt}, archived, purged, holds)
 
     def _scan(self, query: str, cutoff_us: int) -> Iterator[list[bytes]]:
         """Yield batches of candidates, which the caller removes from the query's result by updating them."""

@@ -15,7 +15,7 @@ from telha_queue.engines.postgres.write import Write
 from telha_queue.engines.rules.keys import keys_of
 from telha_queue.engines.rules.store import JobKey, KeyType, ReservedSlot, StoredJob
 from telha_queue.errors import CorruptRecord
-from telha_queue.job import FINISHED_STATES, JobRecord, unpack_ids
+from telha_queue.job import FINISHED_STATES, JobRecord, JobState, unpack_ids
 from telha_queue.model.record import RecordFields
 from telha_queue.model.transitions import Command, Operation, Policy, Rejection, step
 
@@ -42,6 +42,7 @@ _LOAD_DEPENDENTS = f"""
         SELECT *, (found_job).* FROM {{schema}}.load_v1($1[:last_number] || ids, NULL, NULL, NULL) WITH ORDINALITY
     ) loaded
 """
+_FIRST_DEPENDENTS = "SELECT id, ARRAY(SELECT {schema}.pending_dependents_v1(id, '', 1)) FROM unnest($1::bytea[]) id"
 _PAYLOAD = """
     SELECT (SELECT value FROM {schema}.blob WHERE id = $1 AND NOT is_result)
     FROM {schema}.job WHERE id = $1 AND version = $2
@@ -93,6 +94,7 @@ class WorkingSet:
         self._generation_floor = 0
         self._loaded_rows: dict[bytes, Row | None] = {}
         self._loaded_keys: dict[JobKey, bytes | None] = {}
+        self._first_dependents: dict[bytes, tuple[WorkingSet, list[bytes]]] = {}
         # The current values of the jobs and keys that the rules have used. Only these can invalidate the attempt.
         self._jobs: dict[bytes, StoredJob | None] = {}
         self._keys: dict[JobKey, bytes | None] = {}
@@ -299,17 +301,27 @@ class WorkingSet:
         if job.fields.job_id in self.pending_releases:
             raise UnsettledJobs(job.fields.job_id)
         # These rows need no version check, because a job that starts to wait also writes the job it waits for.
-        after, limit = b"", 1  # the first one usually decides
+        if job.fields.job_id not in self._first_dependents:
+            self._load_first_dependents(job.fields.job_id)
+        page, job_ids = self._first_dependents[job.fields.job_id]
+        limit = 1  # the first one usually decides
         while True:
-            page = WorkingSet(self._context, 0)
-            [job_ids] = page.load_dependents([job.fields.job_id], after, limit).values()
             for job_id in job_ids:
                 with suppress(CorruptRecord):
                     if (dependent := page.find(job_id)) is not None:
                         yield dependent.fields
             if len(job_ids) < limit:
                 return
-            after, limit = job_ids[-1], PAGE_JOBS
+            page, limit = WorkingSet(self._context, 0), PAGE_JOBS
+            [job_ids] = page.load_dependents([job.fields.job_id], job_ids[-1], limit).values()
+
+    def _load_first_dependents(self, job_id: bytes) -> None:
+        """A purge reads the dependents of each dead job, so fetch the first ones of the whole batch at once."""
+        dead = {row.id for row in self._loaded_rows.values() if row is not None and row.job.state == JobState.DEAD}
+        found = self._context.database.read(_FIRST_DEPENDENTS, ([*dead | {job_id}],))
+        page = WorkingSet(self._context, 0)
+        page.load(first for _, firsts in found for first in firsts)
+        self._first_dependents = {dependency: (page, firsts) for dependency, firsts in found}
 
     def schedule_release(self, job_id: bytes, now_us: int) -> None:
         self._write.releases[job_id] = now_us

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from functools import cache
+from typing import NamedTuple
 
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import Outcomes
@@ -13,7 +14,15 @@ from telha_queue.errors import CorruptRecord, InvalidTransition, JobAwaited, Job
 from telha_queue.job import FINISHED_STATES, JobRecord
 from telha_queue.model.record import RecordFields
 from telha_queue.model.transitions import log_event
-from telha_queue.model.workflow_rows import is_uncollected, place_of
+from telha_queue.model.workflow_rows import Place, is_uncollected, place_of
+
+
+class Hold(NamedTuple):
+    """A job that retention keeps although it is old enough to purge."""
+
+    job: StoredJob
+    reason: bytes | Place
+    """The id of a job that waits for its retry, or its place in a workflow that has not stored its outcome."""
 
 
 def archive_many(
@@ -42,27 +51,46 @@ def cutoffs_us(config: QueueConfig, now_us: int) -> tuple[int, int]:
     return now_us - archive_us if archive_us else -1, now_us - purge_us if purge_us else -1
 
 
-def apply(store: Store, config: QueueConfig, job_ids: Iterable[bytes], now_us: int) -> tuple[int, int]:
-    """Archive and purge those of the jobs that finished long enough ago, and return the two counts."""
+def apply(
+    store: Store,
+    config: QueueConfig,
+    job_ids: Iterable[bytes],
+    now_us: int,
+    *,
+    read_row: Callable[[bytes], bytes | None] | None = None,
+    on_kept: Callable[[Hold], object] = lambda hold: None,
+) -> tuple[int, int]:
+    """Archive and purge those of the jobs that finished long enough ago, and return the two counts.
+
+    `read_row` returns the workflow rows for `is_uncollected`, if the engine has a faster way than `Store.get_data`.
+    """
     archived = purged = 0
     archive_cutoff_us, purge_cutoff_us = cutoffs_us(config, now_us)
-    read_row = cache(lambda key: store.get_data(owned_rows.FAMILY_PREFIX + key))
-
-    def is_needed(job: StoredJob) -> bool:
-        place = place_of(job.fields)
-        return dependencies.is_awaited(store, job) or (place is not None and is_uncollected(place, job.scope, read_row))
-
+    read_step_row = read_row or cache(lambda key: store.get_data(owned_rows.FAMILY_PREFIX + key))
     for job in map(store.find, job_ids):
         if job is None or job.fields.state not in FINISHED_STATES:
             continue
         finished_us = _finished_at_us(job.fields)
-        if finished_us <= purge_cutoff_us and not is_needed(job):
+        is_due = finished_us <= purge_cutoff_us
+        reason = _reason_to_keep(store, job, read_step_row) if is_due else None
+        if reason is not None:
+            on_kept(Hold(job, reason))
+        if is_due and reason is None:
             _purge(store, job)
             purged += 1
         elif finished_us <= archive_cutoff_us and not job.is_archived:
             _archive(store, job)
             archived += 1
     return archived, purged
+
+
+def _reason_to_keep(store: Store, job: StoredJob, read_row: Callable[[bytes], bytes | None]) -> bytes | Place | None:
+    if dependencies.is_awaited(store, job):
+        for other in store.pending_dependents(job):
+            if dependencies.release_command(other, job.fields) is not None:
+                return other.job_id
+    place = place_of(job.fields)
+    return place if place is not None and is_uncollected(place, job.scope, read_row) else None
 
 
 def _find_finished(

@@ -1,0 +1,127 @@
+"""What an engine remembers of the old jobs that retention must keep, so that reaper passes need not read them again.
+
+The scans for jobs to purge resume after the last kept job. The jobs before it are grouped by what keeps them, and a
+pass watches one row or step for each group. That only decides when to read a job; `rules.retention` decides the rest.
+"""
+
+from __future__ import annotations
+
+import threading
+import time
+from collections.abc import Collection, Hashable
+from itertools import islice
+from typing import NamedTuple
+
+from telha_queue.engines.postgres.database import Database
+from telha_queue.engines.rules.owned_rows import FAMILY_PREFIX
+from telha_queue.engines.rules.retention import Hold
+from telha_queue.job import ID_BYTES, JobState, unpack_ids
+from telha_queue.model.workflow_rows import Place, RowKeys, is_uncollected
+
+Section = tuple[bool, JobState]
+"""The jobs that one scan covers: whether they are archived, and their state."""
+Position = tuple[int, bytes]
+"""The finish time and id of a job, in the order of a scan."""
+
+WATCHED_GROUPS = 1024
+"""How many groups a pass checks, in turns. It continues for as long as it finds some released."""
+MAX_GROUPS = 50_000
+"""The jobs of further groups wait until all are read again."""
+MIN_REREAD_SECS = 600.0
+"""All kept jobs are read again at times, because a late commit can add a job to the part that the scans skip."""
+REREAD_SECS_PER_JOB = 0.1
+"""Lengthens that interval, so that the average work does not grow with the number of jobs."""
+
+_CHANGED_JOBS = """
+    SELECT n - 1 FROM unnest($1::bytea[], $2::smallint[]) WITH ORDINALITY AS watched (job_id, job_state, n)
+    WHERE (
+        SELECT state = job_state AND NOT ready AND not_before IS NULL FROM {schema}.job WHERE id = job_id
+    ) IS NOT TRUE
+"""
+_STEP_ROWS = """
+    SELECT (SELECT CASE WHEN n <= $2 THEN value ELSE '' END FROM {schema}.data WHERE key = row_key)
+    FROM unnest($1::bytea[]) WITH ORDINALITY AS wanted (row_key, n) ORDER BY n
+"""
+
+
+class _Group(NamedTuple):
+    """The dead jobs that one job waits for, or the children of one step that are in the same state.
+
+    A workflow collects all such children or none, so the first stands for the rest.
+    """
+
+    watched_id: bytes
+    watched_state: int
+    child: tuple[bytes, Place] | None
+    job_ids: bytearray
+
+
+class KeptJobs:
+    """Requires `lock`."""
+
+    def __init__(self, database: Database) -> None:
+        self.lock = threading.Lock()
+        self._database = database
+        self._forget()
+
+    def _forget(self) -> None:
+        self.resume_after: dict[Section, Position] = {}
+        self.to_revisit: dict[bytes, None] = {}
+        """The ids of jobs that the scans may skip, and that are in no group: they were released or locked."""
+        self._groups: dict[Hashable, _Group] = {}
+        self._job_count = 0
+        self._started_at = time.monotonic()
+
+    def add(self, hold: Hold) -> None:
+        """Remember a job that the rule has kept."""
+        fields, scope = hold.job.fields, hold.job.scope
+        key: Hashable
+        if isinstance(hold.reason, Place):
+            key = scope, hold.reason._replace(position=0), fields.state
+            group = _Group(fields.job_id, int(fields.state), (scope, hold.reason), bytearray())
+        else:
+            key, group = hold.reason, _Group(hold.reason, int(JobState.PENDING), None, bytearray())
+        if key in self._groups or len(self._groups) < MAX_GROUPS:
+            self._groups.setdefault(key, group).job_ids.extend(fields.job_id)
+            self._job_count += 1
+
+    def refresh(self, purge_cutoff_us: int) -> None:
+        """Move the jobs that may no longer be needed to `to_revisit`, or make the scans start over."""
+        reread_at = self._started_at + max(MIN_REREAD_SECS, self._job_count * REREAD_SECS_PER_JOB)
+        is_age_longer = any(at_us > purge_cutoff_us for at_us, _ in self.resume_after.values())
+        if is_age_longer or time.monotonic() >= reread_at:
+            self._forget()
+        unchecked = len(self._groups)
+        while unchecked > 0 and self._check_groups(min(unchecked, WATCHED_GROUPS)):
+            unchecked -= WATCHED_GROUPS
+        if not self._groups:
+            self._forget()
+
+    def _check_groups(self, count: int) -> bool:
+        """Check the groups whose turn it is, and return whether any was released."""
+        groups = dict(islice(self._groups.items(), count))
+        watched = [group.watched_id for group in groups.values()], [group.watched_state for group in groups.values()]
+        released = {index for (index,) in self._database.read(_CHANGED_JOBS, watched)}
+        rows = read_step_rows(self._database, [group.child for group in groups.values() if group.child])
+        for index, (key, group) in enumerate(groups.items()):
+            if group.child and not is_uncollected(group.child[1], group.child[0], rows.__getitem__):
+                released.add(index)
+            if index in released:
+                self.to_revisit.update(dict.fromkeys(unpack_ids(bytes(group.job_ids))))
+                self._job_count -= len(group.job_ids) // ID_BYTES
+                del self._groups[key]
+            else:
+                self._groups[key] = self._groups.pop(key)
+        return bool(released)
+
+
+def read_step_rows(database: Database, children: Collection[tuple[bytes, Place]]) -> dict[bytes, bytes | None]:
+    """Read what `is_uncollected` needs for these scopes and places in one query. Outcomes are returned empty."""
+    steps, outcomes = set(), []
+    for scope, place in children:
+        keys = RowKeys(scope, place.workflow_id)
+        steps.add(keys.open_step)
+        outcomes += keys.result(place.step, place.position), keys.failure(place.step, place.position)
+    wanted = [*steps, *outcomes]
+    rows = database.read(_STEP_ROWS, ([FAMILY_PREFIX + key for key in wanted], len(steps))) if wanted else []
+    return {key: value for key, (value,) in zip(wanted, rows, strict=True)}

@@ -1,0 +1,153 @@
+"""A reaper pass does not read the old jobs that retention must keep, and purges them once nothing needs them."""
+
+from __future__ import annotations
+
+import pytest
+
+from telha_queue import Failure, JobSpec, JobState, QueueConfig, connect
+from telha_queue.engines.postgres import kept_jobs, reaping
+from telha_queue.worker import JSON, task
+from tests.postgres.traffic import reply_sizes
+from tests.workflows.harness import ACME, Run, child
+
+CONFIG = QueueConfig(purge_after_secs=100, idempotency_secs=100)
+ROWS_READ = """
+    SELECT sum(pg_stat_get_xact_tuples_returned(oid))::bigint FROM pg_class
+    WHERE relnamespace = '{schema}'::regnamespace AND relname LIKE 'job_ended%'"""
+echo = task("echo", codec=JSON, keeps_result=True)(lambda job, number: number)
+
+
+@pytest.fixture
+def queue(postgres_url, clock):
+    with connect(postgres_url, config=CONFIG, clock=clock) as queue:
+        yield queue
+
+
+@pytest.fixture
+def rival(postgres_url, clock):
+    with connect(postgres_url, config=CONFIG, clock=clock) as queue:
+        yield queue
+
+
+def gather(queue, count, *, fails, **options):
+    """Start a workflow, and end all its children but one."""
+    run = Run(queue, lambda flow: flow.gather("all", [child(echo, n) for n in range(count + 1)], **options))
+    run.run(tasks=[])
+    _slow, *leases = queue.lease_many(ACME, count + 1, "echo", worker_id="w", lease_ttl_secs=10**6)
+    if fails:
+        queue.fail_many([Failure(lease, "down", retryable=False) for lease in leases])
+    else:
+        queue.complete_many(leases)
+    return run
+
+
+def dead_children(queue, count):
+    return gather(queue, count, fails=True).job_id
+
+
+def awaited_jobs(queue, count):
+    """Return the id of a job that waits for `count` dead ones."""
+    jobs = queue.enqueue_many(ACME, [JobSpec("part")] * count)
+    join = queue.enqueue(ACME, "join", depends_on=jobs)
+    leases = queue.lease_many(ACME, count, "part", worker_id="w")
+    queue.fail_many([Failure(lease, "down", retryable=False) for lease in leases])
+    return join.job_id
+
+
+def retention_cost(queue):
+    """Return the statements, the bytes of their replies and the index entries of finished jobs that retention reads."""
+    engine = queue._engine
+    engine._settings.reload()
+    reaper_pass = reaping.ReaperPass(engine, engine._settings, engine._kept_jobs, queue.now_us())
+
+    def measure():
+        [(before,)] = queue.database.read(ROWS_READ)
+        with reply_sizes() as sizes:
+            reaper_pass._apply_retention()
+        return len(sizes), sum(sizes), queue.database.read(ROWS_READ)[0][0] - before
+
+    return queue.database.transaction(measure)
+
+
+@pytest.mark.parametrize("keep", [dead_children, awaited_jobs])
+def test_kept_jobs_cost_each_process_one_read(queue, rival, clock, keep):
+    keep(queue, 200)
+    clock.advance(101)
+    for reaper in queue, rival:
+        assert retention_cost(reaper)[0] < 20
+        statements, reply_bytes, entries = retention_cost(reaper)
+        assert (statements <= 6, reply_bytes < 1000, entries < 10) == (True, True, True)
+    assert queue.counts(ACME)[JobState.DEAD] == 200
+
+
+@pytest.mark.parametrize("fails", [False, True])
+def test_children_are_purged_once_their_outcomes_are_stored(queue, clock, fails):
+    queue.reschedule(ACME, dead_children(queue, 3), delay_secs=1000)
+    run = gather(queue, 2, fails=fails, partial=True)
+    clock.advance(101)
+    assert queue.reap_expired().purged == 0
+    run.run(tasks=[])
+    assert (queue.reap_expired().purged, queue.counts(ACME, "echo")[JobState.DEAD]) == (2, 3)
+
+
+@pytest.mark.parametrize("keep", [dead_children, awaited_jobs])
+def test_only_the_jobs_of_a_purged_owner_are_read(queue, rival, clock, keep):
+    owner = keep(queue, 2)
+    clock.advance(1)
+    keep(queue, 50)
+    clock.advance(101)
+    assert queue.reap_expired().purged == 0
+    rival.cancel(ACME, owner)
+    rival.purge(ACME, [owner])
+    dead = queue.counts(ACME)[JobState.DEAD]
+    assert (retention_cost(queue)[1] < 5000, queue.counts(ACME)[JobState.DEAD]) == (True, dead - 2)
+
+
+def test_groups_are_checked_in_turns(queue, clock, monkeypatch):
+    monkeypatch.setattr(kept_jobs, "WATCHED_GROUPS", 2)
+    joins = []
+    for _ in range(5):
+        joins.append(awaited_jobs(queue, 1))
+        clock.advance(1)
+    clock.advance(100)
+    queue.reap_expired()
+    queue.cancel(ACME, joins[2])
+    assert [queue.reap_expired().purged for _ in range(2)] == [0, 1]
+
+
+def test_job_that_was_locked_is_not_left_behind(queue, clock, postgres):
+    queue.enqueue(ACME, "plain")
+    job = queue.complete(queue.lease_next(ACME, "plain", worker_id="w"))
+    clock.advance(1)
+    gather(queue, 1, fails=False)
+    clock.advance(101)
+    with postgres.connect(autocommit=False) as other:
+        other.execute(queue.database.sql("SELECT FROM {schema}.job WHERE id = %s FOR UPDATE"), [job.job_id.bytes])
+        assert [queue.reap_expired().purged for _ in range(2)] == [0, 0]
+    assert queue.reap_expired().purged == 1
+
+
+def test_job_that_commits_late_is_found_when_all_are_read_again(queue, clock, postgres, monkeypatch):
+    queue.enqueue(ACME, "plain")
+    lease = queue.lease_next(ACME, "plain", worker_id="w", lease_ttl_secs=1000)
+    with postgres.connect(autocommit=False) as connection:
+        with queue.using(connection).transaction() as tx:
+            tx.complete(lease)
+        clock.advance(1)
+        gather(queue, 1, fails=False)
+        clock.advance(101)
+        assert queue.reap_expired().purged == 0
+    monkeypatch.setattr(kept_jobs, "MIN_REREAD_SECS", 0)
+    monkeypatch.setattr(kept_jobs, "REREAD_SECS_PER_JOB", 0)
+    assert queue.reap_expired().purged == 1
+
+
+def test_job_that_is_released_under_a_longer_age_is_purged_when_due(queue, clock):
+    join, _ = awaited_jobs(queue, 1), awaited_jobs(queue, 1)
+    clock.advance(101)
+    queue.reap_expired()
+    queue.configure(purge_after_secs=150)
+    queue.cancel(ACME, join)
+    assert queue.reap_expired().purged == 0
+    clock.advance(50)
+    assert queue.reap_expired().purged == 1
