@@ -111,7 +111,7 @@ class Worker:
     worker_id: the lease holder's name; defaults to the host, the PID and a random suffix.
     lease_ttl_secs: the duration of each lease; defaults to the queue's.
     reaper: start the reaper. A server or a shared queue's owner reaps regardless. If the queue has a
-        `lease_grace_secs`, the worker also reaps before each poll, which is seldom while it has a backlog.
+        `lease_grace_secs`, each poll also starts a pass, without waiting for it. Polls are seldom during a backlog.
     grace_secs: how long a shutdown waits for running handlers.
     rules: which exceptions are retried. Regardless, a job dies if the queue permanently rejects its outcome, such as an
         oversized result.
@@ -139,7 +139,7 @@ class Worker:
     lease_grace_secs: the minimum time between the end of a lease's TTL and its reclamation. The worker lengthens its
         leases by the part that the queue's own `lease_grace_secs` does not cover.
     preset: "fail-fast" changes the defaults to `rules=ErrorRules(unknown="dead")`, `retries_timeout=False`,
-        `lease_grace_secs=60` and `late="accept_if_unclaimed"`. The worker then also reclaims expired leases before it
+        `lease_grace_secs=60` and `late="accept_if_unclaimed"`. The worker then also reclaims expired leases when it
         polls, and their jobs skip the backoff. This covers its own kinds, and needs `reaper` and, with a token, `admin`
         on all scopes. Of the jobs that were reclaimed while it was stopped or busy, only those among the first 1,000
         pending ones skip the backoff.

@@ -1,10 +1,12 @@
 """Races between a fail-fast worker's lease recovery, other reapers and `wait_idle`."""
 
 import threading
+from unittest.mock import Mock
 
 import pytest
 
-from telha_queue import JobState, Queue, Scope, connect
+from telha_queue import JobState, Queue, QueueConfig, Scope, connect
+from telha_queue.errors import PermissionDenied
 from telha_queue.testing import memory_queue
 from telha_queue.worker import Worker, task
 from telha_queue.worker.leasing.lease_recovery import LeaseRecovery
@@ -62,6 +64,49 @@ def test_lease_reaped_with_a_shorter_grace_period_is_recovered(clock):
     reaper.reap_expired()
     recovery.recover()
     assert queue.lease_next(ACME, worker_id="w")
+
+
+@pytest.mark.parametrize(("grace_secs", "preset"), [(1, None), (0, "fail-fast")])
+def test_poll_does_not_wait_for_the_rest_of_a_reaper_pass(clock, monkeypatch, wait_until, grace_secs, preset):
+    queue = memory_queue(QueueConfig(lease_grace_secs=grace_secs, backoff_base_secs=60 if preset else 0), clock=clock)
+    queue.enqueue(ACME, "x")
+    queue.lease_next(ACME, worker_id="gone", lease_ttl_secs=10)
+    clock.advance(secs=11)
+    reap, retention_ended = queue.reap_expired, threading.Event()
+    monkeypatch.setattr(queue, "start_reaper", lambda: None)
+    monkeypatch.setattr(queue, "reap_expired", lambda: (reap(), retention_ended.wait(2 * TIMEOUT_SECS)))
+    with Worker(queue, tasks=[task("x")(lambda job: None)], preset=preset) as worker:
+        try:
+            wait_until(lambda: queue.counts(ACME)[JobState.COMPLETED] == 1)
+            queue.enqueue(ACME, "x")
+            wait_until(lambda: queue.counts(ACME)[JobState.COMPLETED] == 2)
+        finally:
+            retention_ended.set()
+        assert worker.wait_idle()
+
+
+def test_worker_is_idle_only_after_the_pass_that_its_poll_asked_for(clock, monkeypatch):
+    config = QueueConfig(lease_grace_secs=1, backoff_base_secs=0, purge_after_secs=5, idempotency_secs=5)
+    queue = memory_queue(config, clock=clock)
+    _, abandoned = queue.enqueue(ACME, "x"), queue.enqueue(ACME, "x")
+    queue.complete(queue.lease_many(ACME, 2, worker_id="gone", lease_ttl_secs=10)[0])
+    monkeypatch.setattr(queue, "start_reaper", lambda: None)
+    with Worker(queue, tasks=[task("x")(lambda job: None)]) as worker:
+        clock.advance(secs=11)
+        assert worker.wait_idle()
+        assert [(job.job_id, job.state) for job in queue.list(ACME)] == [(abandoned.job_id, JobState.COMPLETED)]
+
+
+def test_recovery_ends_once_a_requested_pass_is_denied(clock, monkeypatch, caplog):
+    queue = memory_queue(clock=clock)
+    queue.enqueue(ACME, "x")
+    queue.lease_next(ACME, worker_id="gone", lease_ttl_secs=10)
+    clock.advance(secs=10)
+    monkeypatch.setattr(queue, "start_reaper", lambda: None)
+    monkeypatch.setattr(queue, "reap_expired", Mock(side_effect=PermissionDenied("needs admin")))
+    with Worker(queue, tasks=[task("x")(lambda job: None)], preset="fail-fast") as worker:
+        assert worker.wait_idle()
+    assert caplog.text.count("leaving expired leases to the server's reaper") == 1
 
 
 def test_wait_idle_waits_for_a_job_leased_just_after_the_slots_were_drained(monkeypatch):

@@ -1,4 +1,4 @@
-"""Reclaims expired leases before a poll and makes their jobs due at once, as the fail-fast preset requires.
+"""Reclaims expired leases and makes their jobs due at once, as the fail-fast preset requires.
 
 A reaper always applies the backoff, and may belong to another process. The worker therefore watches the leases of its
 kinds, and cancels the backoff of those that were reclaimed, whichever reaper came first.
@@ -7,7 +7,7 @@ kinds, and cancels the backoff of those that were reclaimed, whichever reaper ca
 from __future__ import annotations
 
 import logging
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from contextlib import suppress
 
 from telha_queue._internal.skip_locked import skipping_locked
@@ -44,12 +44,15 @@ class LeaseRecovery:
         """Return True if the check interval has passed or a known lease has expired. Thread-safe."""
         return self._queue.now_us() >= min(self._next_check_us, self._first_expiry_us)
 
-    def recover(self) -> None:
-        """Recover the expired leases, if a check is due."""
+    def recover(self, request_pass: Callable[[], object] | None = None) -> None:
+        """Recover the expired leases, if a check is due.
+
+        `request_pass` starts a reaper pass elsewhere. A check then stays due until it has seen the leases reclaimed.
+        """
         if not self.is_due():
             return
         try:
-            self._check()
+            self._check(request_pass or self._queue.reap_expired)
         except PermissionDenied as error:
             log.warning("leaving expired leases to the server's reaper and its backoff: %s", error)
             self._first_expiry_us = self._next_check_us = _NEVER_US
@@ -64,7 +67,7 @@ class LeaseRecovery:
             with suppress(PermissionDenied):
                 self._cancel_backoff(job, self._queue.now_us())
 
-    def _check(self) -> None:
+    def _check(self, reap: Callable[[], object]) -> None:
         leased = page = self._list(JobState.LEASED)
         while len(page) == MAX_LIST:
             page = self._list(JobState.LEASED, page[-1])
@@ -74,7 +77,7 @@ class LeaseRecovery:
             for job in self._list(JobState.PENDING):
                 self._cancel_backoff(job, now_us)
         if any(self._expiry_us(job) <= now_us for job in leased):
-            self._queue.reap_expired()
+            reap()
         watched = {job.job_id: job for job in leased}
         for known in {job.job_id: job for job in self._leased + leased}.values():
             if (known.lease_deadline or 0) <= now_us:  # another reaper may grant a shorter grace period
@@ -82,7 +85,7 @@ class LeaseRecovery:
                 with suppress(JobNotFound):
                     job = self._queue.get(known.scope, known.job_id)
                     self._cancel_backoff(job, now_us)
-                    if job.state == JobState.LEASED:  # a pass skips a locked row, such as one that is being reclaimed
+                    if job.state == JobState.LEASED:  # the pass is still to come, or has skipped a locked row
                         watched[job.job_id] = job
         self._leased = list(watched.values())
         self._first_expiry_us = min(map(self._expiry_us, self._leased), default=_NEVER_US)

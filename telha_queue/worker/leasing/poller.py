@@ -35,6 +35,7 @@ from telha_queue.worker.leasing.auto_prefetch import AutoPrefetch
 from telha_queue.worker.leasing.lease_monitor import LeaseMonitor
 from telha_queue.worker.leasing.lease_recovery import LeaseRecovery
 from telha_queue.worker.leasing.leaser import Leaser
+from telha_queue.worker.leasing.poll_passes import PollPasses
 from telha_queue.worker.leasing.refills import Refills
 from telha_queue.worker.leasing.suspects import Suspects
 from telha_queue.worker.periodic import PeriodicScheduler
@@ -82,6 +83,7 @@ class Poller:
         self._scope = scope
         self._recovery = recovery
         self._reaps = reaps
+        self._passes = PollPasses(queue)
         self._scheduler = scheduler
         self._scheduled_at = self._limits_read_at = float("-inf")
         self._spare_due_at = math.inf
@@ -191,7 +193,18 @@ class Poller:
             self._queue.wake()
 
     def poll_now(self, timeout_secs: float) -> bool:
-        """Request a new poll and wait for it. Returns True if it leased a job or did not finish in time."""
+        """Request a new poll and wait for it. Returns True if it leased a job or did not finish in time.
+
+        If the poll asks for a reaper pass, this also waits for that, and for a poll that sees the reclaimed jobs.
+        """
+        deadline, requests = time.monotonic() + timeout_secs, self._passes.requests
+        if self._await_poll(timeout_secs):
+            return True
+        if self._passes.requests == requests:
+            return False
+        return not self._passes.wait(deadline - time.monotonic()) or self._await_poll(deadline - time.monotonic())
+
+    def _await_poll(self, timeout_secs: float) -> bool:
         with self._poll_finished:
             target = self._polls_started + 1
             self._poll_requested = True
@@ -208,6 +221,7 @@ class Poller:
             self.refills.close()
             if self._batches is not None:
                 self._batches.release_all()
+            self._passes.stop()
 
     def _poll_until_stopped(self) -> None:
         while not self._stopping.is_set():
@@ -251,9 +265,9 @@ class Poller:
     def _fill_slots(self, version: int) -> tuple[bool, tuple[Exact, ...]]:
         """Lease up to capacity. Returns whether any job was leased, and the kinds that still have capacity."""
         if self._recovery is not None:
-            self._recovery.recover()
+            self._recovery.recover(self._passes.request)
         if self._reaps and self._queue.config.lease_grace_secs > 0:
-            self._queue.reap_expired()
+            self._passes.request()
         if self._scheduler and time.monotonic() - self._scheduled_at >= self._interval_secs():
             self._scheduler.schedule_next()
             self._scheduled_at = time.monotonic()
