@@ -117,7 +117,8 @@ class KeptJobs:
 
 def read_step_rows(database: Database, children: Collection[tuple[bytes, Place]]) -> dict[bytes, bytes | None]:
     """Read what `is_uncollected` needs for these scopes and places in one query. Outcomes are returned empty."""
-    steps, outcomes = set(), []
+    steps: set[bytes] = set()
+    outcomes: list[bytes] = []
     for scope, place in children:
         keys = RowKeys(scope, place.workflow_id)
         steps.add(keys.open_step)
