@@ -108,7 +108,10 @@ cdef struct RetentionPass:
 cdef inline Status apply_retention(
     Store* store, Retention* retention, int64_t now_us, RetentionCounts* counts
 ) noexcept nogil:
-    """Run one bounded pass that archives and purges the finished jobs that are old enough."""
+    """Run one bounded pass that archives and purges the finished jobs that are old enough.
+
+    Then starts returning the disk space of deleted rows, whichever call has deleted them.
+    """
     cdef CallGuard guard
     cdef MutexLock lock
     cdef int64_t archive_us, purge_us
@@ -124,6 +127,7 @@ cdef inline Status apply_retention(
         status = _run_pass(store, retention, ARCHIVE, NEVER, now_us, counts)
     retention.end_pass(now_us)
     lock.unlock()
+    store.reclaim_space()
     return status
 
 

@@ -73,7 +73,6 @@ cdef inline Status reap(Store* store, int64_t now_us, ReapCounts* counts, List[R
         store.are_leases_loaded = False  # reload, to recover leases that were popped but not reaped
         lock.unlock()
     pass_lock.unlock()
-    store.compact_moved_files()
     return status
 
 

@@ -19,7 +19,6 @@ from record.keys cimport (
     state_prefix,
 )
 from record.record cimport Bytes, RecordView, Row, kind_of
-from storage.rocksdb cimport Snapshot
 from storage.storage cimport CODE_NOT_FOUND, JOBS, Status
 from store.lease_order cimport (
     LeaseRequest, cached_scopes, decode_at, has_job_key, is_delayed, is_leasable, matches_kind,
@@ -61,31 +60,29 @@ cdef inline Status count_kinds(Store* store, const char* scope, List[KindCount]*
 cdef inline Status _load_counts(Store* store) noexcept nogil:
     """Make the count cache current, unless there are too many (scope, kind) pairs. Requires a CallGuard."""
     cdef CountTable table
-    cdef const Snapshot* snapshot
+    cdef Cursor rows  # not a snapshot, whose release makes RocksDB 7.8 rewrite files
     cdef Status status
     store.observers.catch_up(store.database)
     if store.observers.counts.check_availability() != COUNTS_NEED_SCAN:
         return status
+    rows.skip_block_cache()
     store.observers.barrier.block()
-    snapshot = store.database.db().GetSnapshot()
+    rows.open_unpositioned(store)
     store.observers.counts.begin_count()
     store.observers.barrier.unblock()
     table = store.observers.counts.new_table()
-    status = _count_all(store, snapshot, &table)
-    store.database.db().ReleaseSnapshot(snapshot)
+    status = _count_all(store, &rows, &table)
     store.observers.counts.end_count(&table if status.ok() else NULL)
     return status
 
 
-cdef inline Status _count_all(Store* store, const Snapshot* snapshot, CountTable* out) noexcept nogil:
-    """Count the jobs in a snapshot by scope and kind. Stops early if `out` fills up."""
-    cdef Cursor rows
+cdef inline Status _count_all(Store* store, Cursor* rows, CountTable* out) noexcept nogil:
+    """Count the jobs that a cursor sees by scope and kind. Stops early if `out` fills up."""
     cdef RecordView job
-    rows.set_source(JOBS, snapshot)
-    rows.open(store, NULL, 0)
+    rows.seek(b"", 0)
     while rows.valid() and not out.is_full():
         if has_job_key(store, rows.key()) and key_state(rows.key().data()) < kJobStates:
-            if decode_at(&rows, &job).ok():
+            if decode_at(rows, &job).ok():
                 out.count(rows.key().data(), job.kind, key_state(rows.key().data()))
             else:
                 out.count_undecodable(rows.key().data(), key_state(rows.key().data()))

@@ -13,6 +13,7 @@
 #include <memory>
 
 #include "storage/settings.hpp"
+#include "storage/tombstone_range.hpp"
 
 namespace telha {
 
@@ -40,6 +41,9 @@ inline constexpr std::array<const char*, kColumnFamilies> kColumnFamilyNames = {
 inline constexpr uint32_t kSstFormatVersion = 5;
 inline constexpr size_t kArchiveBlockBytes = 32 << 10;  // large blocks compress similar records better
 inline constexpr size_t kJobsBlockBytes = 16 << 10;     // `jobs` is mostly scanned, and each block has a fixed cost
+// At this speed, LZ4 gives up on data that barely shrinks, such as vectors, and RocksDB stores it as it is. Text takes
+// 7% more space and no less time, so payloads keep the default. RocksDB 7.8 ignores the setting.
+inline constexpr int kResultAcceleration = 2;
 // The WAL limit can switch a memtable while its predecessor is being flushed. With two, writes would stop until then.
 inline constexpr int kMemtablesPerFamily = 3;
 // Key prefix of a priority band: scope, state, priority. Rows within a band are inserted in key order.
@@ -83,6 +87,14 @@ inline void limit_base_level(uint64_t bytes, rocksdb::ColumnFamilyOptions* optio
   options->level0_file_num_compaction_trigger = 8;
 }
 
+// When a snapshot is released, RocksDB rewrites every file of the last level that no compaction has written, although
+// most have nothing to drop. A template, because RocksDB 7.8 cannot turn that off.
+void keep_moved_files(auto* options) noexcept {
+  if constexpr (requires { options->bottommost_file_compaction_delay; }) {
+    options->bottommost_file_compaction_delay = UINT32_MAX;
+  }
+}
+
 inline rocksdb::ColumnFamilyOptions family_options(ColumnFamily family, const Settings& settings,
                                                    const std::shared_ptr<rocksdb::Cache>& cache) noexcept {
   rocksdb::BlockBasedTableOptions table;
@@ -105,6 +117,12 @@ inline rocksdb::ColumnFamilyOptions family_options(ColumnFamily family, const Se
   options.max_write_buffer_number = kMemtablesPerFamily;
   options.compression = compression(family);
   options.level_compaction_dynamic_level_bytes = true;
+  options.table_properties_collector_factories = {std::make_shared<TombstoneRange::Factory>()};
+  keep_moved_files(&options);
+  if (family == ColumnFamily::kPayloads || family == ColumnFamily::kResults) {
+    options.max_bytes_for_level_base = 64 << 20;  // under retention, each L0 compaction rewrites the base level
+  }
+  if (family == ColumnFamily::kResults) options.compression_opts.level = -kResultAcceleration;
   if (family == ColumnFamily::kIds) limit_base_level(16 << 20, &options);
   if (family == ColumnFamily::kJobs) {
     limit_base_level(32 << 20, &options);

@@ -8,11 +8,13 @@
 
 #include <algorithm>
 #include <array>
+#include <atomic>
 #include <chrono>
 #include <cstdarg>
 #include <functional>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <thread>
 #include <utility>
 #include <vector>
@@ -23,6 +25,7 @@
 #include "storage/open_check.hpp"
 #include "storage/pinned_file_system.hpp"
 #include "storage/settings.hpp"
+#include "storage/space_reclaimer.hpp"
 #include "storage/synced_files.hpp"
 #include "storage/thread_check.hpp"
 #include "storage/version_check.hpp"
@@ -44,9 +47,15 @@ class NullLogger final : public rocksdb::Logger {
 };
 
 // Remembers the background (flush or compaction) error that RocksDB has not recovered from. Thread-safe.
+//
+// A compaction that finds no space is not an error while writes can do without it. RocksDB tries again every second.
 class BackgroundErrors : public rocksdb::EventListener {
  public:
-  void OnBackgroundError(rocksdb::BackgroundErrorReason, rocksdb::Status* error) override {
+  void OnBackgroundError(rocksdb::BackgroundErrorReason reason, rocksdb::Status* error) override {
+    if (reason == rocksdb::BackgroundErrorReason::kCompaction && error->IsNoSpace() && !are_writes_stalled()) {
+      *error = rocksdb::Status::OK();
+      return;
+    }
     std::lock_guard lock(mutex_);
     // Keep NoSpace: the I/O errors that follow from a full disk do not name it as their cause.
     if (!error_.IsNoSpace() || !error->IsIOError()) error_ = *error;
@@ -57,6 +66,9 @@ class BackgroundErrors : public rocksdb::EventListener {
     std::lock_guard lock(mutex_);
     error_ = rocksdb::Status();
   }
+
+  // Call once the database is open, and with null before it is closed.
+  void watch(rocksdb::DB* db) noexcept { db_.store(db); }
 
   // Records the pending error, and any later one, in `failure`.
   void report_to(WriteFailure* failure) noexcept {
@@ -77,6 +89,16 @@ class BackgroundErrors : public rocksdb::EventListener {
   }
 
  private:
+  bool are_writes_stalled() const noexcept {
+    rocksdb::DB* const db = db_.load();
+    if (db == nullptr) return false;
+    uint64_t is_stopped = 0, rate_limit = 0;
+    (void)db->GetIntProperty(rocksdb::DB::Properties::kIsWriteStopped, &is_stopped);
+    (void)db->GetIntProperty(rocksdb::DB::Properties::kActualDelayedWriteRate, &rate_limit);
+    return is_stopped != 0 || rate_limit != 0;
+  }
+
+  std::atomic<rocksdb::DB*> db_{nullptr};
   mutable std::mutex mutex_;
   rocksdb::Status error_;
   WriteFailure* failure_ = nullptr;
@@ -135,9 +157,16 @@ class Database {
     if (!check.damage.empty()) *loss = {check.text(), mark.sequence - std::min(sequence, mark.sequence)};
     // Recovery flushed the contents of the old WALs to SST files, so everything up to `sequence` is durable.
     synced_files_.finish_open(sequence);
+    background_errors_->watch(db_.get());
+    reclaimer_.emplace(db_.get(), handles_, &synced_files_, settings.memtable_bytes);
     status = synced_files_.write_mark();
     if (!status.ok()) (void)close();
     return status;
+  }
+
+  // Starts returning the disk space of deleted rows in the background. Does nothing after open_read_only().
+  void reclaim_space() noexcept {
+    if (reclaimer_) reclaimer_->request();
   }
 
   // Makes background errors set `failure` until the database is closed. Call after each open().
@@ -180,6 +209,8 @@ class Database {
   // database, or RocksDB aborts.
   rocksdb::Status close() noexcept {
     if (db_ == nullptr) return rocksdb::Status::OK();
+    reclaimer_.reset();
+    background_errors_->watch(nullptr);
     for (auto*& handle : handles_) {
       if (handle != nullptr) db_->DestroyColumnFamilyHandle(handle);
       handle = nullptr;
@@ -322,6 +353,8 @@ class Database {
     options.wal_bytes_per_sync = 1 << 20;    // start writeback early to keep WAL fsyncs short
     options.delayed_write_rate = 128 << 20;  // initial limit in a stall; RocksDB lowers it until compaction keeps up
     options.max_total_wal_size = 4 * settings.memtable_bytes;
+    // Preallocating a file that stays small could take the last free space. Only the benchmarks' baseline does it.
+    options.allow_fallocate = settings.uses_stock_wal;
     return options;
   }
 
@@ -362,6 +395,7 @@ class Database {
   std::unique_ptr<rocksdb::Env> env_ = new_env(std::make_shared<TrackingFileSystem>(&synced_files_));
   std::unique_ptr<rocksdb::DB> db_;
   std::array<rocksdb::ColumnFamilyHandle*, kColumnFamilies> handles_{};
+  std::optional<SpaceReclaimer> reclaimer_;
 };
 
 }  // namespace telha

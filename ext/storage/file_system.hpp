@@ -13,6 +13,7 @@
 #include <utility>
 #include <vector>
 
+#include "storage/compaction_room.hpp"
 #include "storage/owner_lock.hpp"
 #include "storage/pinned_file_system.hpp"
 #include "storage/pinned_path.hpp"
@@ -236,13 +237,18 @@ class TrackingFileSystem final : public rocksdb::FileSystemWrapper {
       return track(path, 0, open(path, O_TRUNC, out), out);
     }
 #endif
-    return track(path, 0, map_quota_error([&] { return target()->NewWritableFile(path, options, out, debug); }), out);
+    IOStatus status = map_quota_error([&] { return target()->NewWritableFile(path, options, out, debug); });
+    status = track(path, 0, std::move(status), out);
+    if (status.ok() && path.ends_with(".sst")) {
+      *out = std::make_unique<RoomLimitedFile>(std::move(*out), background_room_bytes(target(), path));
+    }
+    return status;
   }
   IOStatus ReopenWritableFile(const std::string& path, const Options& options, WritableFile* out,
                               Debug* debug) override {
     create_private_file(path);
     const IOStatus status = map_quota_error([&] { return target()->ReopenWritableFile(path, options, out, debug); });
-    // Recovery reopens a WAL only to release its preallocated space. If it were tracked, the sync mark would come to
+    // Recovery reopens a WAL only to release any preallocated space. If it were tracked, the sync mark would come to
     // include its torn tail, which the next open would report as damage.
     if (path.ends_with(".log")) return status;
     uint64_t bytes = 0;

@@ -67,6 +67,4 @@ cdef extern from "rocksdb/db.h" namespace "rocksdb" nogil:
             const ReadOptions& options, ColumnFamilyHandle* family, const Slice& key, PinnableSlice* value
         ) noexcept
         Iterator* NewIterator(const ReadOptions& options, ColumnFamilyHandle* family) noexcept
-        const Snapshot* GetSnapshot() noexcept
         bint GetIntProperty(ColumnFamilyHandle* family, const Slice& property, uint64_t* value) noexcept
-        void ReleaseSnapshot(const Snapshot* snapshot) noexcept

@@ -165,11 +165,24 @@ class SyncedFiles {
 
   // Fsyncs the existing WALs before RocksDB creates a new one. Otherwise a power failure could keep the new WAL and
   // lose writes from an older one, and recovery would replay across the gap.
+  //
+  // No WAL follows a failed one: a RocksDB built with assertions would abort when a flush switches from it.
   rocksdb::Status before_create(const std::string& path) noexcept {
     const auto name = name_of(path);
     if (!name || !name->is_wal) return rocksdb::Status::OK();
     const rocksdb::Status status = sync_wals(unsynced_wals());
-    return status.ok() ? write_mark() : status;
+    if (!status.ok()) return status;
+    return has_wal_failed() ? rocksdb::Status::IOError("an earlier write to the WAL has failed") : write_mark();
+  }
+
+  // Returns the total length of the WALs.
+  uint64_t wal_bytes() noexcept {
+    uint64_t bytes = 0;
+    std::lock_guard lock(files_mutex_);
+    for (const auto& [name, file] : files_) {
+      if (file.kind != FileKind::kManifest) bytes += file.tracked->written_bytes.load();
+    }
+    return bytes;
   }
 
   struct WalLength {

@@ -13,7 +13,7 @@
 namespace telha {
 
 // Runs `call` while another thread periodically signals that condition variable. Returns false, without running it, if
-// the thread cannot start. A manual compaction that is running meanwhile may be cancelled.
+// the thread cannot start. It may cancel a compaction of SpaceReclaimer, whose next round repeats it.
 template <typename Db, typename Call>
 bool run_with_wakeups(Db* db, Call call) noexcept {
   static constexpr std::chrono::milliseconds kInterval{250};

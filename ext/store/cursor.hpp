@@ -48,10 +48,15 @@ class Cursor {
       upper_ = bound_;
       options_.iterate_upper_bound = &upper_;
     }
-    store_ = store;
-    create_iterator();
+    open_unpositioned(store);
     const std::string_view target = std::max(from, first);
     seek(target.data(), target.size());
+  }
+
+  // Fixes the rows that the cursor will see, without reading any. Call seek() next.
+  void open_unpositioned(Store* store) noexcept {
+    store_ = store;
+    create_iterator();
   }
 
   // Seeks to the last key in [low, high), for a scan with previous(). Does not support use_empty_ranges().
@@ -62,8 +67,7 @@ class Cursor {
     upper_ = bound_;
     options_.iterate_lower_bound = &lower_;
     options_.iterate_upper_bound = &upper_;
-    store_ = store;
-    create_iterator();
+    open_unpositioned(store);
     iterator_->SeekToLast();
   }
   void previous() noexcept { iterator_->Prev(); }

@@ -3,7 +3,6 @@
 
 #include <rocksdb/db.h>
 #include <rocksdb/write_batch.h>
-#include <sys/statvfs.h>
 
 #include <atomic>
 #include <condition_variable>
@@ -247,16 +246,9 @@ class Store : public StoreClock {
     if (settings.durability != Durability::kSync && !fork::is_forked_child()) turns_.release();
   }
 
-  // Makes RocksDB rewrite, once and in the background, the bottommost files that no compaction has read. It moves a
-  // file that overlaps no other to the last level with its tombstones. If keys are ordered by time, no later file
-  // overlaps it either, so it would stay forever. RocksDB looks for such files only when a snapshot is released.
-  //
-  // Requires a CallGuard. Does nothing unless the disk has room, because a failed compaction also fails writes.
-  void compact_moved_files() noexcept {
-    const uint64_t needed_bytes = 2 * settings.memtable_bytes + (128 << 20);
-    struct statvfs disk{};
-    if (::fstatvfs(owner.directory_fd(), &disk) != 0 || uint64_t{disk.f_bavail} * disk.f_frsize < needed_bytes) return;
-    database.db()->ReleaseSnapshot(database.db()->GetSnapshot());
+  // See storage/space_reclaimer.hpp. Requires a CallGuard.
+  void reclaim_space() noexcept {
+    if (!failure.is_set()) database.reclaim_space();
   }
 
   bool is_open() const noexcept { return phase_.load() == Phase::kOpen; }

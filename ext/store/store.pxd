@@ -90,7 +90,7 @@ cdef extern from "store/store.hpp" namespace "telha" nogil:
         void request_sync(int event) noexcept
         Status sync(DeferredWrites writes) noexcept
         Status flush() noexcept
-        void compact_moved_files() noexcept
+        void reclaim_space() noexcept
         Status reopen() noexcept
         void reopen_if_failed() noexcept
         uint64_t next_created_at(int64_t now_us) noexcept
@@ -116,6 +116,7 @@ cdef extern from "store/cursor.hpp" namespace "telha" nogil:
         void use_empty_ranges() noexcept
         void open(Store* store, const char* prefix, size_t size) noexcept
         void open_at(Store* store, const char* prefix, size_t size, const char* start, size_t start_size) noexcept
+        void open_unpositioned(Store* store) noexcept
         void open_at_last(Store* store, const Slice& low, const Slice& high) noexcept
         void previous() noexcept
         void seek(const char* key, size_t size) noexcept

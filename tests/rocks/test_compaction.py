@@ -1,13 +1,74 @@
-"""The files of deleted rows do not accumulate."""
+"""Stored payloads are not rewritten, and the disk space of deleted rows returns."""
 
 from __future__ import annotations
 
-from telha_queue import JobSpec, Queue, QueueConfig, Scope
+import os
+from contextlib import suppress
+from pathlib import Path
+
+import pytest
+
+from telha_queue import JobSpec, JobState, Queue, QueueConfig, Scope
 from tests.polling import wait_until
 from tests.rocks.conftest import COLUMN_FAMILIES
+from tests.torture.crash import mounts
 
 ACME = Scope.named("acme")
 CONFIG = QueueConfig(durability="os", purge_after_secs=60)
+DEFAULT_BUFFERS = QueueConfig(durability="os")
+SMALL_BUFFERS = QueueConfig(durability="os", memtable_bytes=1 << 20)
+DOCUMENT_BYTES = 20_000
+MIB = 1 << 20
+
+
+def run_jobs(queue, count, size_bytes=DOCUMENT_BYTES):
+    """Complete jobs whose payloads and results have this size and do not compress. Returns their ids."""
+    job_ids = []
+    for _ in range(count // 50):
+        queue.enqueue_many(ACME, [JobSpec("x", os.urandom(size_bytes)) for _ in range(50)])
+        leases = queue.lease_many(ACME, 50, worker_id="w")
+        queue.finish_many(leases, [os.urandom(size_bytes) for _ in leases])
+        job_ids += [lease.job_id for lease in leases]
+    return job_ids
+
+
+def purge(queue, job_ids):
+    for start in range(0, len(job_ids), 500):
+        queue.purge(ACME, job_ids[start : start + 500])
+
+
+def file_sizes(path: Path, pattern: str = "*") -> dict[str, int]:
+    sizes = {}
+    for file in path.glob(pattern):
+        with suppress(FileNotFoundError):
+            sizes[file.name] = file.stat().st_size
+    return sizes
+
+
+def directory_bytes(path: Path) -> int:
+    return sum(file_sizes(path).values())
+
+
+def sst_bytes(queue, family):
+    return queue._engine.read_property(COLUMN_FAMILIES.index(family), b"rocksdb.total-sst-files-size")
+
+
+def reap_until(queue, condition):
+    wait_until(lambda: queue.reap_expired() is not None and condition())
+
+
+def leave_tombstone_file(path):
+    """Give a closed queue a file that the next round deletes. It is in the last column family that a round visits."""
+    with Queue.open(path, DEFAULT_BUFFERS) as queue:
+        queue.keep_changes()
+        queue.enqueue(ACME, "marker")
+        queue.keep_changes(0)
+
+
+def finish_round(queue):
+    """Wait for the end of a round. Requires `leave_tombstone_file`."""
+    assert sst_bytes(queue, "changes") > 0
+    reap_until(queue, lambda: sst_bytes(queue, "changes") == 0)
 
 
 def test_files_that_hold_only_tombstones_are_deleted(path, clock):
@@ -27,3 +88,137 @@ def test_files_that_hold_only_tombstones_are_deleted(path, clock):
 
         assert queue._engine.read_property(0, b"rocksdb.total-sst-files-size") > 0  # RocksDB knows the property
         wait_until(are_files_deleted)
+
+
+@pytest.mark.parametrize("purged", [0, 3])
+def test_passes_and_counts_keep_the_wal_and_rewrite_no_payload(path, ldb, purged):
+    with Queue.open(path, SMALL_BUFFERS) as queue:
+        job_ids = run_jobs(queue, 200)
+    leave_tombstone_file(path)
+    ldb.delete("default", b"counts")  # as after a crash, the first count scans the jobs
+    with Queue.open(path, DEFAULT_BUFFERS) as queue:
+        documents = {name for name, size in file_sizes(path, "*.sst").items() if size > 5 * DOCUMENT_BYTES}
+        wals = file_sizes(path, "*.log").keys()
+        purge(queue, job_ids[:purged])
+        assert queue.counts()[JobState.COMPLETED] == 200 - purged
+        finish_round(queue)
+        assert sum(size for name, size in file_sizes(path).items() if name in documents) > 400 * DOCUMENT_BYTES
+        assert wals <= file_sizes(path).keys()
+
+
+@pytest.mark.parametrize("restarts", [False, True])
+@pytest.mark.parametrize("config", [DEFAULT_BUFFERS, SMALL_BUFFERS], ids=["default", "small"])
+@pytest.mark.parametrize("jobs", ["documents", "small", "archived"])
+def test_purging_an_idle_queue_returns_its_space(path, jobs, config, restarts):
+    with Queue.open(path, config) as queue:
+        job_ids = run_jobs(queue, 200) if jobs == "documents" else run_jobs(queue, 4000, 400)
+        for start in range(0, len(job_ids) * (jobs == "archived"), 500):
+            queue.archive(ACME, job_ids[start : start + 500])
+        if restarts:
+            queue.reopen()
+        assert directory_bytes(path) > 3 * MIB
+        purge(queue, job_ids)
+        if restarts:
+            queue.reopen()
+        reap_until(queue, lambda: directory_bytes(path) < MIB // 2)
+        assert queue.failure is None
+
+
+def test_deleting_data_returns_its_space(path):
+    keys = [b"%d" % number for number in range(200)]
+    with Queue.open(path, DEFAULT_BUFFERS) as queue:
+        with queue.transaction() as tx:
+            for key in keys:
+                tx.put("texts", key, os.urandom(DOCUMENT_BYTES))
+        with queue.transaction() as tx:
+            for key in keys:
+                tx.delete("texts", key)
+        reap_until(queue, lambda: directory_bytes(path) < MIB // 2)
+
+
+def test_purging_the_oldest_jobs_leaves_the_files_of_the_others_alone(path):
+    with Queue.open(path, SMALL_BUFFERS) as queue:
+        job_ids = run_jobs(queue, 600)
+        queue.reopen()
+        stored = file_sizes(path, "*.sst")
+        purge(queue, job_ids[:200])
+        reap_until(queue, lambda: directory_bytes(path) < 2 * 440 * DOCUMENT_BYTES)
+        assert sum(stored.get(name, 0) for name in file_sizes(path)) > 2 * 340 * DOCUMENT_BYTES
+        assert {len(queue.find(job_id).result) for job_id in job_ids[200:]} == {DOCUMENT_BYTES}
+        assert not queue.fsck().found
+
+
+@pytest.mark.parametrize("step", ["reopen", "snapshot", "fsck"])
+def test_round_may_be_interrupted(path, tmp_path, step):
+    with Queue.open(path, SMALL_BUFFERS) as queue:
+        kept = run_jobs(queue, 50)
+        for number in range(3):
+            purge(queue, run_jobs(queue, 150))
+            queue.reap_expired()
+            getattr(queue, step)(*[tmp_path / f"snapshot{number}"] * (step == "snapshot"))
+        reap_until(queue, lambda: directory_bytes(path) < 2 * 100 * DOCUMENT_BYTES + MIB)
+        assert [job.job_id for job in queue.list(limit=1000)] == kept
+        assert queue.failure is None
+
+
+def test_fork_and_kill_during_a_round_lose_nothing(path, run_child):
+    program = """
+queue = Queue.open(PATH, QueueConfig(durability="os", memtable_bytes=1 << 20))
+emit(queue.enqueue(Scope.SYSTEM, "kept", bytes(20_000)).job_id)
+queue.enqueue_many(ACME, [JobSpec("x", os.urandom(20_000)) for _ in range(200)])
+queue.purge(ACME, [job.job_id for job in queue.complete_many(queue.lease_many(ACME, 200, worker_id="w"))])
+queue.reap_expired()
+if os.fork() == 0:
+    sys.exit(0)
+assert os.wait()[1] == 0
+os.kill(os.getpid(), signal.SIGKILL)
+"""
+    kept = [job_id for _ in range(2) for job_id in run_child(program, code=-9)]
+    with Queue.open(path, SMALL_BUFFERS) as queue:
+        reap_until(queue, lambda: directory_bytes(path) < MIB // 2)
+        assert [(str(job.job_id), job.payload) for job in queue.list()] == [(each, bytes(20_000)) for each in kept]
+
+
+@pytest.fixture
+def fill_disk(path):
+    """Put the queue on a small disk. fill_disk(free_bytes) takes up all other space, and returns the file that does."""
+    if not mounts.can_mount():
+        pytest.skip("no permission to mount")
+    with mounts.tmpfs(path, 64 * MIB):
+
+        def fill(free_bytes):
+            usage = os.statvfs(path)
+            (path / "ballast").write_bytes(bytes(usage.f_bavail * usage.f_frsize - free_bytes))
+            return path / "ballast"
+
+        yield fill
+
+
+@pytest.mark.linux(tool="mount")
+@pytest.mark.parametrize("durability", ["os", "group", "sync"])
+@pytest.mark.parametrize("config", [DEFAULT_BUFFERS, SMALL_BUFFERS], ids=["default", "small"])
+def test_purging_returns_space_on_a_nearly_full_disk(path, fill_disk, config, durability):
+    with Queue.open(path / "queue", config.replace(durability=durability)) as queue:
+        job_ids = run_jobs(queue, 300)
+        fill_disk(3 * MIB)  # RocksDB may still have to flush the last batch, which takes two of them
+        purge(queue, job_ids)
+        reap_until(queue, lambda: directory_bytes(path / "queue") < MIB // 2)
+        assert queue.failure is None
+
+
+@pytest.mark.matrix
+@pytest.mark.linux(tool="mount")
+def test_compaction_without_room_fails_no_write_and_is_repeated(path, fill_disk):
+    with Queue.open(path / "queue", DEFAULT_BUFFERS) as queue:
+        job_ids = run_jobs(queue, 300)
+        queue.reopen()
+        purge(queue, job_ids[::3] + job_ids[1::3])
+    leave_tombstone_file(path / "queue")
+    with Queue.open(path / "queue", DEFAULT_BUFFERS) as queue:
+        ballast = fill_disk(MIB)
+        finish_round(queue)
+        assert sst_bytes(queue, "payloads") > 300 * DOCUMENT_BYTES
+        assert queue.failure is None
+        queue.enqueue(ACME, "x", bytes(MIB // 2))
+        ballast.unlink()
+        reap_until(queue, lambda: sst_bytes(queue, "payloads") + sst_bytes(queue, "results") < 220 * DOCUMENT_BYTES)

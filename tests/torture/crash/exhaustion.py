@@ -17,7 +17,7 @@ from tests.torture.crash.ledger import FaultLedger, count_lost_and_phantom
 from tests.torture.harness import Harness, Request, Result, total
 
 DISK_BYTES = 20 * 2**20
-"""Recovery copies the WAL to SST files. It can reach the free space plus the 4.4 MiB that mode `group` preallocates."""
+"""Recovery copies the WAL to SST files. The disk must have room for both."""
 PAYLOADS = (100, 4096, 20_000, 200 * 1024)
 MEMTABLES = (64 * 1024, 512 * 1024, 64 * 2**20)
 """With the smallest, a flush, compaction or MANIFEST write hits the full disk first; with the largest, the WAL does."""

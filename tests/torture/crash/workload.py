@@ -11,6 +11,7 @@ It extends tests/rocks/kill_worker.py with a step limit, repeated open-to-close 
 
 from __future__ import annotations
 
+import os
 import sys
 import threading
 from collections.abc import Callable
@@ -24,6 +25,9 @@ from telha_queue import JobState, Queue, QueueConfig
 from telha_queue.errors import InvalidTransition, JobError, LeaseConflict, StorageError
 from tests.rocks.kill_worker import SCOPES, Caller, emit, records_in
 from tests.torture.crash.observer import Observer, run_deferred
+
+PAYLOAD_BYTES = [int(size) for size in os.environ.get("TORTURE_PAYLOAD_BYTES", "20,60,600,5000").split(",")]
+"""The sizes that single enqueues choose from."""
 
 
 class Worker(Caller):
@@ -72,7 +76,7 @@ class Worker(Caller):
         roll = self.random.random()
         self.count += 1
         kind = f"{self.seed}:{self.name}:{self.count}"
-        payload = self.random.randbytes(self.random.choice((20, 60, 600, 5000)))
+        payload = self.random.randbytes(self.random.choice(PAYLOAD_BYTES))
         scope = self.random.choice(SCOPES)
         if roll < 0.4:
             key = kind if self.random.random() < 0.5 else None
