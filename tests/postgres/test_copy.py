@@ -156,6 +156,7 @@ def test_every_table_is_copied_or_deliberately_left_out(postgres, postgres_url, 
         name for (name,) in postgres.execute("SELECT tablename FROM pg_tables WHERE schemaname = %s", [postgres_schema])
     }
     derived = {
+        "applied_limit",
         "limit_total",
         "parked_job",
         "arrival",

@@ -58,6 +58,8 @@ _UNDEFINED = ("42883", "42704")
 """The SQLSTATEs of a missing function and a missing type."""
 _RETRY_SECS = 0.25
 _SHORT_WAIT = "set_config('lock_timeout', '100ms', true)"
+_HOLDING_WAIT = "set_config('lock_timeout', least($11::bigint / 8000 + 1, 2147483647)::text, true)"
+"""An eighth of the TTL, in milliseconds."""
 _POLL_SECS = 0.01
 
 
@@ -103,7 +105,7 @@ class Leasing(Operations):
         """Run a claim, and add it to `sent`. `write` holds the arguments of a write that must succeed first."""
         has_claim_v2 = self._has_claim_v2
         prefetch = self._prefetch_arguments(claim) if has_claim_v2 else []
-        wait = self._scheduler_wait(bool(write))
+        wait = self._scheduler_wait(bool(write), continues)
         sql = _claim_statement(has_claim_v2, len(write), bool(prefetch), self.database.lock_clause, wait)
         arguments = [*self._claim_arguments(claim, continues, has_claim_v2), *write, *prefetch]
         claim_id = ClaimId(*arguments[1:3])
@@ -149,18 +151,24 @@ class Leasing(Operations):
             return [(rows[0][0], _UNFINISHED)]
         return rows
 
-    def _scheduler_wait(self, has_write: bool) -> str:
-        """Return the SQL, if any, that limits a claim's wait for the scheduler's lock, so that no outcome waits for it.
+    def _scheduler_wait(self, has_write: bool, holds_jobs: bool = False) -> str:
+        """Return the SQL, if any, that limits a claim's wait for the scheduler's lock.
 
-        A thread that skips locked jobs writes a worker's outcomes. It waits only if no job is left that could end, and
-        briefly, because the worker's poller can lease instead.
+        No outcome waits for it, and no job that the call holds expires meanwhile. A thread that skips locked jobs
+        writes a worker's outcomes. It waits only if no job is left that could end, and briefly, because the worker's
+        poller can lease instead.
         """
-        if self.database.in_transaction or not (has_write or self.database.lock_clause):
+        if self.database.in_transaction:
             return ""
-        return NO_WAIT if has_write or self._leases.rows else _SHORT_WAIT
+        if has_write or self.database.lock_clause:
+            return NO_WAIT if has_write or self._leases.rows else _SHORT_WAIT
+        return _HOLDING_WAIT if holds_jobs and self.database.checks_clock else ""
 
     def _collect(self, claim: Claim, rows: Sequence[Sequence[Any]], sent: list[ClaimId]) -> JobRecords:
-        """Return the jobs of a claim's rows, and claim again while it is unfinished or has found only corrupt rows."""
+        """Return the jobs of a claim's rows, and claim again while it is unfinished or has found only corrupt rows.
+
+        Once the call holds jobs, it goes on only while each claim finds more and half of their TTL remains.
+        """
         try:
             self.database.require_open()
         except StoreClosed:  # the caller could neither finish nor release the jobs
@@ -171,7 +179,7 @@ class Leasing(Operations):
             while rows:
                 is_unfinished = rows[-1][0] == _UNFINISHED
                 leased += (jobs := self._accept(claim, rows))
-                if leased and not is_unfinished:
+                if leased and (not is_unfinished or not jobs or self._is_half_over(leased[0], claim.ttl_us)):
                     break
                 if is_unfinished and not jobs and self._scheduler_wait(has_write=False) == NO_WAIT:
                     break
@@ -182,6 +190,10 @@ class Leasing(Operations):
             if not leased:  # otherwise the caller must get the jobs that it now holds
                 raise
         return leased
+
+    def _is_half_over(self, job: JobRecord, ttl_us: int) -> bool:
+        """Return whether half of a lease's TTL has passed. An injected clock is assumed to stand still in a call."""
+        return self.database.checks_clock and (job.lease_deadline or 0) - self.database.clock() < ttl_us // 2
 
     def _commit_and_claim(self, write: Write, claim: Claim) -> JobRecords | None:
         """Apply a write that only updates jobs, and lease in the same statement. Returns None if it lost a race."""

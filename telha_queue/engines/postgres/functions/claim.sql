@@ -132,8 +132,9 @@ BEGIN
         v_dead_reads := {schema}.dead_lane_reads_v1();
     END IF;
     -- The lanes are updated before the kinds are listed, so that the list includes the kinds of all lanes.
+    -- A lease of several claims updates them before it holds jobs, because it then ends at a claim that finds none.
     v_has_lanes := v_is_scheduled AND v_limited_kinds IS NOT NULL
-        AND (p_filter IS NOT NULL OR {schema}.needs_lanes_v1());
+        AND (p_filter IS NOT NULL OR p_n > {schema}.max_scheduled_v1() OR {schema}.needs_lanes_v1());
     IF (v_has_lanes AND NOT {schema}.update_lanes_v1(p_now))
         OR (v_count = 10000 AND v_limited_kinds IS NOT NULL AND (v_is_scheduled OR v_may_be_limited))
     THEN

@@ -4,7 +4,7 @@
 -- A lane has one row for each priority, because dead entries collect at the start of each priority in the indexes of
 -- `job`. Its first row says whether it is open. Closing it closes every row, but a later row may then stay closed until
 -- it is the first, so that a key that keeps filling up rewrites only one.
--- See also lane_updates.sql and lane_epochs.sql.
+-- See also lane_updates.sql, full_lanes.sql and lane_epochs.sql.
 
 -- Held until commit. Its holder never waits for a job's row, so it may be taken after those.
 CREATE OR REPLACE FUNCTION {schema}.lock_scheduler_v1() RETURNS void LANGUAGE plpgsql AS $$
@@ -117,11 +117,13 @@ CREATE OR REPLACE FUNCTION {schema}.update_lanes_v1(p_now bigint) RETURNS boolea
 SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_bitmapscan = off SET enable_sort = off
 SET jit = off AS $$
 DECLARE
-    v_batch CONSTANT integer := 10000;
+    v_batch CONSTANT integer := 5000;
     v_many CONSTANT integer := 100;
+    v_min_checked CONSTANT integer := 256;
     v_epoch CONSTANT bigint := {schema}.lane_epoch_v1();
     v_updates {schema}.lane_update[];
     v_opened {schema}.lane_update[];
+    v_until bigint[];  -- for each of v_opened
     v_empty tid[];
     v_behind tid[];
     v_heads tid[];
@@ -180,19 +182,27 @@ BEGIN
         ) closed
         UNION ALL SELECT u FROM unnest(v_updates) u WHERE place IS NOT NULL
     );
+    -- Checking a lane costs less than opening it and closing it again. A few are more likely to have just been freed.
+    IF cardinality(v_opened) >= v_min_checked THEN
+        v_until := {schema}.full_until_v1(v_opened, p_now);
+    END IF;
     IF cardinality(v_opened) > 0 THEN
-        WITH opened AS (
-            INSERT INTO {schema}.lane_v2 AS lane (scope, kind, job_group, priority, place, epoch)
-            SELECT DISTINCT ON (1, 2, 3, 4) scope, kind, job_group, {schema}.priority_of_v1(place), place, v_epoch
-            FROM unnest(v_opened) ORDER BY 1, 2, 3, 4, 5
+        WITH written AS (
+            INSERT INTO {schema}.lane_v2 AS lane (scope, kind, job_group, priority, place, closed_until, epoch)
+            SELECT DISTINCT ON (1, 2, 3, 4)
+                scope, kind, job_group, {schema}.priority_of_v1(place), place, until, v_epoch
+            FROM unnest(v_opened, v_until) opened (scope, kind, job_group, place, until) ORDER BY 1, 2, 3, 4, 5
             ON CONFLICT (scope, epoch, job_group, kind, priority) DO UPDATE
-            SET place = least(lane.place, excluded.place), closed_until = NULL
-            WHERE excluded.place < lane.place OR lane.closed_until IS NOT NULL
+            SET place = least(lane.place, excluded.place), closed_until = excluded.closed_until
+            WHERE excluded.place < lane.place OR lane.closed_until IS DISTINCT FROM excluded.closed_until
             RETURNING *
         )
         INSERT INTO {schema}.scope_head_v2 AS head (scope, kind, place, epoch)
-        SELECT DISTINCT ON (1, 2) scope, kind, place, v_epoch FROM opened ORDER BY 1, 2, 3
+        SELECT DISTINCT ON (1, 2) scope, kind, place, v_epoch FROM written WHERE closed_until IS NULL ORDER BY 1, 2, 3
         ON CONFLICT (scope, epoch, kind) DO UPDATE SET place = excluded.place WHERE excluded.place < head.place;
+    END IF;
+    IF v_until IS NOT NULL THEN  -- their rows of other priorities
+        PERFORM {schema}.close_lanes_v1(v_epoch, v_opened, v_until);
     END IF;
     v_heads := ARRAY(
         (SELECT ctid FROM {schema}.scope_head_v2 WHERE epoch = v_epoch AND closed_until <= p_now ORDER BY closed_until)
@@ -207,14 +217,41 @@ BEGIN
     RETURN coalesce(cardinality(v_updates), 0) < v_batch AND cardinality(v_opened) < v_batch;
 END $$;
 
+-- Appends the lane updates of the kinds that are within p_limited but not within p_before. Requires a lock on `job`.
+CREATE OR REPLACE FUNCTION {schema}.add_lanes_v1(p_limited bytea[], p_before bytea[]) RETURNS void LANGUAGE plpgsql
+SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_bitmapscan = off SET enable_sort = off
+SET jit = off AS $$
+DECLARE
+    v_kind bytea;
+BEGIN
+    FOREACH v_kind IN ARRAY {schema}.ready_kinds_v1(NULL, '') LOOP
+        CONTINUE WHEN width_bucket(v_kind, p_limited) % 2 = 0 OR width_bucket(v_kind, p_before) % 2 = 1;
+        INSERT INTO {schema}.lane_update_v2 SELECT scope, v_kind, job_group, (min(ARRAY[place]))[1] FROM (
+            SELECT scope, job_group, place FROM {schema}.job WHERE ready AND state = 0 AND kind = v_kind ORDER BY place
+        ) jobs GROUP BY scope, job_group, {schema}.priority_of_v1(place);
+    END LOOP;
+END $$;
+
 -- Deletes the lanes of the kinds that have no limit or no ready job. Requires the scheduler lock.
 CREATE OR REPLACE FUNCTION {schema}.prune_lanes_v1(p_limited bytea[]) RETURNS void LANGUAGE plpgsql
 SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_bitmapscan = off SET enable_sort = off
 SET jit = off AS $$
+DECLARE
+    v_epoch CONSTANT bigint := {schema}.lane_epoch_v1();
+    v_kind bytea := decode('ff', 'hex');
 BEGIN
     DELETE FROM {schema}.lane_update WHERE coalesce(width_bucket(kind, p_limited), 0) % 2 = 0;
-    DELETE FROM {schema}.lane WHERE coalesce(width_bucket(kind, p_limited), 0) % 2 = 0
-        OR kind NOT IN (SELECT unnest({schema}.ready_kinds_v1(NULL, '')));  -- a new budget would keep visiting these
+    DELETE FROM ONLY {schema}.lane WHERE coalesce(width_bucket(kind, p_limited), 0) % 2 = 0;
+    LOOP
+        v_kind := {schema}.previous_lane_kind_v1(NULL, NULL, v_kind);
+        EXIT WHEN v_kind IS NULL;
+        CONTINUE WHEN width_bucket(v_kind, p_limited) % 2 = 1 AND (  -- a new budget would keep visiting an empty kind
+            SELECT true FROM {schema}.job WHERE ready AND state = 0 AND kind = v_kind ORDER BY place DESC LIMIT 1
+        );
+        DELETE FROM {schema}.lane_v2 WHERE ctid = ANY (ARRAY(
+            SELECT ctid FROM {schema}.lane_v2 WHERE epoch = v_epoch AND priority >= '' AND kind = v_kind ORDER BY place
+        ));
+    END LOOP;
     DELETE FROM {schema}.scope_head WHERE coalesce(width_bucket(kind, p_limited), 0) % 2 = 0;
     IF p_limited IS NULL THEN  -- these rows would hide the lanes of a data-only restore
         DELETE FROM {schema}.lane_epoch;

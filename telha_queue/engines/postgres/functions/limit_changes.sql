@@ -1,46 +1,89 @@
 -- Changes of limits, overrides and cooldowns, and the removal of what has left its window. Each change locks `meta`,
 -- then key_setting, then jobs, and then the scheduler.
 
--- Opens the closed lanes and scope heads of a group, of a scope, or of all, and takes the scheduler lock. If p_unparks,
--- it also makes the parked jobs of that key ready if they now fit. For the timeout, see restart_feed_v1.
-CREATE OR REPLACE FUNCTION {schema}.reconsider_v1(p_scope bytea, p_kind bytea, p_group bytea, p_unparks boolean)
-RETURNS void LANGUAGE plpgsql SET lock_timeout = '3s' SET plan_cache_mode = force_generic_plan SET enable_seqscan = off
-SET enable_bitmapscan = off SET jit = off AS $$
+-- Returns the union of several kind bounds, which p_ranges concatenates, or NULL if there are none.
+CREATE OR REPLACE FUNCTION {schema}.merge_bounds_v1(p_ranges bytea[]) RETURNS bytea[] LANGUAGE sql IMMUTABLE AS $$
+    SELECT array_agg(bound ORDER BY bound) FROM (
+        SELECT bound, step, sum(step) OVER (ORDER BY bound) AS depth FROM (
+            SELECT bound, sum(CASE number % 2 WHEN 1 THEN 1 ELSE -1 END) AS step
+            FROM unnest(p_ranges) WITH ORDINALITY ranges (bound, number) GROUP BY bound
+        ) steps
+    ) depths WHERE (depth = 0) <> (depth - step = 0)
+$$;
+
+-- Opens the closed lanes and scope heads within the kind bounds p_kinds, of a group, of a scope, or of all, and takes
+-- the scheduler lock. For the timeout, see restart_feed_v1.
+--
+-- p_affects_budgets is for a change that decides which jobs are oversized or hold an ordered key. The parked jobs that
+-- now fit then become ready. The other kinds of a budget open too, because it may have kept room for one of those jobs.
+CREATE OR REPLACE FUNCTION {schema}.reconsider_v2(
+    p_scope bytea, p_kinds bytea[], p_group bytea, p_affects_budgets boolean
+) RETURNS void LANGUAGE plpgsql SET lock_timeout = '3s' SET plan_cache_mode = force_generic_plan
+SET enable_seqscan = off SET enable_bitmapscan = off SET enable_sort = off SET jit = off AS $$
 DECLARE
     v_epoch bigint;
 BEGIN
-    IF p_unparks THEN  -- any wait for a job's row should not hold up leases
-        PERFORM {schema}.unpark_v1(p_scope, p_kind, p_group);
+    IF p_affects_budgets THEN  -- any wait for a job's row should not hold up leases
+        PERFORM {schema}.unpark_v2(p_scope, p_kinds, p_group);
     END IF;
     PERFORM {schema}.lock_scheduler_v1();
-    IF p_unparks THEN
-        PERFORM {schema}.unpark_v1(p_scope, p_kind, p_group);
+    IF p_affects_budgets THEN
+        PERFORM {schema}.unpark_v2(p_scope, p_kinds, p_group);
+        p_kinds := {schema}.merge_bounds_v1(p_kinds || ARRAY(
+            SELECT unnest(kind_bounds) FROM {schema}.limit_budget
+            WHERE {schema}.level_of_v1(per, scope) > 0 AND per <> 'kind' AND EXISTS (
+                SELECT FROM unnest(p_kinds || kind_bounds) bound
+                WHERE width_bucket(bound, p_kinds) % 2 = 1 AND width_bucket(bound, kind_bounds) % 2 = 1
+            )
+        ));
     END IF;
     v_epoch := {schema}.lane_epoch_v1();
+    INSERT INTO {schema}.lane_update_v2
+    SELECT scope, kind, job_group FROM generate_series(2, cardinality(p_kinds), 2) high, LATERAL (
+        (
+            SELECT * FROM {schema}.lane_v2
+            WHERE p_scope IS NULL AND epoch = v_epoch AND priority >= ''
+                AND kind >= p_kinds[high - 1] AND kind < p_kinds[high]
+            ORDER BY kind, place
+        ) UNION ALL (
+            SELECT * FROM {schema}.lane_v2
+            WHERE p_group IS NULL AND scope = p_scope AND epoch = v_epoch AND job_group >= ''
+                AND kind >= p_kinds[high - 1] AND kind < p_kinds[high]
+            ORDER BY kind, place
+        ) UNION ALL (
+            SELECT * FROM {schema}.lane_v2
+            WHERE scope = p_scope AND epoch = v_epoch AND job_group = p_group
+                AND kind >= p_kinds[high - 1] AND kind < p_kinds[high]
+            ORDER BY kind, priority
+        )
+        OFFSET 0
+    ) lanes WHERE CASE WHEN closed_until IS NOT NULL THEN true END;  -- hidden from lane_v2_closed, which has all kinds
     IF p_scope IS NULL THEN
-        INSERT INTO {schema}.lane_update_v2
-        SELECT scope, kind, job_group FROM {schema}.lane_v2 WHERE epoch = v_epoch AND closed_until IS NOT NULL;
-        UPDATE {schema}.scope_head_v2 SET closed_until = NULL WHERE epoch = v_epoch AND closed_until IS NOT NULL;
-    ELSE
-        INSERT INTO {schema}.lane_update_v2 SELECT scope, kind, job_group FROM {schema}.lane_v2
-        WHERE scope = p_scope AND epoch = v_epoch AND (closed_until IS NOT NULL) IS TRUE
-            AND job_group BETWEEN coalesce(p_group, '') AND coalesce(p_group, decode('ff', 'hex'));
         UPDATE {schema}.scope_head_v2 SET closed_until = NULL
-        WHERE scope = p_scope AND epoch = v_epoch AND (closed_until IS NOT NULL) IS TRUE;
+        WHERE epoch = v_epoch AND closed_until IS NOT NULL AND width_bucket(kind, p_kinds) % 2 = 1;
+    ELSE
+        UPDATE {schema}.scope_head_v2 SET closed_until = NULL WHERE scope = p_scope AND epoch = v_epoch
+            AND (closed_until IS NOT NULL) IS TRUE AND width_bucket(kind, p_kinds) % 2 = 1;
     END IF;
 END $$;
+
+-- The same for every kind. Only a change that is running during the upgrade to schema 5 calls it.
+CREATE OR REPLACE FUNCTION {schema}.reconsider_v1(p_scope bytea, p_kind bytea, p_group bytea, p_unparks boolean)
+RETURNS void LANGUAGE sql AS $$
+    SELECT {schema}.reconsider_v2(p_scope, {schema}.all_kinds_v1(), p_group, p_unparks)
+$$;
 
 -- Replaces the override of a key with that in `o`, or its cooldown if p_is_cooldown. Returns NULL if the limit does not
 -- count by o.per, and otherwise whether the key had an override.
 CREATE OR REPLACE FUNCTION {schema}.set_key_v1(o {schema}.key_setting, p_is_cooldown boolean, p_only_extends boolean)
 RETURNS boolean LANGUAGE plpgsql SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET jit = off AS $$
 DECLARE
-    v_limit_scope bytea;
+    l {schema}.job_limit;
     v_old {schema}.key_setting;
     v_new {schema}.key_setting := o;
 BEGIN
     PERFORM FROM {schema}.meta FOR SHARE;
-    SELECT scope INTO v_limit_scope FROM {schema}.job_limit WHERE name = o.name AND per = o.per;
+    SELECT * INTO l FROM {schema}.job_limit WHERE name = o.name AND per = o.per;
     IF NOT FOUND THEN
         RETURN NULL;
     END IF;
@@ -63,11 +106,11 @@ BEGIN
     END IF;
     -- A key by kind closes no row unless its limit has a scope, but its budget decides which jobs are oversized.
     IF v_new IS DISTINCT FROM v_old
-        AND ({schema}.level_of_v1(o.per, v_limit_scope) > 0 OR v_new.cost_count IS DISTINCT FROM v_old.cost_count)
+        AND ({schema}.level_of_v1(o.per, l.scope) > 0 OR v_new.cost_count IS DISTINCT FROM v_old.cost_count)
     THEN
-        PERFORM {schema}.reconsider_v1(
-            CASE WHEN o.per IN ('group', 'scope') THEN substr(o.key, 1, 32) ELSE v_limit_scope END,
-            CASE o.per WHEN 'kind' THEN o.key END,
+        PERFORM {schema}.reconsider_v2(
+            CASE WHEN o.per IN ('group', 'scope') THEN substr(o.key, 1, 32) ELSE l.scope END,
+            {schema}.key_kinds_v1(l, o.key),
             CASE WHEN o.per = 'group' THEN substr(o.key, 33)
                 WHEN v_new.cost_count IS NOT DISTINCT FROM v_old.cost_count THEN ''  -- a wider key closes no group
             END,
@@ -82,6 +125,36 @@ CREATE OR REPLACE FUNCTION {schema}.drop_spends_v1(p_name bytea) RETURNS void LA
 BEGIN
     DELETE FROM {schema}.limit_spend WHERE name = p_name;
     DELETE FROM {schema}.limit_total WHERE name = p_name;
+END $$;
+
+-- Reconsiders the jobs that a limit covers or covered, if it has changed since the last call, and deletes its lease
+-- lists. Takes the scheduler lock.
+CREATE OR REPLACE FUNCTION {schema}.reconsider_changes_v1() RETURNS void LANGUAGE plpgsql AS $$
+DECLARE
+    v_applied CONSTANT {schema}.applied_limit[] := ARRAY(SELECT a FROM {schema}.applied_limit a);
+    v_current CONSTANT {schema}.applied_limit[] := ARRAY(
+        SELECT (
+            name, l.scope, l.per, l.kind_bounds, running, rate_count, rate_us, ordered, cost_count, cost_us
+        )::{schema}.applied_limit
+        FROM {schema}.lease_limits_v1() l LEFT JOIN {schema}.limit_budget USING (name)
+    );
+    v_changed CONSTANT {schema}.applied_limit[] := ARRAY(
+        SELECT a FROM unnest(v_applied || v_current) a GROUP BY a HAVING count(*) = 1
+    );
+BEGIN
+    IF cardinality(v_applied) = 0 THEN
+        PERFORM {schema}.reconsider_v2(NULL, {schema}.all_kinds_v1(), NULL, true);
+    ELSE
+        PERFORM {schema}.reconsider_v2(
+            (SELECT scope FROM unnest(v_changed) GROUP BY scope HAVING count(*) = cardinality(v_changed)),
+            {schema}.merge_bounds_v1(ARRAY(SELECT unnest(kind_bounds) FROM unnest(v_changed))),
+            NULL,
+            EXISTS (SELECT FROM unnest(v_changed) WHERE ordered OR cost_count IS NOT NULL)
+        );
+    END IF;
+    DELETE FROM {schema}.applied_limit WHERE name IN (SELECT name FROM unnest(v_changed));
+    DELETE FROM {schema}.lease_list WHERE name NOT IN (SELECT name FROM {schema}.applied_limit);
+    INSERT INTO {schema}.applied_limit SELECT * FROM unnest(v_current) ON CONFLICT (name) DO NOTHING;
 END $$;
 
 -- Brings `meta`, the lanes and the tables beside job_limit up to date with it. If that changes what job writes must do,
@@ -107,25 +180,15 @@ BEGIN
         CONTINUE WHEN EXISTS (SELECT FROM {schema}.job_limit WHERE name = v_name AND per = v_first.per);
         DELETE FROM {schema}.key_setting WHERE name = v_name;
     END LOOP;
-    WITH limits AS (SELECT kind_bounds FROM {schema}.lease_limits_v1())
-    SELECT array_agg(bound ORDER BY bound) INTO v_kinds FROM (
-        SELECT bound, is_inside <> lag(is_inside, 1, false) OVER (ORDER BY bound) AS is_edge FROM (
-            SELECT DISTINCT bound, EXISTS (SELECT FROM limits WHERE width_bucket(bound, kind_bounds) % 2 = 1)
-            FROM limits, unnest(kind_bounds) bound
-        ) bounds (bound, is_inside)
-    ) edges WHERE is_edge;
+    v_kinds := {schema}.merge_bounds_v1(ARRAY(SELECT unnest(kind_bounds) FROM {schema}.lease_limits_v1()));
     IF EXISTS (
         SELECT FROM unnest(v_kinds || v_before.limited_kinds) bound
         WHERE width_bucket(bound, v_kinds) % 2 > coalesce(width_bucket(bound, v_before.limited_kinds) % 2, 0)
     ) THEN
         LOCK TABLE {schema}.job IN SHARE MODE;
-        INSERT INTO {schema}.lane_update_v2
-        SELECT scope, kind, job_group, (min(ARRAY[place]))[1] FROM {schema}.job
-        WHERE ready AND width_bucket(kind, v_kinds) % 2 > coalesce(width_bucket(kind, v_before.limited_kinds) % 2, 0)
-        GROUP BY scope, kind, job_group, {schema}.priority_of_v1(place);
+        PERFORM {schema}.add_lanes_v1(v_kinds, v_before.limited_kinds);
     END IF;
-    PERFORM {schema}.reconsider_v1(NULL, NULL, NULL, true);
-    DELETE FROM {schema}.lease_list;
+    PERFORM {schema}.reconsider_changes_v1();
     v_name := '';
     LOOP
         SELECT name INTO v_name FROM {schema}.limit_total WHERE name > v_name ORDER BY name LIMIT 1;
@@ -143,6 +206,7 @@ BEGIN
     UPDATE {schema}.meta SET limited_kinds = NULL;
     LOCK TABLE {schema}.job IN SHARE MODE;
     PERFORM {schema}.lock_scheduler_v1();
+    DELETE FROM {schema}.applied_limit;
     DELETE FROM {schema}.lane_watermark;
     DELETE FROM {schema}.lane;
     DELETE FROM {schema}.scope_head;

@@ -5,6 +5,10 @@
 CREATE OR REPLACE FUNCTION {schema}.is_control_v1(p_kind bytea) RETURNS boolean LANGUAGE sql IMMUTABLE
 RETURN p_kind = ANY ('{telha.schedule,telha.signal,telha.wake}'::bytea[]);
 
+-- The kind bounds that match every kind. UTF-8 has no byte 0xff.
+CREATE OR REPLACE FUNCTION {schema}.all_kinds_v1() RETURNS bytea[] LANGUAGE sql IMMUTABLE
+RETURN ARRAY[''::bytea, decode('ff', 'hex')];
+
 -- Whether a limit's `waiting` applies to a job.
 CREATE OR REPLACE FUNCTION {schema}.backlog_matches_v1(
     l {schema}.job_limit, p_scope bytea, p_kind bytea, p_grouped boolean

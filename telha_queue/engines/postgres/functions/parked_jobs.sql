@@ -30,27 +30,34 @@ BEGIN
     RETURN v_has_parked;
 END $$;
 
--- Makes the parked jobs that now fit their budgets ready again. A NULL scope, kind or group is any. It reads
--- one row of each lane, and the rows of those jobs.
-CREATE OR REPLACE FUNCTION {schema}.unpark_v1(p_scope bytea, p_kind bytea, p_group bytea)
+-- Makes the parked jobs within the kind bounds p_kinds ready again if they now fit their budgets. A NULL scope or group
+-- is any. It reads one row of each kind, one of each lane that matches, and the rows of those jobs.
+CREATE OR REPLACE FUNCTION {schema}.unpark_v2(p_scope bytea, p_kinds bytea[], p_group bytea)
 RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
     v_last CONSTANT bytea := decode(repeat('ff', 33), 'hex');
     v_ids bytea[];
 BEGIN
     v_ids := ARRAY(
-        WITH RECURSIVE lanes (scope, job_group, kind) AS (
-            SELECT coalesce(p_scope, ''), coalesce(p_group, ''), ''::bytea  -- sorts before every kind
-            UNION ALL SELECT later.* FROM lanes l, LATERAL (
-                SELECT scope, job_group, kind FROM {schema}.parked_job
-                WHERE (scope, job_group, kind) >= (l.scope, l.job_group, l.kind || decode('00', 'hex'))
-                ORDER BY scope, job_group, kind LIMIT 1
-            ) later WHERE (later.scope, later.job_group) <= (coalesce(p_scope, v_last), coalesce(p_group, v_last))
+        WITH RECURSIVE kinds (kind) AS (
+            SELECT ''::bytea
+            UNION ALL SELECT later.kind FROM kinds k, LATERAL (
+                SELECT kind FROM {schema}.parked_job WHERE kind > k.kind ORDER BY kind LIMIT 1
+            ) later
+        ), lanes (kind, scope, job_group, next_group) AS (
+            SELECT kind, coalesce(p_scope, ''), NULL::bytea, coalesce(p_group, '') FROM kinds
+            WHERE width_bucket(kind, p_kinds) % 2 = 1
+            UNION ALL SELECT later.*, later.job_group || decode('00', 'hex') FROM lanes l, LATERAL (
+                SELECT kind, scope, job_group FROM {schema}.parked_job
+                WHERE (kind, scope, job_group) >= (l.kind, l.scope, l.next_group)
+                ORDER BY kind, scope, job_group LIMIT 1
+            ) later WHERE later.kind = l.kind
+                AND (later.scope, later.job_group) <= (coalesce(p_scope, v_last), coalesce(p_group, v_last))
         )
         SELECT id FROM lanes l, {schema}.max_cost_v1(scope, kind, job_group) max_cost, LATERAL (
-            SELECT id FROM {schema}.parked_job WHERE scope = l.scope AND job_group = l.job_group AND kind = l.kind
+            SELECT id FROM {schema}.parked_job WHERE kind = l.kind AND scope = l.scope AND job_group = l.job_group
                 AND cost <= coalesce(max_cost, 9223372036854775807) OFFSET 0
-        ) jobs WHERE kind = coalesce(p_kind, kind)
+        ) jobs WHERE job_group IS NOT NULL
     );
     WITH fitting AS (
         DELETE FROM {schema}.parked_job WHERE id = ANY (v_ids)
@@ -67,3 +74,9 @@ BEGIN
     INSERT INTO {schema}.arrival (scope, kind, place)
     SELECT scope, kind, (min(ARRAY[place]))[1] FROM unparked GROUP BY scope, kind;
 END $$;
+
+-- The same for every kind. Only a change that is running during the upgrade to schema 5 calls it.
+CREATE OR REPLACE FUNCTION {schema}.unpark_v1(p_scope bytea, p_kind bytea, p_group bytea)
+RETURNS void LANGUAGE sql AS $$
+    SELECT {schema}.unpark_v2(p_scope, {schema}.all_kinds_v1(), p_group)
+$$;

@@ -59,7 +59,7 @@ BEGIN
             AND {schema}.next_lane_place_v1(l.scope, p.kind, l.job_group, '') IS NOT NULL;
         UPDATE {schema}.scope_head_v2 h SET closed_until = NULL
         WHERE scope BETWEEN p.scope AND v_last AND kind <> p.kind AND closed_until IS NOT NULL
-            AND (SELECT true FROM {schema}.scope_head_v2 WHERE (scope, epoch, kind) = (h.scope, h.epoch, p.kind));
+            AND {schema}.next_lane_place_v1(h.scope, p.kind, NULL, '') IS NOT NULL;
     END IF;
     RETURN NULL;
 END $$;

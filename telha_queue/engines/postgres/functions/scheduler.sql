@@ -91,12 +91,15 @@ $$;
 CREATE OR REPLACE FUNCTION {schema}.search_lanes_v2(s {schema}.search_v1, p_row tid, p_head {schema}.scope_head_v2)
 RETURNS bytea LANGUAGE plpgsql AS $$
 DECLARE
+    v_max_page CONSTANT integer := 2048;
     v_check record := {schema}.check_limits_v1(s, 1, p_head.scope, p_head.kind, '');
     v_after bytea := substr(p_head.place, 1, 24);  -- a prefix, so the first lane sorts after it
     v_lane record;
     v_job record;
     v_first_open bytea;
     v_corrected integer := 0;
+    v_next_page_at integer := 16;
+    v_page integer;
     v_best bytea;
 BEGIN
     IF v_check.closed_until IS NOT NULL THEN
@@ -107,13 +110,21 @@ BEGIN
         RETURN v_check.only_place;
     END IF;
     LOOP
+        -- A page is no longer than the run of corrections before it, which bounds the cost of one with no full lane.
+        IF v_corrected >= v_next_page_at AND cardinality(s.limits) > 0 THEN
+            v_page := least(v_corrected, v_max_page);
+            v_next_page_at := v_corrected + v_page;
+            v_corrected := v_corrected + {schema}.close_next_lanes_v1(p_head, v_after, v_page, s.now);
+        END IF;
         SELECT ctid, job_group, place INTO v_lane FROM {schema}.lane_v2
         WHERE closed_until IS NULL AND scope = p_head.scope AND epoch = p_head.epoch AND kind = p_head.kind
             AND place > v_after
         ORDER BY place LIMIT 1;
         EXIT WHEN NOT FOUND OR v_lane.place >= v_best;
         IF v_corrected > 0 AND clock_timestamp() > s.yields_at THEN
-            RETURN '';
+            v_first_open := coalesce(v_first_open, v_lane.place);  -- the next call continues here
+            v_best := '';
+            EXIT;
         END IF;
         v_after := v_lane.place;
         SELECT * INTO v_job FROM {schema}.row_jobs_v1(p_head.scope, p_head.kind, v_lane.job_group, v_after, s.now)
@@ -390,6 +401,9 @@ END $$;
 CREATE OR REPLACE FUNCTION {schema}.turn_from_v1(p_scope bytea, p_stays boolean) RETURNS bytea LANGUAGE sql IMMUTABLE
 RETURN coalesce(p_scope || decode(CASE WHEN p_stays THEN '' ELSE '00' END, 'hex'), '');
 
+-- The most jobs that one scheduled claim leases. Each leaves row versions that the next one must step over.
+CREATE OR REPLACE FUNCTION {schema}.max_scheduled_v1() RETURNS integer LANGUAGE sql IMMUTABLE RETURN 128;
+
 -- Leases a batch (see batches.sql), and then jobs one at a time, so that each counts against the next. Returns them in
 -- that order. See claim_v2. p_filter is NULL unless the lease is fair.
 CREATE OR REPLACE FUNCTION {schema}.schedule_v2(
@@ -399,8 +413,8 @@ CREATE OR REPLACE FUNCTION {schema}.schedule_v2(
     p_has_lanes boolean  -- whether the lanes are up to date; see needs_lanes_v1
 ) RETURNS SETOF {schema}.claimed_v1 LANGUAGE plpgsql SET enable_incremental_sort = off AS $$
 DECLARE
-    v_max_jobs CONSTANT integer := 128;  -- each job leaves row versions that the next one must step over
-    v_max_time CONSTANT interval := '500ms';
+    v_max_jobs CONSTANT integer := {schema}.max_scheduled_v1();
+    v_max_time CONSTANT interval := '250ms';
     s {schema}.search_v1 := (p_now, clock_timestamp() + v_max_time, NULL, p_has_pauses, '{}'::bytea[], '{}'::bytea[]);
     l {schema}.job_limit;
     v_epoch CONSTANT bigint := {schema}.lane_epoch_v1();
