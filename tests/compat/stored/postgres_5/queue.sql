@@ -208,6 +208,24 @@ CREATE TYPE stored_queue.version_v1 AS (
 	id bytea,
 	version bigint
 );
+CREATE FUNCTION stored_queue.add_lanes_v1(p_limited bytea[], p_before bytea[]) RETURNS void
+    LANGUAGE plpgsql
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_bitmapscan TO 'off'
+    SET enable_sort TO 'off'
+    SET jit TO 'off'
+    AS $$
+DECLARE
+    v_kind bytea;
+BEGIN
+    FOREACH v_kind IN ARRAY "stored_queue".ready_kinds_v1(NULL, '') LOOP
+        CONTINUE WHEN width_bucket(v_kind, p_limited) % 2 = 0 OR width_bucket(v_kind, p_before) % 2 = 1;
+        INSERT INTO "stored_queue".lane_update_v2 SELECT scope, v_kind, job_group, (min(ARRAY[place]))[1] FROM (
+            SELECT scope, job_group, place FROM "stored_queue".job WHERE ready AND state = 0 AND kind = v_kind ORDER BY place
+        ) jobs GROUP BY scope, job_group, "stored_queue".priority_of_v1(place);
+    END LOOP;
+END $$;
 CREATE FUNCTION stored_queue.add_time_v1(p_at bigint, p_us bigint) RETURNS bigint
     LANGUAGE sql IMMUTABLE
     RETURN (LEAST(p_at, ('9223372036854775807'::bigint - p_us)) + p_us);
@@ -355,6 +373,9 @@ BEGIN
     ) next
     WHERE lane.ctid = first.location AND first.closed_until IS NULL AND substr(first.place, 10) = c.id;
 END $$;
+CREATE FUNCTION stored_queue.all_kinds_v1() RETURNS bytea[]
+    LANGUAGE sql IMMUTABLE
+    RETURN ARRAY['\x'::bytea, decode('ff'::text, 'hex'::text)];
 CREATE FUNCTION stored_queue.apply_limits_v1() RETURNS void
     LANGUAGE plpgsql
     SET lock_timeout TO '3s'
@@ -379,25 +400,15 @@ BEGIN
         CONTINUE WHEN EXISTS (SELECT FROM "stored_queue".job_limit WHERE name = v_name AND per = v_first.per);
         DELETE FROM "stored_queue".key_setting WHERE name = v_name;
     END LOOP;
-    WITH limits AS (SELECT kind_bounds FROM "stored_queue".lease_limits_v1())
-    SELECT array_agg(bound ORDER BY bound) INTO v_kinds FROM (
-        SELECT bound, is_inside <> lag(is_inside, 1, false) OVER (ORDER BY bound) AS is_edge FROM (
-            SELECT DISTINCT bound, EXISTS (SELECT FROM limits WHERE width_bucket(bound, kind_bounds) % 2 = 1)
-            FROM limits, unnest(kind_bounds) bound
-        ) bounds (bound, is_inside)
-    ) edges WHERE is_edge;
+    v_kinds := "stored_queue".merge_bounds_v1(ARRAY(SELECT unnest(kind_bounds) FROM "stored_queue".lease_limits_v1()));
     IF EXISTS (
         SELECT FROM unnest(v_kinds || v_before.limited_kinds) bound
         WHERE width_bucket(bound, v_kinds) % 2 > coalesce(width_bucket(bound, v_before.limited_kinds) % 2, 0)
     ) THEN
         LOCK TABLE "stored_queue".job IN SHARE MODE;
-        INSERT INTO "stored_queue".lane_update_v2
-        SELECT scope, kind, job_group, (min(ARRAY[place]))[1] FROM "stored_queue".job
-        WHERE ready AND width_bucket(kind, v_kinds) % 2 > coalesce(width_bucket(kind, v_before.limited_kinds) % 2, 0)
-        GROUP BY scope, kind, job_group, "stored_queue".priority_of_v1(place);
+        PERFORM "stored_queue".add_lanes_v1(v_kinds, v_before.limited_kinds);
     END IF;
-    PERFORM "stored_queue".reconsider_v1(NULL, NULL, NULL, true);
-    DELETE FROM "stored_queue".lease_list;
+    PERFORM "stored_queue".reconsider_changes_v1();
     v_name := '';
     LOOP
         SELECT name INTO v_name FROM "stored_queue".limit_total WHERE name > v_name ORDER BY name LIMIT 1;
@@ -790,8 +801,9 @@ BEGIN
         v_dead_reads := "stored_queue".dead_lane_reads_v1();
     END IF;
     -- The lanes are updated before the kinds are listed, so that the list includes the kinds of all lanes.
+    -- A lease of several claims updates them before it holds jobs, because it then ends at a claim that finds none.
     v_has_lanes := v_is_scheduled AND v_limited_kinds IS NOT NULL
-        AND (p_filter IS NOT NULL OR "stored_queue".needs_lanes_v1());
+        AND (p_filter IS NOT NULL OR p_n > "stored_queue".max_scheduled_v1() OR "stored_queue".needs_lanes_v1());
     IF (v_has_lanes AND NOT "stored_queue".update_lanes_v1(p_now))
         OR (v_count = 10000 AND v_limited_kinds IS NOT NULL AND (v_is_scheduled OR v_may_be_limited))
     THEN
@@ -941,6 +953,55 @@ BEGIN
         p_until := v_never;  -- only the first row opens with time
     END LOOP;
     RETURN v_was_open;
+END $$;
+CREATE TABLE stored_queue.lane_update (
+    scope bytea NOT NULL,
+    kind bytea NOT NULL,
+    job_group bytea NOT NULL,
+    place bytea
+)
+WITH (autovacuum_vacuum_scale_factor='0', vacuum_truncate='false', autovacuum_vacuum_threshold='50');
+ALTER TABLE ONLY stored_queue.lane_update REPLICA IDENTITY FULL;
+CREATE FUNCTION stored_queue.close_lanes_v1(p_epoch bigint, p_lanes stored_queue.lane_update[], p_until bigint[]) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_never CONSTANT bigint := 9223372036854775807;
+BEGIN
+    UPDATE "stored_queue".lane_v2 lane SET closed_until = r.until
+    FROM unnest(p_lanes, p_until) c (scope, kind, job_group, place, until), LATERAL (
+        SELECT ctid AS location, closed_until,
+            CASE row_number() OVER (ORDER BY priority ROWS UNBOUNDED PRECEDING) WHEN 1 THEN c.until ELSE v_never END
+        FROM "stored_queue".lane_v2 WHERE (scope, epoch, job_group, kind) = (c.scope, p_epoch, c.job_group, c.kind)
+    ) r (location, closed_until, until)
+    WHERE c.until IS NOT NULL AND lane.ctid = r.location AND r.closed_until IS DISTINCT FROM r.until;
+END $$;
+CREATE TABLE stored_queue.scope_head (
+    scope bytea NOT NULL,
+    kind bytea NOT NULL,
+    place bytea NOT NULL,
+    closed_until bigint
+)
+WITH (autovacuum_vacuum_scale_factor='0', vacuum_truncate='false', autovacuum_vacuum_threshold='50');
+CREATE TABLE stored_queue.scope_head_v2 (
+    epoch bigint NOT NULL
+)
+INHERITS (stored_queue.scope_head)
+WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='10000', vacuum_truncate='false');
+CREATE FUNCTION stored_queue.close_next_lanes_v1(p_head stored_queue.scope_head_v2, p_after bytea, p_n integer, p_now bigint) RETURNS integer
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_lanes CONSTANT "stored_queue".lane_update[] := ARRAY(
+        SELECT (scope, kind, job_group, place)::"stored_queue".lane_update FROM "stored_queue".lane_v2
+        WHERE closed_until IS NULL AND scope = p_head.scope AND epoch = p_head.epoch AND kind = p_head.kind
+            AND place > p_after
+        ORDER BY place LIMIT p_n
+    );
+    v_until CONSTANT bigint[] := "stored_queue".full_until_v1(v_lanes, p_now);
+BEGIN
+    PERFORM "stored_queue".close_lanes_v1(p_head.epoch, v_lanes, v_until);
+    RETURN coalesce(cardinality(array_remove(v_until, NULL)), 0);
 END $$;
 CREATE FUNCTION stored_queue.cost_above_v1(p_place bytea, p_max_cost bigint) RETURNS SETOF bigint
     LANGUAGE sql STABLE
@@ -1357,6 +1418,53 @@ BEGIN
         p_scope, p_kinds, greatest(p_after, p_bound.after), p_n, p_now, v_skips_scopes, p_bound.spans
     );
 END $$;
+CREATE FUNCTION stored_queue.full_until_v1(p_lanes stored_queue.lane_update[], p_now bigint) RETURNS bigint[]
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_never CONSTANT bigint := 9223372036854775807;
+    l "stored_queue".job_limit;
+    v_until bigint[];
+BEGIN
+    FOR l IN SELECT * FROM "stored_queue".lease_limits_v1() WHERE per = 'group' LOOP
+        v_until := ARRAY(
+            SELECT coalesce(known, CASE
+                WHEN NOT is_covered THEN NULL
+                WHEN l.running IS NOT NULL AND (own).running <= (
+                    SELECT count(*) FROM (
+                        SELECT FROM "stored_queue".key_leases_v1(l, k.key, k.first_number)
+                        UNION ALL SELECT FROM "stored_queue".reserved_slot
+                        WHERE scope || job_group = k.key AND "stored_queue".limit_matches_v1(l, scope, kind, true)
+                            AND (ends_at > p_now) IS TRUE  -- hidden from the index on ends_at
+                        LIMIT (own).running
+                    ) slots
+                ) THEN v_never
+                WHEN l.ordered AND (
+                    SELECT NOT ready OR kind <> k.kind FROM "stored_queue".job
+                    WHERE requeued AND scope || job_group = k.key AND "stored_queue".limit_matches_v1(l, scope, kind, true)
+                    ORDER BY place LIMIT 1
+                ) THEN v_never
+                ELSE greatest(
+                    CASE WHEN l.rate_count IS NOT NULL THEN ("stored_queue".rate_usage_v1(own, key, p_now)).full_until END,
+                    CASE WHEN cooldown_until > p_now THEN cooldown_until END
+                )
+            END) FROM (
+                SELECT c.*, o.cooldown_until, list.first_number,
+                    CASE WHEN o.name IS NULL THEN l ELSE "stored_queue".overridden_v1(l, o.setting) END AS own
+                FROM (
+                    SELECT scope || job_group AS key, kind, known,
+                        "stored_queue".limit_matches_v1(l, scope, kind, job_group <> '') AS is_covered
+                    FROM unnest(p_lanes, v_until) lanes (scope, kind, job_group, place, known) OFFSET 0
+                ) c LEFT JOIN LATERAL (
+                    SELECT setting, name, cooldown_until FROM "stored_queue".key_setting setting
+                    WHERE name = l.name AND key = c.key OFFSET 0
+                ) o ON true LEFT JOIN "stored_queue".list_end_v1(l.name, c.key) list ON true
+                OFFSET 0  -- lateral joins are nested loops, which keep the order
+            ) k
+        );
+    END LOOP;
+    RETURN v_until;
+END $$;
 CREATE FUNCTION stored_queue.grant_v1(s stored_queue.search_v1, p_jobs stored_queue.choice_v1[], p_version bigint, p_worker bytea, p_ttl bigint, p_floor bigint) RETURNS SETOF stored_queue.claimed_v1
     LANGUAGE plpgsql
     AS $$
@@ -1521,14 +1629,6 @@ BEGIN
                     OR "stored_queue".is_skipped_v1(s, l.name, key, j.kind))
         );
 END $$;
-CREATE TABLE stored_queue.lane_update (
-    scope bytea NOT NULL,
-    kind bytea NOT NULL,
-    job_group bytea NOT NULL,
-    place bytea
-)
-WITH (autovacuum_vacuum_scale_factor='0', vacuum_truncate='false', autovacuum_vacuum_threshold='50');
-ALTER TABLE ONLY stored_queue.lane_update REPLICA IDENTITY FULL;
 CREATE FUNCTION stored_queue.is_lane_full_v1(p_lane stored_queue.lane_update, p_now bigint) RETURNS boolean
     LANGUAGE plpgsql STABLE
     AS $$
@@ -2546,12 +2646,25 @@ CREATE FUNCTION stored_queue.max_cost_v1(p_scope bytea, p_kind bytea, p_group by
 BEGIN
     RETURN (SELECT min(cost_count) FROM "stored_queue".lane_budgets_v1(p_scope, p_kind, p_group));
 END $$;
+CREATE FUNCTION stored_queue.max_scheduled_v1() RETURNS integer
+    LANGUAGE sql IMMUTABLE
+    RETURN 128;
 CREATE FUNCTION stored_queue.max_waste_v1() RETURNS integer
     LANGUAGE sql IMMUTABLE
     RETURN 128;
 CREATE FUNCTION stored_queue.may_keep_v1(p_place bytea, p_oversized bytea[]) RETURNS boolean
     LANGUAGE sql STABLE
     RETURN CASE WHEN (p_oversized IS NULL) THEN (NOT stored_queue.is_oversized_v1(p_place)) ELSE (p_place <> ALL (p_oversized)) END;
+CREATE FUNCTION stored_queue.merge_bounds_v1(p_ranges bytea[]) RETURNS bytea[]
+    LANGUAGE sql IMMUTABLE
+    AS $$
+    SELECT array_agg(bound ORDER BY bound) FROM (
+        SELECT bound, step, sum(step) OVER (ORDER BY bound) AS depth FROM (
+            SELECT bound, sum(CASE number % 2 WHEN 1 THEN 1 ELSE -1 END) AS step
+            FROM unnest(p_ranges) WITH ORDINALITY ranges (bound, number) GROUP BY bound
+        ) steps
+    ) depths WHERE (depth = 0) <> (depth - step = 0)
+$$;
 CREATE FUNCTION stored_queue.merge_spans_v1(p_spans stored_queue.span_v1[]) RETURNS stored_queue.span_v1[]
     LANGUAGE plpgsql IMMUTABLE
     AS $$
@@ -3301,7 +3414,7 @@ BEGIN
             AND "stored_queue".next_lane_place_v1(l.scope, p.kind, l.job_group, '') IS NOT NULL;
         UPDATE "stored_queue".scope_head_v2 h SET closed_until = NULL
         WHERE scope BETWEEN p.scope AND v_last AND kind <> p.kind AND closed_until IS NOT NULL
-            AND (SELECT true FROM "stored_queue".scope_head_v2 WHERE (scope, epoch, kind) = (h.scope, h.epoch, p.kind));
+            AND "stored_queue".next_lane_place_v1(h.scope, p.kind, NULL, '') IS NOT NULL;
     END IF;
     RETURN NULL;
 END $$;
@@ -3387,10 +3500,22 @@ CREATE FUNCTION stored_queue.prune_lanes_v1(p_limited bytea[]) RETURNS void
     SET enable_sort TO 'off'
     SET jit TO 'off'
     AS $$
+DECLARE
+    v_epoch CONSTANT bigint := "stored_queue".lane_epoch_v1();
+    v_kind bytea := decode('ff', 'hex');
 BEGIN
     DELETE FROM "stored_queue".lane_update WHERE coalesce(width_bucket(kind, p_limited), 0) % 2 = 0;
-    DELETE FROM "stored_queue".lane WHERE coalesce(width_bucket(kind, p_limited), 0) % 2 = 0
-        OR kind NOT IN (SELECT unnest("stored_queue".ready_kinds_v1(NULL, '')));  -- a new budget would keep visiting these
+    DELETE FROM ONLY "stored_queue".lane WHERE coalesce(width_bucket(kind, p_limited), 0) % 2 = 0;
+    LOOP
+        v_kind := "stored_queue".previous_lane_kind_v1(NULL, NULL, v_kind);
+        EXIT WHEN v_kind IS NULL;
+        CONTINUE WHEN width_bucket(v_kind, p_limited) % 2 = 1 AND (  -- a new budget would keep visiting an empty kind
+            SELECT true FROM "stored_queue".job WHERE ready AND state = 0 AND kind = v_kind ORDER BY place DESC LIMIT 1
+        );
+        DELETE FROM "stored_queue".lane_v2 WHERE ctid = ANY (ARRAY(
+            SELECT ctid FROM "stored_queue".lane_v2 WHERE epoch = v_epoch AND priority >= '' AND kind = v_kind ORDER BY place
+        ));
+    END LOOP;
     DELETE FROM "stored_queue".scope_head WHERE coalesce(width_bucket(kind, p_limited), 0) % 2 = 0;
     IF p_limited IS NULL THEN  -- these rows would hide the lanes of a data-only restore
         DELETE FROM "stored_queue".lane_epoch;
@@ -3464,35 +3589,93 @@ BEGIN
     END LOOP;
     RETURN v_kinds;
 END $$;
+CREATE FUNCTION stored_queue.reconsider_changes_v1() RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_applied CONSTANT "stored_queue".applied_limit[] := ARRAY(SELECT a FROM "stored_queue".applied_limit a);
+    v_current CONSTANT "stored_queue".applied_limit[] := ARRAY(
+        SELECT (
+            name, l.scope, l.per, l.kind_bounds, running, rate_count, rate_us, ordered, cost_count, cost_us
+        )::"stored_queue".applied_limit
+        FROM "stored_queue".lease_limits_v1() l LEFT JOIN "stored_queue".limit_budget USING (name)
+    );
+    v_changed CONSTANT "stored_queue".applied_limit[] := ARRAY(
+        SELECT a FROM unnest(v_applied || v_current) a GROUP BY a HAVING count(*) = 1
+    );
+BEGIN
+    IF cardinality(v_applied) = 0 THEN
+        PERFORM "stored_queue".reconsider_v2(NULL, "stored_queue".all_kinds_v1(), NULL, true);
+    ELSE
+        PERFORM "stored_queue".reconsider_v2(
+            (SELECT scope FROM unnest(v_changed) GROUP BY scope HAVING count(*) = cardinality(v_changed)),
+            "stored_queue".merge_bounds_v1(ARRAY(SELECT unnest(kind_bounds) FROM unnest(v_changed))),
+            NULL,
+            EXISTS (SELECT FROM unnest(v_changed) WHERE ordered OR cost_count IS NOT NULL)
+        );
+    END IF;
+    DELETE FROM "stored_queue".applied_limit WHERE name IN (SELECT name FROM unnest(v_changed));
+    DELETE FROM "stored_queue".lease_list WHERE name NOT IN (SELECT name FROM "stored_queue".applied_limit);
+    INSERT INTO "stored_queue".applied_limit SELECT * FROM unnest(v_current) ON CONFLICT (name) DO NOTHING;
+END $$;
 CREATE FUNCTION stored_queue.reconsider_v1(p_scope bytea, p_kind bytea, p_group bytea, p_unparks boolean) RETURNS void
+    LANGUAGE sql
+    AS $$
+    SELECT "stored_queue".reconsider_v2(p_scope, "stored_queue".all_kinds_v1(), p_group, p_unparks)
+$$;
+CREATE FUNCTION stored_queue.reconsider_v2(p_scope bytea, p_kinds bytea[], p_group bytea, p_affects_budgets boolean) RETURNS void
     LANGUAGE plpgsql
     SET lock_timeout TO '3s'
     SET plan_cache_mode TO 'force_generic_plan'
     SET enable_seqscan TO 'off'
     SET enable_bitmapscan TO 'off'
+    SET enable_sort TO 'off'
     SET jit TO 'off'
     AS $$
 DECLARE
     v_epoch bigint;
 BEGIN
-    IF p_unparks THEN  -- any wait for a job's row should not hold up leases
-        PERFORM "stored_queue".unpark_v1(p_scope, p_kind, p_group);
+    IF p_affects_budgets THEN  -- any wait for a job's row should not hold up leases
+        PERFORM "stored_queue".unpark_v2(p_scope, p_kinds, p_group);
     END IF;
     PERFORM "stored_queue".lock_scheduler_v1();
-    IF p_unparks THEN
-        PERFORM "stored_queue".unpark_v1(p_scope, p_kind, p_group);
+    IF p_affects_budgets THEN
+        PERFORM "stored_queue".unpark_v2(p_scope, p_kinds, p_group);
+        p_kinds := "stored_queue".merge_bounds_v1(p_kinds || ARRAY(
+            SELECT unnest(kind_bounds) FROM "stored_queue".limit_budget
+            WHERE "stored_queue".level_of_v1(per, scope) > 0 AND per <> 'kind' AND EXISTS (
+                SELECT FROM unnest(p_kinds || kind_bounds) bound
+                WHERE width_bucket(bound, p_kinds) % 2 = 1 AND width_bucket(bound, kind_bounds) % 2 = 1
+            )
+        ));
     END IF;
     v_epoch := "stored_queue".lane_epoch_v1();
+    INSERT INTO "stored_queue".lane_update_v2
+    SELECT scope, kind, job_group FROM generate_series(2, cardinality(p_kinds), 2) high, LATERAL (
+        (
+            SELECT * FROM "stored_queue".lane_v2
+            WHERE p_scope IS NULL AND epoch = v_epoch AND priority >= ''
+                AND kind >= p_kinds[high - 1] AND kind < p_kinds[high]
+            ORDER BY kind, place
+        ) UNION ALL (
+            SELECT * FROM "stored_queue".lane_v2
+            WHERE p_group IS NULL AND scope = p_scope AND epoch = v_epoch AND job_group >= ''
+                AND kind >= p_kinds[high - 1] AND kind < p_kinds[high]
+            ORDER BY kind, place
+        ) UNION ALL (
+            SELECT * FROM "stored_queue".lane_v2
+            WHERE scope = p_scope AND epoch = v_epoch AND job_group = p_group
+                AND kind >= p_kinds[high - 1] AND kind < p_kinds[high]
+            ORDER BY kind, priority
+        )
+        OFFSET 0
+    ) lanes WHERE CASE WHEN closed_until IS NOT NULL THEN true END;  -- hidden from lane_v2_closed, which has all kinds
     IF p_scope IS NULL THEN
-        INSERT INTO "stored_queue".lane_update_v2
-        SELECT scope, kind, job_group FROM "stored_queue".lane_v2 WHERE epoch = v_epoch AND closed_until IS NOT NULL;
-        UPDATE "stored_queue".scope_head_v2 SET closed_until = NULL WHERE epoch = v_epoch AND closed_until IS NOT NULL;
-    ELSE
-        INSERT INTO "stored_queue".lane_update_v2 SELECT scope, kind, job_group FROM "stored_queue".lane_v2
-        WHERE scope = p_scope AND epoch = v_epoch AND (closed_until IS NOT NULL) IS TRUE
-            AND job_group BETWEEN coalesce(p_group, '') AND coalesce(p_group, decode('ff', 'hex'));
         UPDATE "stored_queue".scope_head_v2 SET closed_until = NULL
-        WHERE scope = p_scope AND epoch = v_epoch AND (closed_until IS NOT NULL) IS TRUE;
+        WHERE epoch = v_epoch AND closed_until IS NOT NULL AND width_bucket(kind, p_kinds) % 2 = 1;
+    ELSE
+        UPDATE "stored_queue".scope_head_v2 SET closed_until = NULL WHERE scope = p_scope AND epoch = v_epoch
+            AND (closed_until IS NOT NULL) IS TRUE AND width_bucket(kind, p_kinds) % 2 = 1;
     END IF;
 END $$;
 CREATE FUNCTION stored_queue.record_spends_v1(p_spends stored_queue.spend_v1[]) RETURNS void
@@ -3606,6 +3789,7 @@ BEGIN
     UPDATE "stored_queue".meta SET limited_kinds = NULL;
     LOCK TABLE "stored_queue".job IN SHARE MODE;
     PERFORM "stored_queue".lock_scheduler_v1();
+    DELETE FROM "stored_queue".applied_limit;
     DELETE FROM "stored_queue".lane_watermark;
     DELETE FROM "stored_queue".lane;
     DELETE FROM "stored_queue".scope_head;
@@ -3661,8 +3845,8 @@ CREATE FUNCTION stored_queue.schedule_v2(p_n bigint, p_call bytea, p_version big
     SET enable_incremental_sort TO 'off'
     AS $$
 DECLARE
-    v_max_jobs CONSTANT integer := 128;  -- each job leaves row versions that the next one must step over
-    v_max_time CONSTANT interval := '500ms';
+    v_max_jobs CONSTANT integer := "stored_queue".max_scheduled_v1();
+    v_max_time CONSTANT interval := '250ms';
     s "stored_queue".search_v1 := (p_now, clock_timestamp() + v_max_time, NULL, p_has_pauses, '{}'::bytea[], '{}'::bytea[]);
     l "stored_queue".job_limit;
     v_epoch CONSTANT bigint := "stored_queue".lane_epoch_v1();
@@ -3966,34 +4150,25 @@ BEGIN
         ORDER BY scope < p_from, scope LIMIT p_n
     );
 END $$;
-CREATE TABLE stored_queue.scope_head (
-    scope bytea NOT NULL,
-    kind bytea NOT NULL,
-    place bytea NOT NULL,
-    closed_until bigint
-)
-WITH (autovacuum_vacuum_scale_factor='0', vacuum_truncate='false', autovacuum_vacuum_threshold='50');
 CREATE FUNCTION stored_queue.search_lanes_v1(s stored_queue.search_v1, p_row tid, p_head stored_queue.scope_head) RETURNS bytea
     LANGUAGE plpgsql
     AS $$
 BEGIN
     RETURN '';
 END $$;
-CREATE TABLE stored_queue.scope_head_v2 (
-    epoch bigint NOT NULL
-)
-INHERITS (stored_queue.scope_head)
-WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='10000', vacuum_truncate='false');
 CREATE FUNCTION stored_queue.search_lanes_v2(s stored_queue.search_v1, p_row tid, p_head stored_queue.scope_head_v2) RETURNS bytea
     LANGUAGE plpgsql
     AS $$
 DECLARE
+    v_max_page CONSTANT integer := 2048;
     v_check record := "stored_queue".check_limits_v1(s, 1, p_head.scope, p_head.kind, '');
     v_after bytea := substr(p_head.place, 1, 24);  -- a prefix, so the first lane sorts after it
     v_lane record;
     v_job record;
     v_first_open bytea;
     v_corrected integer := 0;
+    v_next_page_at integer := 16;
+    v_page integer;
     v_best bytea;
 BEGIN
     IF v_check.closed_until IS NOT NULL THEN
@@ -4004,13 +4179,21 @@ BEGIN
         RETURN v_check.only_place;
     END IF;
     LOOP
+        -- A page is no longer than the run of corrections before it, which bounds the cost of one with no full lane.
+        IF v_corrected >= v_next_page_at AND cardinality(s.limits) > 0 THEN
+            v_page := least(v_corrected, v_max_page);
+            v_next_page_at := v_corrected + v_page;
+            v_corrected := v_corrected + "stored_queue".close_next_lanes_v1(p_head, v_after, v_page, s.now);
+        END IF;
         SELECT ctid, job_group, place INTO v_lane FROM "stored_queue".lane_v2
         WHERE closed_until IS NULL AND scope = p_head.scope AND epoch = p_head.epoch AND kind = p_head.kind
             AND place > v_after
         ORDER BY place LIMIT 1;
         EXIT WHEN NOT FOUND OR v_lane.place >= v_best;
         IF v_corrected > 0 AND clock_timestamp() > s.yields_at THEN
-            RETURN '';
+            v_first_open := coalesce(v_first_open, v_lane.place);  -- the next call continues here
+            v_best := '';
+            EXIT;
         END IF;
         v_after := v_lane.place;
         SELECT * INTO v_job FROM "stored_queue".row_jobs_v1(p_head.scope, p_head.kind, v_lane.job_group, v_after, s.now)
@@ -4076,12 +4259,12 @@ CREATE FUNCTION stored_queue.set_key_v1(o stored_queue.key_setting, p_is_cooldow
     SET jit TO 'off'
     AS $$
 DECLARE
-    v_limit_scope bytea;
+    l "stored_queue".job_limit;
     v_old "stored_queue".key_setting;
     v_new "stored_queue".key_setting := o;
 BEGIN
     PERFORM FROM "stored_queue".meta FOR SHARE;
-    SELECT scope INTO v_limit_scope FROM "stored_queue".job_limit WHERE name = o.name AND per = o.per;
+    SELECT * INTO l FROM "stored_queue".job_limit WHERE name = o.name AND per = o.per;
     IF NOT FOUND THEN
         RETURN NULL;
     END IF;
@@ -4104,11 +4287,11 @@ BEGIN
     END IF;
     -- A key by kind closes no row unless its limit has a scope, but its budget decides which jobs are oversized.
     IF v_new IS DISTINCT FROM v_old
-        AND ("stored_queue".level_of_v1(o.per, v_limit_scope) > 0 OR v_new.cost_count IS DISTINCT FROM v_old.cost_count)
+        AND ("stored_queue".level_of_v1(o.per, l.scope) > 0 OR v_new.cost_count IS DISTINCT FROM v_old.cost_count)
     THEN
-        PERFORM "stored_queue".reconsider_v1(
-            CASE WHEN o.per IN ('group', 'scope') THEN substr(o.key, 1, 32) ELSE v_limit_scope END,
-            CASE o.per WHEN 'kind' THEN o.key END,
+        PERFORM "stored_queue".reconsider_v2(
+            CASE WHEN o.per IN ('group', 'scope') THEN substr(o.key, 1, 32) ELSE l.scope END,
+            "stored_queue".key_kinds_v1(l, o.key),
             CASE WHEN o.per = 'group' THEN substr(o.key, 33)
                 WHEN v_new.cost_count IS NOT DISTINCT FROM v_old.cost_count THEN ''  -- a wider key closes no group
             END,
@@ -4385,6 +4568,11 @@ CREATE FUNCTION stored_queue.unmarked_jobs_v1(p_scope bytea, p_kinds bytea[], p_
         AND NOT "stored_queue".is_paused_v1(scope, kind)
 $$;
 CREATE FUNCTION stored_queue.unpark_v1(p_scope bytea, p_kind bytea, p_group bytea) RETURNS void
+    LANGUAGE sql
+    AS $$
+    SELECT "stored_queue".unpark_v2(p_scope, "stored_queue".all_kinds_v1(), p_group)
+$$;
+CREATE FUNCTION stored_queue.unpark_v2(p_scope bytea, p_kinds bytea[], p_group bytea) RETURNS void
     LANGUAGE plpgsql
     AS $$
 DECLARE
@@ -4392,18 +4580,25 @@ DECLARE
     v_ids bytea[];
 BEGIN
     v_ids := ARRAY(
-        WITH RECURSIVE lanes (scope, job_group, kind) AS (
-            SELECT coalesce(p_scope, ''), coalesce(p_group, ''), ''::bytea  -- sorts before every kind
-            UNION ALL SELECT later.* FROM lanes l, LATERAL (
-                SELECT scope, job_group, kind FROM "stored_queue".parked_job
-                WHERE (scope, job_group, kind) >= (l.scope, l.job_group, l.kind || decode('00', 'hex'))
-                ORDER BY scope, job_group, kind LIMIT 1
-            ) later WHERE (later.scope, later.job_group) <= (coalesce(p_scope, v_last), coalesce(p_group, v_last))
+        WITH RECURSIVE kinds (kind) AS (
+            SELECT ''::bytea
+            UNION ALL SELECT later.kind FROM kinds k, LATERAL (
+                SELECT kind FROM "stored_queue".parked_job WHERE kind > k.kind ORDER BY kind LIMIT 1
+            ) later
+        ), lanes (kind, scope, job_group, next_group) AS (
+            SELECT kind, coalesce(p_scope, ''), NULL::bytea, coalesce(p_group, '') FROM kinds
+            WHERE width_bucket(kind, p_kinds) % 2 = 1
+            UNION ALL SELECT later.*, later.job_group || decode('00', 'hex') FROM lanes l, LATERAL (
+                SELECT kind, scope, job_group FROM "stored_queue".parked_job
+                WHERE (kind, scope, job_group) >= (l.kind, l.scope, l.next_group)
+                ORDER BY kind, scope, job_group LIMIT 1
+            ) later WHERE later.kind = l.kind
+                AND (later.scope, later.job_group) <= (coalesce(p_scope, v_last), coalesce(p_group, v_last))
         )
         SELECT id FROM lanes l, "stored_queue".max_cost_v1(scope, kind, job_group) max_cost, LATERAL (
-            SELECT id FROM "stored_queue".parked_job WHERE scope = l.scope AND job_group = l.job_group AND kind = l.kind
+            SELECT id FROM "stored_queue".parked_job WHERE kind = l.kind AND scope = l.scope AND job_group = l.job_group
                 AND cost <= coalesce(max_cost, 9223372036854775807) OFFSET 0
-        ) jobs WHERE kind = coalesce(p_kind, kind)
+        ) jobs WHERE job_group IS NOT NULL
     );
     WITH fitting AS (
         DELETE FROM "stored_queue".parked_job WHERE id = ANY (v_ids)
@@ -4505,11 +4700,13 @@ CREATE FUNCTION stored_queue.update_lanes_v1(p_now bigint) RETURNS boolean
     SET jit TO 'off'
     AS $$
 DECLARE
-    v_batch CONSTANT integer := 10000;
+    v_batch CONSTANT integer := 5000;
     v_many CONSTANT integer := 100;
+    v_min_checked CONSTANT integer := 256;
     v_epoch CONSTANT bigint := "stored_queue".lane_epoch_v1();
     v_updates "stored_queue".lane_update[];
     v_opened "stored_queue".lane_update[];
+    v_until bigint[];  -- for each of v_opened
     v_empty tid[];
     v_behind tid[];
     v_heads tid[];
@@ -4568,19 +4765,27 @@ BEGIN
         ) closed
         UNION ALL SELECT u FROM unnest(v_updates) u WHERE place IS NOT NULL
     );
+    -- Checking a lane costs less than opening it and closing it again. A few are more likely to have just been freed.
+    IF cardinality(v_opened) >= v_min_checked THEN
+        v_until := "stored_queue".full_until_v1(v_opened, p_now);
+    END IF;
     IF cardinality(v_opened) > 0 THEN
-        WITH opened AS (
-            INSERT INTO "stored_queue".lane_v2 AS lane (scope, kind, job_group, priority, place, epoch)
-            SELECT DISTINCT ON (1, 2, 3, 4) scope, kind, job_group, "stored_queue".priority_of_v1(place), place, v_epoch
-            FROM unnest(v_opened) ORDER BY 1, 2, 3, 4, 5
+        WITH written AS (
+            INSERT INTO "stored_queue".lane_v2 AS lane (scope, kind, job_group, priority, place, closed_until, epoch)
+            SELECT DISTINCT ON (1, 2, 3, 4)
+                scope, kind, job_group, "stored_queue".priority_of_v1(place), place, until, v_epoch
+            FROM unnest(v_opened, v_until) opened (scope, kind, job_group, place, until) ORDER BY 1, 2, 3, 4, 5
             ON CONFLICT (scope, epoch, job_group, kind, priority) DO UPDATE
-            SET place = least(lane.place, excluded.place), closed_until = NULL
-            WHERE excluded.place < lane.place OR lane.closed_until IS NOT NULL
+            SET place = least(lane.place, excluded.place), closed_until = excluded.closed_until
+            WHERE excluded.place < lane.place OR lane.closed_until IS DISTINCT FROM excluded.closed_until
             RETURNING *
         )
         INSERT INTO "stored_queue".scope_head_v2 AS head (scope, kind, place, epoch)
-        SELECT DISTINCT ON (1, 2) scope, kind, place, v_epoch FROM opened ORDER BY 1, 2, 3
+        SELECT DISTINCT ON (1, 2) scope, kind, place, v_epoch FROM written WHERE closed_until IS NULL ORDER BY 1, 2, 3
         ON CONFLICT (scope, epoch, kind) DO UPDATE SET place = excluded.place WHERE excluded.place < head.place;
+    END IF;
+    IF v_until IS NOT NULL THEN  -- their rows of other priorities
+        PERFORM "stored_queue".close_lanes_v1(v_epoch, v_opened, v_until);
     END IF;
     v_heads := ARRAY(
         (SELECT ctid FROM "stored_queue".scope_head_v2 WHERE epoch = v_epoch AND closed_until <= p_now ORDER BY closed_until)
@@ -4806,6 +5011,18 @@ CREATE TABLE stored_queue.access_tokens (
     version bytea,
     csrf_secret bytea DEFAULT (uuid_send(gen_random_uuid()) || uuid_send(gen_random_uuid())) NOT NULL,
     CONSTRAINT access_tokens_is_only_row_check CHECK (is_only_row)
+);
+CREATE TABLE stored_queue.applied_limit (
+    name bytea NOT NULL,
+    scope bytea,
+    per text NOT NULL,
+    kind_bounds bytea[] NOT NULL,
+    running bigint,
+    rate_count bigint,
+    rate_us bigint,
+    ordered boolean NOT NULL,
+    cost_count bigint,
+    cost_us bigint
 );
 CREATE TABLE stored_queue.arrival (
     xid bigint DEFAULT ((pg_current_xact_id())::text)::bigint NOT NULL,
@@ -5056,53 +5273,56 @@ CREATE TABLE stored_queue.worker (
     details bytea NOT NULL
 )
 WITH (fillfactor='50', vacuum_truncate='false');
-INSERT INTO stored_queue.access_tokens VALUES (true, '\x7b0a202276657273696f6e223a20312c0a2022746f6b656e73223a205b0a20207b0a20202022746f6b656e5f6964223a20223135313538393137222c0a202020226e616d65223a2022726561646572222c0a20202022736861323536223a202230616337393437373634323061376539656139346666346462656237623363343038663662636664333137343161373532303135333263336239313565383934222c0a2020202273636f706573223a205b0a202020202261636d65220a2020205d2c0a202020227065726d697373696f6e73223a205b0a2020202022726561643a776f726b5f6974656d220a2020205d2c0a20202022637265617465645f6174223a20313739383730323835353731373530322c0a20202022657870697265735f6174223a206e756c6c0a20207d0a205d0a7d', '\xdf9094c051224eb485cdfa00763ce85c', '\x0000000000000000000000000000000000000000000000000000000000000000');
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (727, 1, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x800006379da05b600001977420dc007000b72ac5c44fa653ae80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (992, 2, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x800006379da05b600101977420dc007001906570e8c67262a480ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (997, 3, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x800006379da05b600201977420dc007002a13ffe5a9fa9577580ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1000, 4, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x800006379da05b600301977420dc007003869e63ae6dbb8d5280ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1003, 5, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x800006379da05b600401977420dc0070048e8f04823a40216680ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1009, 6, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x800006379da05b600601977420dc00700686836bd2ea1ed1d980ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1011, 7, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x800006379da05b600701977420dc007007860c78af91813cee80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1012, 8, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x800006379da05b600801977420dc0070088b35a7fc5ba6ed1180ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1014, 9, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x800006379da05b600901977420dc0070098d8938438c1a354b80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1018, 10, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', NULL, 1750000012000000);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1024, 11, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x800006379da079e48001977420e3d07000909561535234fbcd80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1029, 12, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', '\x800006379da079e48101977420e3d070018508315282b433aa80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1033, 13, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x800006379da079e48201977420e3d070028ae45848190bcdd680ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1035, 14, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', NULL, 1750003602000000);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1036, 15, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x800006379da079e48401977420e3d07004872e22d7d3c8a3b880ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1037, 16, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x800006379da079e48501977420e3d07005a5c6b5f5df6461a080ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1039, 17, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x800006379da079e48601977420e3d0700695d6101dab9c4e4780ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1042, 18, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x800006379da079e48701977420e3d07007a0c51adcf0adc35b80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1044, 19, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x800006379da079e48801977420e3d07008b871b040d28e411a80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1045, 20, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x030006379da079e48801977420e3d07008b871b040d28e411a030006379da079e48801977420e3d07008b871b040d28e411a', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1046, 21, '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\xff0006379da079e48901977420e3d07009b5e07e591fc5de11ffff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1048, 22, '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x800006379da079e48a01977420e3d0700aa4dbb5b5b2f2781780ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1054, 23, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700b9dca25f59a3739c280ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1057, 24, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700b9dca25f59a3739c2800006379da079e48b01977420e3d0700b9dca25f59a3739c2', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1058, 25, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x800006379da079e48c01977420e3d0700c95e9dcccdd5b5e7280ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1078, 26, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4201977420ef887002a7d200480fbf519b80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1084, 27, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef88700886e66e1050c81d7c80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1087, 28, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', NULL, 1750000125000000);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1089, 29, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700a99ea05909d768f0080ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1092, 30, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4d01977420ef88700da0750e47cb84d46b80ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1096, 31, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4e01977420ef88700eb21f59fed5a7bb2780ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1100, 32, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4f01977420ef88700f9ea7419b45a481f5800006379da0a7ab4f01977420ef88700f9ea7419b45a481f5', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1104, 33, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', '\x800006379da0a7ab5101977420ef8870118f348b6fe586c79680ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1107, 34, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x800006379da0a7ab5201977420ef8870128e07c9cf13ed8b6980ff', NULL);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1109, 35, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', NULL, 1750000015000000);
-INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1110, 36, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x800006379da0a7ab5301977420ef887013a1eb786bc965644c80ff', NULL);
+INSERT INTO stored_queue.access_tokens VALUES (true, '\x7b0a202276657273696f6e223a20312c0a2022746f6b656e73223a205b0a20207b0a20202022746f6b656e5f6964223a20223533393333656362222c0a202020226e616d65223a2022726561646572222c0a20202022736861323536223a202266306533616432316236333364373861346631353531313234303661613461333231373562396438663165383366356163643361336163363435653134393338222c0a2020202273636f706573223a205b0a202020202261636d65220a2020205d2c0a202020227065726d697373696f6e73223a205b0a2020202022726561643a776f726b5f6974656d220a2020205d2c0a20202022637265617465645f6174223a20313739383730363738353835303933322c0a20202022657870697265735f6174223a206e756c6c0a20207d0a205d0a7d', '\x91f52ec9e3f24beb97aba9bc42dfb92f', '\x0000000000000000000000000000000000000000000000000000000000000000');
+INSERT INTO stored_queue.applied_limit VALUES ('\x656e76c3ad6f', NULL, 'group', '{"\\x73656e64","\\x73656e6400"}', NULL, 2, 60000000, false, NULL, NULL);
+INSERT INTO stored_queue.applied_limit VALUES ('\x6c696d69743a73796e63', NULL, 'kind', '{"\\x63c3b3706961","\\x63c3b370696100","\\x73796e633a","\\x73796e633aff"}', 1, NULL, NULL, false, NULL, NULL);
+INSERT INTO stored_queue.applied_limit VALUES ('\x6f7264657273', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', 'all', '{"\\x6f72646572","\\x6f72646572ff"}', 1, NULL, NULL, true, NULL, NULL);
+INSERT INTO stored_queue.applied_limit VALUES ('\x746f6b656e73', NULL, 'group', '{"\\x656d626564","\\x656d62656400"}', NULL, NULL, NULL, false, 100, 60000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (727, 1, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x800006379da05b600001977420dc007000afeee4f8bcf9c7d480ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (993, 2, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x800006379da05b600101977420dc007001ab220a775ec0dfc780ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (997, 3, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x800006379da05b600201977420dc007002bc81563ae676c53080ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1000, 4, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x800006379da05b600301977420dc007003b5c23f9a9dc28e2980ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1003, 5, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x800006379da05b600401977420dc007004a582f632bac1945580ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1009, 6, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x800006379da05b600601977420dc007006ae912c2f3c0a3d0880ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1011, 7, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x800006379da05b600701977420dc0070079a1a759861e58acf80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1012, 8, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x800006379da05b600801977420dc007008b285120c2de96f5880ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1014, 9, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x800006379da05b600901977420dc00700980dade2539ffc48e80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1017, 10, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', NULL, 1750000012000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1023, 11, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x800006379da079e48001977420e3d070009e68664284d11bdd80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1027, 12, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', '\x800006379da079e48101977420e3d0700190d349e7d0a1ad9c80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1032, 13, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x800006379da079e48201977420e3d070029c6aa7c21579539c80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1034, 14, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', NULL, 1750003602000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1035, 15, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x800006379da079e48401977420e3d07004a0a7ffdbc5a8fa1280ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1036, 16, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x800006379da079e48501977420e3d07005a61c726df6b2054b80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1038, 17, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x800006379da079e48601977420e3d07006b3deb9bf1f31e68380ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1040, 18, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x800006379da079e48701977420e3d070079d98fb12ac2a48c180ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1042, 19, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x800006379da079e48801977420e3d07008a862476b3307973980ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1043, 20, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x030006379da079e48801977420e3d07008a862476b33079739030006379da079e48801977420e3d07008a862476b33079739', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1044, 21, '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\xff0006379da079e48901977420e3d07009a9518d213cb1a100ffff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1046, 22, '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x800006379da079e48a01977420e3d0700a92618633773d3eb680ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1051, 23, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700b9b1564466981395d80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1055, 24, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700b9b1564466981395d800006379da079e48b01977420e3d0700b9b1564466981395d', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1056, 25, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x800006379da079e48c01977420e3d0700cb0c4c39c13b0f36680ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1074, 26, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4201977420ef887002b75e6e1c7b402ce480ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1081, 27, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef8870088938a49e9ce69b7680ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1084, 28, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', NULL, 1750000125000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1085, 29, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700a8c039515eba6607d80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1087, 30, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4d01977420ef88700da2f2f27bf901b57c80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1092, 31, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4e01977420ef88700e925053ea7f28df8f80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1095, 32, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4f01977420ef88700fa22f9c34d8114cb0800006379da0a7ab4f01977420ef88700fa22f9c34d8114cb0', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1099, 33, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', '\x800006379da0a7ab5101977420ef8870118c24975280abd89c80ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1102, 34, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x800006379da0a7ab5201977420ef887012a827fd3c0658e4c380ff', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1105, 35, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', NULL, 1750000015000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1106, 36, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x800006379da0a7ab5301977420ef8870138d769c67cb3d3de080ff', NULL);
 INSERT INTO stored_queue.backlog_lock VALUES (48176);
-INSERT INTO stored_queue.blob VALUES ('\x01977420dc007001906570e8c67262a4', true, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
-INSERT INTO stored_queue.blob VALUES ('\x01977420e3d07000909561535234fbcd', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
-INSERT INTO stored_queue.blob VALUES ('\x01977420e3d070028ae45848190bcdd6', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (1, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef8870128e07c9cf13ed8b69', '\x696e206261636b6f6666', 0, 1750000005000000, 'enqueued');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (2, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef8870128e07c9cf13ed8b69', '\x696e206261636b6f6666', 1, 1750000005000000, 'leased');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (3, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef8870128e07c9cf13ed8b69', '\x696e206261636b6f6666', 0, 1750000005000000, 'failed');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (4, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887013a1eb786bc965644c', '\x6a757374206c6561736564', 0, 1750000005000000, 'enqueued');
-INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (5, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887013a1eb786bc965644c', '\x6a757374206c6561736564', 1, 1750000005000000, 'leased');
-INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', 0, 2, 1750000005000009);
+INSERT INTO stored_queue.blob VALUES ('\x01977420dc007001ab220a775ec0dfc7', true, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
+INSERT INTO stored_queue.blob VALUES ('\x01977420e3d070009e68664284d11bdd', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
+INSERT INTO stored_queue.blob VALUES ('\x01977420e3d070029c6aa7c21579539c', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (1, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012a827fd3c0658e4c3', '\x696e206261636b6f6666', 0, 1750000005000000, 'enqueued');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (2, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012a827fd3c0658e4c3', '\x696e206261636b6f6666', 1, 1750000005000000, 'leased');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (3, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef887012a827fd3c0658e4c3', '\x696e206261636b6f6666', 0, 1750000005000000, 'failed');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (4, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef8870138d769c67cb3d3de0', '\x6a757374206c6561736564', 0, 1750000005000000, 'enqueued');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (5, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef8870138d769c67cb3d3de0', '\x6a757374206c6561736564', 1, 1750000005000000, 'leased');
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', 2, 1, 1750000000000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', -1, 1, 1750000000000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', 2, 1, 1750000000000000);
@@ -5165,6 +5385,7 @@ INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da
 INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', 2, 5, 1750000005000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', 1, -5, 1750000005000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', -1, 5, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', 0, 2, 1750000005000009);
 INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', 0, -1, 1750000005000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', 1, 1, 1750000005000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', 0, 1, 1750000005000000);
@@ -5193,458 +5414,460 @@ INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', 0, -1, 1750000005000000);
 INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', 1, 1, 1750000005000000);
 INSERT INTO stored_queue.data VALUES ('\x086163636f756e747337', '\x62616c616e6365');
-INSERT INTO stored_queue.feed VALUES (true, 1750002511775149, 1750002511775149);
-INSERT INTO stored_queue.job VALUES (6853119770103835706, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 5369984396925184049, 2, false, false, false, false, '\x01977420dc007000b72ac5c44fa653ae', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x', '\x800006379da05b600001977420dc007000b72ac5c44fa653ae', NULL, '\x01dc001cc41001977420dc007000b72ac5c44fa653aeac736d616c6c20726573756c74c400cc80cf0006379da05b6000020001c0c0c0c0c0c0dc010193cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a57374617473a13593cf0006379da05b6000a57374617473a13693cf0006379da05b6000a57374617473a13793cf0006379da05b6000a57374617473a13893cf0006379da05b6000a57374617473a13993cf0006379da05b6000a57374617473a2313093cf0006379da05b6000a57374617473a2313193cf0006379da05b6000a57374617473a2313293cf0006379da05b6000a57374617473a2313393cf0006379da05b6000a57374617473a2313493cf0006379da05b6000a57374617473a2313593cf0006379da05b6000a57374617473a2313693cf0006379da05b6000a57374617473a2313793cf0006379da05b6000a57374617473a2313893cf0006379da05b6000a57374617473a2313993cf0006379da05b6000a57374617473a2323093cf0006379da05b6000a57374617473a2323193cf0006379da05b6000a57374617473a2323293cf0006379da05b6000a57374617473a2323393cf0006379da05b6000a57374617473a2323493cf0006379da05b6000a57374617473a2323593cf0006379da05b6000a57374617473a2323693cf0006379da05b6000a57374617473a2323793cf0006379da05b6000a57374617473a2323893cf0006379da05b6000a57374617473a2323993cf0006379da05b6000a57374617473a2333093cf0006379da05b6000a57374617473a2333193cf0006379da05b6000a57374617473a2333293cf0006379da05b6000a57374617473a2333393cf0006379da05b6000a57374617473a2333493cf0006379da05b6000a57374617473a2333593cf0006379da05b6000a57374617473a2333693cf0006379da05b6000a57374617473a2333793cf0006379da05b6000a57374617473a2333893cf0006379da05b6000a57374617473a2333993cf0006379da05b6000a57374617473a2343093cf0006379da05b6000a57374617473a2343193cf0006379da05b6000a57374617473a2343293cf0006379da05b6000a57374617473a2343393cf0006379da05b6000a57374617473a2343493cf0006379da05b6000a57374617473a2343593cf0006379da05b6000a57374617473a2343693cf0006379da05b6000a57374617473a2343793cf0006379da05b6000a57374617473a2343893cf0006379da05b6000a57374617473a2343993cf0006379da05b6000a57374617473a2353093cf0006379da05b6000a57374617473a2353193cf0006379da05b6000a57374617473a2353293cf0006379da05b6000a57374617473a2353393cf0006379da05b6000a57374617473a2353493cf0006379da05b6000a57374617473a2353593cf0006379da05b6000a57374617473a2353693cf0006379da05b6000a57374617473a2353793cf0006379da05b6000a57374617473a2353893cf0006379da05b6000a57374617473a2353993cf0006379da05b6000a57374617473a2363093cf0006379da05b6000a57374617473a2363193cf0006379da05b6000a57374617473a2363293cf0006379da05b6000a57374617473a2363393cf0006379da05b6000a57374617473a2363493cf0006379da05b6000a57374617473a2363593cf0006379da05b6000a57374617473a2363693cf0006379da05b6000a57374617473a2363793cf0006379da05b6000a57374617473a2363893cf0006379da05b6000a57374617473a2363993cf0006379da05b6000a57374617473a2373093cf0006379da05b6000a57374617473a2373193cf0006379da05b6000a57374617473a2373293cf0006379da05b6000a57374617473a2373393cf0006379da05b6000a57374617473a2373493cf0006379da05b6000a57374617473a2373593cf0006379da05b6000a57374617473a2373693cf0006379da05b6000a57374617473a2373793cf0006379da05b6000a57374617473a2373893cf0006379da05b6000a57374617473a2373993cf0006379da05b6000a57374617473a2383093cf0006379da05b6000a57374617473a2383193cf0006379da05b6000a57374617473a2383293cf0006379da05b6000a57374617473a2383393cf0006379da05b6000a57374617473a2383493cf0006379da05b6000a57374617473a2383593cf0006379da05b6000a57374617473a2383693cf0006379da05b6000a57374617473a2383793cf0006379da05b6000a57374617473a2383893cf0006379da05b6000a57374617473a2383993cf0006379da05b6000a57374617473a2393093cf0006379da05b6000a57374617473a2393193cf0006379da05b6000a57374617473a2393293cf0006379da05b6000a57374617473a2393393cf0006379da05b6000a57374617473a2393493cf0006379da05b6000a57374617473a2393593cf0006379da05b6000a57374617473a2393693cf0006379da05b6000a57374617473a2393793cf0006379da05b6000a57374617473a2393893cf0006379da05b6000a57374617473a2393993cf0006379da05b6000a57374617473a331303093cf0006379da05b6000a57374617473a331303193cf0006379da05b6000a57374617473a331303293cf0006379da05b6000a57374617473a331303393cf0006379da05b6000a57374617473a331303493cf0006379da05b6000a57374617473a331303593cf0006379da05b6000a57374617473a331303693cf0006379da05b6000a57374617473a331303793cf0006379da05b6000a57374617473a331303893cf0006379da05b6000a57374617473a331303993cf0006379da05b6000a57374617473a331313093cf0006379da05b6000a57374617473a331313193cf0006379da05b6000a57374617473a331313293cf0006379da05b6000a57374617473a331313393cf0006379da05b6000a57374617473a331313493cf0006379da05b6000a57374617473a331313593cf0006379da05b6000a57374617473a331313693cf0006379da05b6000a57374617473a331313793cf0006379da05b6000a57374617473a331313893cf0006379da05b6000a57374617473a331313993cf0006379da05b6000a57374617473a331323093cf0006379da05b6000a57374617473a331323193cf0006379da05b6000a57374617473a331323293cf0006379da05b6000a57374617473a331323393cf0006379da05b6000a57374617473a331323493cf0006379da05b6000a57374617473a331323593cf0006379da05b6000a57374617473a331323693cf0006379da05b6000a57374617473a331323793cf0006379da05b6000a57374617473a331323893cf0006379da05b6000a57374617473a331323993cf0006379da05b6000a57374617473a331333093cf0006379da05b6000a57374617473a331333193cf0006379da05b6000a57374617473a331333293cf0006379da05b6000a57374617473a331333393cf0006379da05b6000a57374617473a331333493cf0006379da05b6000a57374617473a331333593cf0006379da05b6000a57374617473a331333693cf0006379da05b6000a57374617473a331333793cf0006379da05b6000a57374617473a331333893cf0006379da05b6000a57374617473a331333993cf0006379da05b6000a57374617473a331343093cf0006379da05b6000a57374617473a331343193cf0006379da05b6000a57374617473a331343293cf0006379da05b6000a57374617473a331343393cf0006379da05b6000a57374617473a331343493cf0006379da05b6000a57374617473a331343593cf0006379da05b6000a57374617473a331343693cf0006379da05b6000a57374617473a331343793cf0006379da05b6000a57374617473a331343893cf0006379da05b6000a57374617473a331343993cf0006379da05b6000a57374617473a331353093cf0006379da05b6000a57374617473a331353193cf0006379da05b6000a57374617473a331353293cf0006379da05b6000a57374617473a331353393cf0006379da05b6000a57374617473a331353493cf0006379da05b6000a57374617473a331353593cf0006379da05b6000a57374617473a331353693cf0006379da05b6000a57374617473a331353793cf0006379da05b6000a57374617473a331353893cf0006379da05b6000a57374617473a331353993cf0006379da05b6000a57374617473a331363093cf0006379da05b6000a57374617473a331363193cf0006379da05b6000a57374617473a331363293cf0006379da05b6000a57374617473a331363393cf0006379da05b6000a57374617473a331363493cf0006379da05b6000a57374617473a331363593cf0006379da05b6000a57374617473a331363693cf0006379da05b6000a57374617473a331363793cf0006379da05b6000a57374617473a331363893cf0006379da05b6000a57374617473a331363993cf0006379da05b6000a57374617473a331373093cf0006379da05b6000a57374617473a331373193cf0006379da05b6000a57374617473a331373293cf0006379da05b6000a57374617473a331373393cf0006379da05b6000a57374617473a331373493cf0006379da05b6000a57374617473a331373593cf0006379da05b6000a57374617473a331373693cf0006379da05b6000a57374617473a331373793cf0006379da05b6000a57374617473a331373893cf0006379da05b6000a57374617473a331373993cf0006379da05b6000a57374617473a331383093cf0006379da05b6000a57374617473a331383193cf0006379da05b6000a57374617473a331383293cf0006379da05b6000a57374617473a331383393cf0006379da05b6000a57374617473a331383493cf0006379da05b6000a57374617473a331383593cf0006379da05b6000a57374617473a331383693cf0006379da05b6000a57374617473a331383793cf0006379da05b6000a57374617473a331383893cf0006379da05b6000a57374617473a331383993cf0006379da05b6000a57374617473a331393093cf0006379da05b6000a57374617473a331393193cf0006379da05b6000a57374617473a331393293cf0006379da05b6000a57374617473a331393393cf0006379da05b6000a57374617473a331393493cf0006379da05b6000a57374617473a331393593cf0006379da05b6000a57374617473a331393693cf0006379da05b6000a57374617473a331393793cf0006379da05b6000a57374617473a331393893cf0006379da05b6000a57374617473a331393993cf0006379da05b6000a57374617473a332303093cf0006379da05b6000a57374617473a332303193cf0006379da05b6000a57374617473a332303293cf0006379da05b6000a57374617473a332303393cf0006379da05b6000a57374617473a332303493cf0006379da05b6000a57374617473a332303593cf0006379da05b6000a57374617473a332303693cf0006379da05b6000a57374617473a332303793cf0006379da05b6000a57374617473a332303893cf0006379da05b6000a57374617473a332303993cf0006379da05b6000a57374617473a332313093cf0006379da05b6000a57374617473a332313193cf0006379da05b6000a57374617473a332313293cf0006379da05b6000a57374617473a332313393cf0006379da05b6000a57374617473a332313493cf0006379da05b6000a57374617473a332313593cf0006379da05b6000a57374617473a332313693cf0006379da05b6000a57374617473a332313793cf0006379da05b6000a57374617473a332313893cf0006379da05b6000a57374617473a332313993cf0006379da05b6000a57374617473a332323093cf0006379da05b6000a57374617473a332323193cf0006379da05b6000a57374617473a332323293cf0006379da05b6000a57374617473a332323393cf0006379da05b6000a57374617473a332323493cf0006379da05b6000a57374617473a332323593cf0006379da05b6000a57374617473a332323693cf0006379da05b6000a57374617473a332323793cf0006379da05b6000a57374617473a332323893cf0006379da05b6000a57374617473a332323993cf0006379da05b6000a57374617473a332333093cf0006379da05b6000a57374617473a332333193cf0006379da05b6000a57374617473a332333293cf0006379da05b6000a57374617473a332333393cf0006379da05b6000a57374617473a332333493cf0006379da05b6000a57374617473a332333593cf0006379da05b6000a57374617473a332333693cf0006379da05b6000a57374617473a332333793cf0006379da05b6000a57374617473a332333893cf0006379da05b6000a57374617473a332333993cf0006379da05b6000a57374617473a332343093cf0006379da05b6000a57374617473a332343193cf0006379da05b6000a57374617473a332343293cf0006379da05b6000a57374617473a332343393cf0006379da05b6000a57374617473a332343493cf0006379da05b6000a57374617473a332343593cf0006379da05b6000a57374617473a332343693cf0006379da05b6000a57374617473a332343793cf0006379da05b6000a57374617473a332343893cf0006379da05b6000a57374617473a332343993cf0006379da05b6000a57374617473a332353093cf0006379da05b6000a57374617473a332353193cf0006379da05b6000a57374617473a332353293cf0006379da05b6000a57374617473a332353393cf0006379da05b6000a57374617473a332353493cf0006379da05b6000a57374617473a332353593cf0006379da05b6000a57374617473a332353693cf0006379da05b6000a57374617473a332353793cf0006379da05b6000a57374617473a332353893cf0006379da05b6000a57374617473a332353993cf0006379da05b6000a9636f6d706c65746564c000c0c00600c0c0c0c0c0c0c404646f6e6504');
-INSERT INTO stored_queue.job VALUES (2088156022338900139, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 1948960553095689837, 2, false, false, false, false, '\x01977420dc007001906570e8c67262a4', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x', '\x800006379da05b600101977420dc007001906570e8c67262a4', NULL, '\x01dc001cc41001977420dc007001906570e8c67262a4ac6c6172676520726573756c74c400cc80cf0006379da05b6001020001c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0cd1400');
-INSERT INTO stored_queue.job VALUES (-2417244122067499846, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -6963121070730245156, 4, false, false, false, false, '\x01977420dc007002a13ffe5a9fa95775', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x', '\x800006379da05b600201977420dc007002a13ffe5a9fa95775', NULL, '\x01dc0016c41001977420dc007002a13ffe5a9fa95775a9657868617573746564c400cc80cf0006379da05b6002040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164b0636f6e6e656374696f6e20726573657400a8617474656d707473c00000c0c0');
-INSERT INTO stored_queue.job VALUES (5287529804664998122, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 1194755171856500186, 4, false, false, false, false, '\x01977420dc007003869e63ae6dbb8d52', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x', '\x800006379da05b600301977420dc007003869e63ae6dbb8d52', NULL, '\x01dc0016c41001977420dc007003869e63ae6dbb8d52a974696d6564206f7574c400cc80cf0006379da05b6003040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a8746f6f20736c6f7700a774696d656f7574c00000c0c0');
-INSERT INTO stored_queue.job VALUES (5023772399139416366, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -6203258326738147772, 4, false, false, false, false, '\x01977420dc0070048e8f04823a402166', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x', '\x800006379da05b600401977420dc0070048e8f04823a402166', NULL, '\x01dc0023c41001977420dc0070048e8f04823a402166a872656a6563746564c400cc80cf0006379da05b6004040101c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a962616420696e70757400ad6e6f745f726574727961626c65c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c001');
-INSERT INTO stored_queue.job VALUES (7993121126882050071, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc00700591d4f8c47bb222e7', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c656420646570656e64656e74', '\x', '\x800006379da05b600501977420dc00700591d4f8c47bb222e7', NULL, '\x01dc0021c41001977420dc00700591d4f8c47bb222e7b363616e63656c6c656420646570656e64656e74c400cc80cf0006379da05b6005040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a464656164d934646570656e64656e63792030313937373432302d646330302d373030342d386538662d303438323361343032313636206465616400aa646570656e64656e6379c00000c0c0c0c0c0c0c0c0c0c0c41001977420dc0070048e8f04823a40216601c41001977420dc0070048e8f04823a402166');
-INSERT INTO stored_queue.job VALUES (3217318506910143297, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc00700686836bd2ea1ed1d9', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x', '\x800006379da05b600601977420dc00700686836bd2ea1ed1d9', NULL, '\x01dc0016c41001977420dc00700686836bd2ea1ed1d9a963616e63656c6c6564c400cc80cf0006379da05b6006040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a963616e63656c6c6564b76279206f70657261746f723a206e6f74206e656564656400a963616e63656c6c6564c00000c0c0');
-INSERT INTO stored_queue.job VALUES (4875053163483027270, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, -2170963311910087573, 4, false, false, false, false, '\x01977420dc0070088b35a7fc5ba6ed11', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x', '\x800006379da05b600801977420dc0070088b35a7fc5ba6ed11', NULL, '\x01dc0016c41001977420dc0070088b35a7fc5ba6ed11a6706f69736f6ec400cc80cf0006379da05b6008040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a464656164b76c65617365206f6620776f726b6572206578706972656400a6706f69736f6ea6776f726b65720001c0c0');
-INSERT INTO stored_queue.job VALUES (4875053163483027270, 1750000002000000, 0, 1750000012000000, NULL, NULL, NULL, NULL, 3061141013084210191, 0, false, false, true, false, '\x01977420dc0070098d8938438c1a354b', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x', '\x800006379da05b600901977420dc0070098d8938438c1a354b', NULL, '\x01dc0016c41001977420dc0070098d8938438c1a354ba6726561706564c400cc80cf0006379da05b6009000101c0c0cf0006379da1127b00c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a6726561706564a6776f726b657200c0a6776f726b65720001c0c0');
-INSERT INTO stored_queue.job VALUES (-2610036665355420773, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc007007860c78af91813cee', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x', '\x800006379da05b600701977420dc007007860c78af91813cee', NULL, '\x01dc0017c41001977420dc007007860c78af91813ceea765787069726564c400cc80cf0006379da05b6007040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da079e480a765787069726564c000a765787069726564c00000c0c0cf0006379da06aa240');
-INSERT INTO stored_queue.job VALUES (6978582169048819001, 1750000002000000, 5120, NULL, NULL, NULL, NULL, NULL, 7576538572394511525, 4, true, false, false, false, '\x01977420e3d07000909561535234fbcd', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x', '\x800006379da079e48001977420e3d07000909561535234fbcd', NULL, '\x01dc0016c41001977420e3d07000909561535234fbcda86172636869766564c0cc80cf0006379da079e480040101c0c0c0c0c0c09493cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a464656164a962616420696e70757493cf0006379da079e480a86172636869766564ab6279206f70657261746f72cd1400ad6e6f745f726574727961626c65c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-7359251257450095373, 1750000002000000, 5120, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d070028ae45848190bcdd6', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x', '\x800006379da079e48201977420e3d070028ae45848190bcdd6', NULL, '\x01dc0016c41001977420e3d070028ae45848190bcdd6aa6964656d706f74656e74c0cc80cf0006379da079e482000000c0c0c0a76f726465722037c0c09193cf0006379da079e480a8656e717565756564c0cd1400c0c00000c092a463697479aa53c3a36f205061756c6f');
-INSERT INTO stored_queue.job VALUES (447712241098451742, 1750000002000000, 0, 1750003602000000, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420e3d07003a9227fef9f270972', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', '\x', '\x000006379da079e48301977420e3d07003a9227fef9f270972', NULL, '\x01dc0016c41001977420e3d07003a9227fef9f270972a764656c61796564c40000cf0006379da079e483000000c0c0cf0006379e770d8880c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-403497211334214443, 1750000002000000, 0, NULL, 1750003602000000, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07004872e22d7d3c8a3b8', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x', '\x800006379da079e48401977420e3d07004872e22d7d3c8a3b8', NULL, '\x01dc0017c41001977420e3d07004872e22d7d3c8a3b8a86578706972696e67c400cc80cf0006379da079e484000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0cf0006379e770d8880');
-INSERT INTO stored_queue.job VALUES (1645729544019526904, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07005a5c6b5f5df6461a0', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x', '\x800006379da079e48501977420e3d07005a5c6b5f5df6461a0', NULL, '\x01dc001ec41001977420e3d07005a5c6b5f5df6461a0ab756e6971756520646f6e65c400cc80cf0006379da079e485000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a4646f6e6502');
-INSERT INTO stored_queue.job VALUES (3377880867401828014, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d0700695d6101dab9c4e47', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x', '\x800006379da079e48601977420e3d0700695d6101dab9c4e47', NULL, '\x01dc001ec41001977420e3d0700695d6101dab9c4e47ad756e69717565206c6561736564c400cc80cf0006379da079e486000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a66c656173656401');
-INSERT INTO stored_queue.job VALUES (-6548433627770770326, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07007a0c51adcf0adc35b', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x', '\x800006379da079e48701977420e3d07007a0c51adcf0adc35b', NULL, '\x01dc001ec41001977420e3d07007a0c51adcf0adc35bab756e697175652033363030c400cc80cf0006379da079e487000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a433363030cf0006379e770d8880');
-INSERT INTO stored_queue.job VALUES (7892360101872631404, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07008b871b040d28e411a', '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x', '\x030006379da079e48801977420e3d07008b871b040d28e411a', NULL, '\x01dc0016c41001977420e3d07008b871b040d28e411aaa72656c6174c3b372696fc40003cf0006379da079e488000000c0c0c0c0c0c09293cf0006379da079e480a8656e717565756564c093cf0006379da079e480ab72657363686564756c6564aa7072696f72697479203300c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (6358319134485597134, 1750000002000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d07009b5e07e591fc5de11', '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\x', '\xff0006379da079e48901977420e3d07009b5e07e591fc5de11', NULL, '\x01dc0016c41001977420e3d07009b5e07e591fc5de11a673797374656dc400ccffcf0006379da079e489000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-6525259345937007993, 1750000002000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d0700aa4dbb5b5b2f27817', '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x', '\x800006379da079e48a01977420e3d0700aa4dbb5b5b2f27817', NULL, '\x01dc0016c41001977420e3d0700aa4dbb5b5b2f27817a6706175736564c400cc80cf0006379da079e48a000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-2046331337673054336, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, -5887461062720607291, 0, false, true, true, false, '\x01977420e3d0700b9dca25f59a3739c2', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x', '\x800006379da079e48b01977420e3d0700b9dca25f59a3739c2', NULL, '\x01dc0016c41001977420e3d0700b9dca25f59a3739c2a8726573746f726564c400cc80cf0006379da079e48b000001c0c0c0c0c0c09393cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a8726573746f726564a6776f726b657200c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-2141630169773688984, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420ef887000a839c24af31839d9', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x646570656e64656e74', '\x', '\x800006379da0a7ab4001977420ef887000a839c24af31839d9', NULL, '\x01dc0022c41001977420ef887000a839c24af31839d9a9646570656e64656e74c400cc80cf0006379da0a7ab40000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700c95e9dcccdd5b5e7200c41001977420e3d0700c95e9dcccdd5b5e72cf0006379da0f3f680');
-INSERT INTO stored_queue.job VALUES (-1194162365657236181, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, 5631085501186701099, 1, false, false, false, false, '\x01977420e3d0700c95e9dcccdd5b5e72', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x', '\x800006379da079e48c01977420e3d0700c95e9dcccdd5b5e72', NULL, '\x01dc0023c41001977420e3d0700c95e9dcccdd5b5e72a772756e6e696e67c400cc80cf0006379da079e48c0100cf0006379e361205ada6776f726b6572cf0006379dc46af140c0c0c0c4067061676520389693cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657295cf0006379da08926c0a8657874656e646564c003cf0006379da0a7ab4093cf0006379da0a7ab40aa636865636b706f696e74b064757261626c652c203620627974657393cf0006379da0a7ab40aa636865636b706f696e74a73620627974657393cf0006379da0a7ab40a8657874656e646564c000c0c00000ce23c34600c0c0ce0007a120a468616c66c406706167652037c0c0c0c0c0c0c0c001');
-INSERT INTO stored_queue.job VALUES (-1194162365657236181, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420ef887001b66211e7ec0e774a', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x70726f63656564696e6720646570656e64656e74', '\x', '\x800006379da0a7ab4101977420ef887001b66211e7ec0e774a', NULL, '\x01dc0021c41001977420ef887001b66211e7ec0e774ab470726f63656564696e6720646570656e64656e74c400cc80cf0006379da0a7ab41000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700c95e9dcccdd5b5e7202c41001977420e3d0700c95e9dcccdd5b5e72');
-INSERT INTO stored_queue.job VALUES (2530287033740048906, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef88700799be14b6618d35cf', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef88700799be14b6618d35cf', NULL, '\x01dc0024c41001977420ef88700799be14b6618d35cfa473656e64c400cc80cf0006379da0a7ab47000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
-INSERT INTO stored_queue.job VALUES (-5663806053623988462, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -4901781681245333762, 2, false, false, false, true, '\x01977420ef887002a7d200480fbf519b', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4201977420ef887002a7d200480fbf519b', NULL, '\x01dc0024c41001977420ef887002a7d200480fbf519ba473656e64c400cc80cf0006379da0a7ab420200cf0006379e361205adc0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
-INSERT INTO stored_queue.job VALUES (-5663806053623988462, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -4901781681245333762, 2, false, false, false, true, '\x01977420ef887003ad6f484ddf4686eb', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4301977420ef887003ad6f484ddf4686eb', NULL, '\x01dc0024c41001977420ef887003ad6f484ddf4686eba473656e64c400cc80cf0006379da0a7ab430200cf0006379e361205adc0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
-INSERT INTO stored_queue.job VALUES (-5663806053623988462, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -4901781681245333762, 2, false, false, false, true, '\x01977420ef88700494fafc1b985dd164', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4401977420ef88700494fafc1b985dd164', NULL, '\x01dc0024c41001977420ef88700494fafc1b985dd164a473656e64c400cc80cf0006379da0a7ab440200cf0006379e361205adc0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
-INSERT INTO stored_queue.job VALUES (-5663806053623988462, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -4901781681245333762, 2, false, false, false, true, '\x01977420ef8870059857c586e75ac0fd', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4501977420ef8870059857c586e75ac0fd', NULL, '\x01dc0024c41001977420ef8870059857c586e75ac0fda473656e64c400cc80cf0006379da0a7ab450200cf0006379e361205adc0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
-INSERT INTO stored_queue.job VALUES (-5663806053623988462, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -4901781681245333762, 2, false, false, false, true, '\x01977420ef887006a9e6cbb0a315185e', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4601977420ef887006a9e6cbb0a315185e', NULL, '\x01dc0024c41001977420ef887006a9e6cbb0a315185ea473656e64c400cc80cf0006379da0a7ab460200cf0006379e361205adc0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
-INSERT INTO stored_queue.job VALUES (7821761603917087806, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef8870098062c3eef9ebedc6', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef8870098062c3eef9ebedc6', NULL, '\x01dc0024c41001977420ef8870098062c3eef9ebedc6a56f72646572c400cc80cf0006379da0a7ab49000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a67365636f6e64');
-INSERT INTO stored_queue.job VALUES (98617459198615163, 1750000005000000, 0, 1750000125000000, NULL, NULL, NULL, NULL, -3131703941472373429, 0, false, false, true, true, '\x01977420ef88700886e66e1050c81d7c', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef88700886e66e1050c81d7c', NULL, '\x01dc0024c41001977420ef88700886e66e1050c81d7ca56f72646572c400cc80cf0006379da0a7ab480001cf0006379e361205adc0c0cf0006379da7ceb940c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a56669727374');
-INSERT INTO stored_queue.job VALUES (6649289666228976253, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef88700bbecb6f942f6624c8', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4b01977420ef88700bbecb6f942f6624c8', NULL, '\x01dc0016c41001977420ef88700bbecb6f942f6624c8a873796e633a63726dc400cc80cf0006379da0a7ab4b000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-2623142801394924685, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750002511775149, -2623142801394924685, 1, false, false, false, false, '\x01977420ef88700a99ea05909d768f00', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700a99ea05909d768f00', '\x776f726b6572', '\x01dc0016c41001977420ef88700a99ea05909d768f00a873796e633a63726dc400cc80cf0006379da0a7ab4a000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (6649289666228976253, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef88700c97f7d7eba7ede50c', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4c01977420ef88700c97f7d7eba7ede50c', NULL, '\x01dc0016c41001977420ef88700c97f7d7eba7ede50ca873796e633a63726dc400cc80cf0006379da0a7ab4c000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (-4464642942607504484, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef88700da0750e47cb84d46b', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700da0750e47cb84d46b', NULL, '\x01dc0024c41001977420ef88700da0750e47cb84d46ba473656e64c400cc80cf0006379da0a7ab4d000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
-INSERT INTO stored_queue.job VALUES (7189355155978865084, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef887010a73d4a8cffb025b1', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab5001977420ef887010a73d4a8cffb025b1', NULL, '\x01dc0025c41001977420ef887010a73d4a8cffb025b1a5656d626564c400cc80cf0006379da0a7ab50000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a978');
-INSERT INTO stored_queue.job VALUES (7189355155978865084, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, true, '\x01977420ef88700eb21f59fed5a7bb27', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4e01977420ef88700eb21f59fed5a7bb27', NULL, '\x01dc0025c41001977420ef88700eb21f59fed5a7bb27a5656d626564c400cc80cf0006379da0a7ab4e000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9ccc9');
-INSERT INTO stored_queue.job VALUES (-2035915412633580333, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, 1720653862471748582, 1, false, false, false, true, '\x01977420ef88700f9ea7419b45a481f5', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4f01977420ef88700f9ea7419b45a481f5', NULL, '\x01dc0025c41001977420ef88700f9ea7419b45a481f5a5656d626564c400cc80cf0006379da0a7ab4f0100cf0006379e361205aea6776f726b6572cf0006379dc46af140c0c0c0c09593cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a872656c6561736564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a57374617473a7636f737420373000c0c00000ce23c34600c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a932');
-INSERT INTO stored_queue.job VALUES (4412135779397232301, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef8870118f348b6fe586c796', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', '\x', '\x800006379da0a7ab5101977420ef8870118f348b6fe586c796', NULL, '\x01dc0025c41001977420ef8870118f348b6fe586c796a5696e646578c400cc80cf0006379da0a7ab51000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c000');
-INSERT INTO stored_queue.job VALUES (-4720181803598186994, 1750000005000000, 0, 1750000015000000, NULL, NULL, NULL, NULL, -7558068055190969542, 0, false, false, true, false, '\x01977420ef8870128e07c9cf13ed8b69', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x', '\x800006379da0a7ab5201977420ef8870128e07c9cf13ed8b69', NULL, '\x01dc0016c41001977420ef8870128e07c9cf13ed8b69aa696e206261636b6f6666c400cc80cf0006379da0a7ab520001cf0006379e361205adc0c0cf0006379da14041c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0');
-INSERT INTO stored_queue.job VALUES (6841845386138894429, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750002511775149, 6841845386138894429, 1, false, false, false, false, '\x01977420ef887013a1eb786bc965644c', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x', '\x800006379da0a7ab5301977420ef887013a1eb786bc965644c', '\x776f726b6572', '\x01dc0016c41001977420ef887013a1eb786bc965644cab6a757374206c6561736564c400cc80cf0006379da0a7ab53000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
-INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88700eb21f59fed5a7bb27', 201);
-INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88700f9ea7419b45a481f5', 50);
-INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef887010a73d4a8cffb025b1', 120);
-INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef8870118f348b6fe586c796', 0);
-INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', false, '\x6f726465722037', '\x01977420e3d070028ae45848190bcdd6');
-INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x646f6e65', '\x01977420e3d07005a5c6b5f5df6461a0');
-INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x6c6561736564', '\x01977420e3d0700695d6101dab9c4e47');
-INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x33363030', '\x01977420e3d07007a0c51adcf0adc35b');
+INSERT INTO stored_queue.feed VALUES (true, 1750002875628135, 1750002875628135);
+INSERT INTO stored_queue.job VALUES (2079436205057485735, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 7467948883265316853, 2, false, false, false, false, '\x01977420dc007000afeee4f8bcf9c7d4', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x', '\x800006379da05b600001977420dc007000afeee4f8bcf9c7d4', NULL, '\x01dc001cc41001977420dc007000afeee4f8bcf9c7d4ac736d616c6c20726573756c74c400cc80cf0006379da05b6000020001c0c0c0c0c0c0dc010193cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a57374617473a13593cf0006379da05b6000a57374617473a13693cf0006379da05b6000a57374617473a13793cf0006379da05b6000a57374617473a13893cf0006379da05b6000a57374617473a13993cf0006379da05b6000a57374617473a2313093cf0006379da05b6000a57374617473a2313193cf0006379da05b6000a57374617473a2313293cf0006379da05b6000a57374617473a2313393cf0006379da05b6000a57374617473a2313493cf0006379da05b6000a57374617473a2313593cf0006379da05b6000a57374617473a2313693cf0006379da05b6000a57374617473a2313793cf0006379da05b6000a57374617473a2313893cf0006379da05b6000a57374617473a2313993cf0006379da05b6000a57374617473a2323093cf0006379da05b6000a57374617473a2323193cf0006379da05b6000a57374617473a2323293cf0006379da05b6000a57374617473a2323393cf0006379da05b6000a57374617473a2323493cf0006379da05b6000a57374617473a2323593cf0006379da05b6000a57374617473a2323693cf0006379da05b6000a57374617473a2323793cf0006379da05b6000a57374617473a2323893cf0006379da05b6000a57374617473a2323993cf0006379da05b6000a57374617473a2333093cf0006379da05b6000a57374617473a2333193cf0006379da05b6000a57374617473a2333293cf0006379da05b6000a57374617473a2333393cf0006379da05b6000a57374617473a2333493cf0006379da05b6000a57374617473a2333593cf0006379da05b6000a57374617473a2333693cf0006379da05b6000a57374617473a2333793cf0006379da05b6000a57374617473a2333893cf0006379da05b6000a57374617473a2333993cf0006379da05b6000a57374617473a2343093cf0006379da05b6000a57374617473a2343193cf0006379da05b6000a57374617473a2343293cf0006379da05b6000a57374617473a2343393cf0006379da05b6000a57374617473a2343493cf0006379da05b6000a57374617473a2343593cf0006379da05b6000a57374617473a2343693cf0006379da05b6000a57374617473a2343793cf0006379da05b6000a57374617473a2343893cf0006379da05b6000a57374617473a2343993cf0006379da05b6000a57374617473a2353093cf0006379da05b6000a57374617473a2353193cf0006379da05b6000a57374617473a2353293cf0006379da05b6000a57374617473a2353393cf0006379da05b6000a57374617473a2353493cf0006379da05b6000a57374617473a2353593cf0006379da05b6000a57374617473a2353693cf0006379da05b6000a57374617473a2353793cf0006379da05b6000a57374617473a2353893cf0006379da05b6000a57374617473a2353993cf0006379da05b6000a57374617473a2363093cf0006379da05b6000a57374617473a2363193cf0006379da05b6000a57374617473a2363293cf0006379da05b6000a57374617473a2363393cf0006379da05b6000a57374617473a2363493cf0006379da05b6000a57374617473a2363593cf0006379da05b6000a57374617473a2363693cf0006379da05b6000a57374617473a2363793cf0006379da05b6000a57374617473a2363893cf0006379da05b6000a57374617473a2363993cf0006379da05b6000a57374617473a2373093cf0006379da05b6000a57374617473a2373193cf0006379da05b6000a57374617473a2373293cf0006379da05b6000a57374617473a2373393cf0006379da05b6000a57374617473a2373493cf0006379da05b6000a57374617473a2373593cf0006379da05b6000a57374617473a2373693cf0006379da05b6000a57374617473a2373793cf0006379da05b6000a57374617473a2373893cf0006379da05b6000a57374617473a2373993cf0006379da05b6000a57374617473a2383093cf0006379da05b6000a57374617473a2383193cf0006379da05b6000a57374617473a2383293cf0006379da05b6000a57374617473a2383393cf0006379da05b6000a57374617473a2383493cf0006379da05b6000a57374617473a2383593cf0006379da05b6000a57374617473a2383693cf0006379da05b6000a57374617473a2383793cf0006379da05b6000a57374617473a2383893cf0006379da05b6000a57374617473a2383993cf0006379da05b6000a57374617473a2393093cf0006379da05b6000a57374617473a2393193cf0006379da05b6000a57374617473a2393293cf0006379da05b6000a57374617473a2393393cf0006379da05b6000a57374617473a2393493cf0006379da05b6000a57374617473a2393593cf0006379da05b6000a57374617473a2393693cf0006379da05b6000a57374617473a2393793cf0006379da05b6000a57374617473a2393893cf0006379da05b6000a57374617473a2393993cf0006379da05b6000a57374617473a331303093cf0006379da05b6000a57374617473a331303193cf0006379da05b6000a57374617473a331303293cf0006379da05b6000a57374617473a331303393cf0006379da05b6000a57374617473a331303493cf0006379da05b6000a57374617473a331303593cf0006379da05b6000a57374617473a331303693cf0006379da05b6000a57374617473a331303793cf0006379da05b6000a57374617473a331303893cf0006379da05b6000a57374617473a331303993cf0006379da05b6000a57374617473a331313093cf0006379da05b6000a57374617473a331313193cf0006379da05b6000a57374617473a331313293cf0006379da05b6000a57374617473a331313393cf0006379da05b6000a57374617473a331313493cf0006379da05b6000a57374617473a331313593cf0006379da05b6000a57374617473a331313693cf0006379da05b6000a57374617473a331313793cf0006379da05b6000a57374617473a331313893cf0006379da05b6000a57374617473a331313993cf0006379da05b6000a57374617473a331323093cf0006379da05b6000a57374617473a331323193cf0006379da05b6000a57374617473a331323293cf0006379da05b6000a57374617473a331323393cf0006379da05b6000a57374617473a331323493cf0006379da05b6000a57374617473a331323593cf0006379da05b6000a57374617473a331323693cf0006379da05b6000a57374617473a331323793cf0006379da05b6000a57374617473a331323893cf0006379da05b6000a57374617473a331323993cf0006379da05b6000a57374617473a331333093cf0006379da05b6000a57374617473a331333193cf0006379da05b6000a57374617473a331333293cf0006379da05b6000a57374617473a331333393cf0006379da05b6000a57374617473a331333493cf0006379da05b6000a57374617473a331333593cf0006379da05b6000a57374617473a331333693cf0006379da05b6000a57374617473a331333793cf0006379da05b6000a57374617473a331333893cf0006379da05b6000a57374617473a331333993cf0006379da05b6000a57374617473a331343093cf0006379da05b6000a57374617473a331343193cf0006379da05b6000a57374617473a331343293cf0006379da05b6000a57374617473a331343393cf0006379da05b6000a57374617473a331343493cf0006379da05b6000a57374617473a331343593cf0006379da05b6000a57374617473a331343693cf0006379da05b6000a57374617473a331343793cf0006379da05b6000a57374617473a331343893cf0006379da05b6000a57374617473a331343993cf0006379da05b6000a57374617473a331353093cf0006379da05b6000a57374617473a331353193cf0006379da05b6000a57374617473a331353293cf0006379da05b6000a57374617473a331353393cf0006379da05b6000a57374617473a331353493cf0006379da05b6000a57374617473a331353593cf0006379da05b6000a57374617473a331353693cf0006379da05b6000a57374617473a331353793cf0006379da05b6000a57374617473a331353893cf0006379da05b6000a57374617473a331353993cf0006379da05b6000a57374617473a331363093cf0006379da05b6000a57374617473a331363193cf0006379da05b6000a57374617473a331363293cf0006379da05b6000a57374617473a331363393cf0006379da05b6000a57374617473a331363493cf0006379da05b6000a57374617473a331363593cf0006379da05b6000a57374617473a331363693cf0006379da05b6000a57374617473a331363793cf0006379da05b6000a57374617473a331363893cf0006379da05b6000a57374617473a331363993cf0006379da05b6000a57374617473a331373093cf0006379da05b6000a57374617473a331373193cf0006379da05b6000a57374617473a331373293cf0006379da05b6000a57374617473a331373393cf0006379da05b6000a57374617473a331373493cf0006379da05b6000a57374617473a331373593cf0006379da05b6000a57374617473a331373693cf0006379da05b6000a57374617473a331373793cf0006379da05b6000a57374617473a331373893cf0006379da05b6000a57374617473a331373993cf0006379da05b6000a57374617473a331383093cf0006379da05b6000a57374617473a331383193cf0006379da05b6000a57374617473a331383293cf0006379da05b6000a57374617473a331383393cf0006379da05b6000a57374617473a331383493cf0006379da05b6000a57374617473a331383593cf0006379da05b6000a57374617473a331383693cf0006379da05b6000a57374617473a331383793cf0006379da05b6000a57374617473a331383893cf0006379da05b6000a57374617473a331383993cf0006379da05b6000a57374617473a331393093cf0006379da05b6000a57374617473a331393193cf0006379da05b6000a57374617473a331393293cf0006379da05b6000a57374617473a331393393cf0006379da05b6000a57374617473a331393493cf0006379da05b6000a57374617473a331393593cf0006379da05b6000a57374617473a331393693cf0006379da05b6000a57374617473a331393793cf0006379da05b6000a57374617473a331393893cf0006379da05b6000a57374617473a331393993cf0006379da05b6000a57374617473a332303093cf0006379da05b6000a57374617473a332303193cf0006379da05b6000a57374617473a332303293cf0006379da05b6000a57374617473a332303393cf0006379da05b6000a57374617473a332303493cf0006379da05b6000a57374617473a332303593cf0006379da05b6000a57374617473a332303693cf0006379da05b6000a57374617473a332303793cf0006379da05b6000a57374617473a332303893cf0006379da05b6000a57374617473a332303993cf0006379da05b6000a57374617473a332313093cf0006379da05b6000a57374617473a332313193cf0006379da05b6000a57374617473a332313293cf0006379da05b6000a57374617473a332313393cf0006379da05b6000a57374617473a332313493cf0006379da05b6000a57374617473a332313593cf0006379da05b6000a57374617473a332313693cf0006379da05b6000a57374617473a332313793cf0006379da05b6000a57374617473a332313893cf0006379da05b6000a57374617473a332313993cf0006379da05b6000a57374617473a332323093cf0006379da05b6000a57374617473a332323193cf0006379da05b6000a57374617473a332323293cf0006379da05b6000a57374617473a332323393cf0006379da05b6000a57374617473a332323493cf0006379da05b6000a57374617473a332323593cf0006379da05b6000a57374617473a332323693cf0006379da05b6000a57374617473a332323793cf0006379da05b6000a57374617473a332323893cf0006379da05b6000a57374617473a332323993cf0006379da05b6000a57374617473a332333093cf0006379da05b6000a57374617473a332333193cf0006379da05b6000a57374617473a332333293cf0006379da05b6000a57374617473a332333393cf0006379da05b6000a57374617473a332333493cf0006379da05b6000a57374617473a332333593cf0006379da05b6000a57374617473a332333693cf0006379da05b6000a57374617473a332333793cf0006379da05b6000a57374617473a332333893cf0006379da05b6000a57374617473a332333993cf0006379da05b6000a57374617473a332343093cf0006379da05b6000a57374617473a332343193cf0006379da05b6000a57374617473a332343293cf0006379da05b6000a57374617473a332343393cf0006379da05b6000a57374617473a332343493cf0006379da05b6000a57374617473a332343593cf0006379da05b6000a57374617473a332343693cf0006379da05b6000a57374617473a332343793cf0006379da05b6000a57374617473a332343893cf0006379da05b6000a57374617473a332343993cf0006379da05b6000a57374617473a332353093cf0006379da05b6000a57374617473a332353193cf0006379da05b6000a57374617473a332353293cf0006379da05b6000a57374617473a332353393cf0006379da05b6000a57374617473a332353493cf0006379da05b6000a57374617473a332353593cf0006379da05b6000a57374617473a332353693cf0006379da05b6000a57374617473a332353793cf0006379da05b6000a57374617473a332353893cf0006379da05b6000a57374617473a332353993cf0006379da05b6000a9636f6d706c65746564c000c0c00600c0c0c0c0c0c0c404646f6e6504');
+INSERT INTO stored_queue.job VALUES (6219915490634930508, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -1602603870559847338, 2, false, false, false, false, '\x01977420dc007001ab220a775ec0dfc7', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x', '\x800006379da05b600101977420dc007001ab220a775ec0dfc7', NULL, '\x01dc001cc41001977420dc007001ab220a775ec0dfc7ac6c6172676520726573756c74c400cc80cf0006379da05b6001020001c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0cd1400');
+INSERT INTO stored_queue.job VALUES (-1371270531376015925, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 3703102716416538335, 4, false, false, false, false, '\x01977420dc007002bc81563ae676c530', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x', '\x800006379da05b600201977420dc007002bc81563ae676c530', NULL, '\x01dc0016c41001977420dc007002bc81563ae676c530a9657868617573746564c400cc80cf0006379da05b6002040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164b0636f6e6e656374696f6e20726573657400a8617474656d707473c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-5352347015408077396, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -1287824913193681288, 4, false, false, false, false, '\x01977420dc007003b5c23f9a9dc28e29', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x', '\x800006379da05b600301977420dc007003b5c23f9a9dc28e29', NULL, '\x01dc0016c41001977420dc007003b5c23f9a9dc28e29a974696d6564206f7574c400cc80cf0006379da05b6003040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a8746f6f20736c6f7700a774696d656f7574c00000c0c0');
+INSERT INTO stored_queue.job VALUES (7539767926479542440, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 5581846524086274276, 4, false, false, false, false, '\x01977420dc007004a582f632bac19455', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x', '\x800006379da05b600401977420dc007004a582f632bac19455', NULL, '\x01dc0023c41001977420dc007004a582f632bac19455a872656a6563746564c400cc80cf0006379da05b6004040101c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a962616420696e70757400ad6e6f745f726574727961626c65c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c001');
+INSERT INTO stored_queue.job VALUES (-2798184647040323875, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc0070059eac6731dfcbf7cb', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c656420646570656e64656e74', '\x', '\x800006379da05b600501977420dc0070059eac6731dfcbf7cb', NULL, '\x01dc0021c41001977420dc0070059eac6731dfcbf7cbb363616e63656c6c656420646570656e64656e74c400cc80cf0006379da05b6005040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a464656164d934646570656e64656e63792030313937373432302d646330302d373030342d613538322d663633326261633139343535206465616400aa646570656e64656e6379c00000c0c0c0c0c0c0c0c0c0c0c41001977420dc007004a582f632bac1945501c41001977420dc007004a582f632bac19455');
+INSERT INTO stored_queue.job VALUES (1380857008875632277, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc007006ae912c2f3c0a3d08', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x', '\x800006379da05b600601977420dc007006ae912c2f3c0a3d08', NULL, '\x01dc0016c41001977420dc007006ae912c2f3c0a3d08a963616e63656c6c6564c400cc80cf0006379da05b6006040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a963616e63656c6c6564b76279206f70657261746f723a206e6f74206e656564656400a963616e63656c6c6564c00000c0c0');
+INSERT INTO stored_queue.job VALUES (1400836757792233035, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, 3525203829994123417, 4, false, false, false, false, '\x01977420dc007008b285120c2de96f58', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x', '\x800006379da05b600801977420dc007008b285120c2de96f58', NULL, '\x01dc0016c41001977420dc007008b285120c2de96f58a6706f69736f6ec400cc80cf0006379da05b6008040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a464656164b76c65617365206f6620776f726b6572206578706972656400a6706f69736f6ea6776f726b65720001c0c0');
+INSERT INTO stored_queue.job VALUES (1400836757792233035, 1750000002000000, 0, 1750000012000000, NULL, NULL, NULL, NULL, -3400984889838213134, 0, false, false, true, false, '\x01977420dc00700980dade2539ffc48e', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x', '\x800006379da05b600901977420dc00700980dade2539ffc48e', NULL, '\x01dc0016c41001977420dc00700980dade2539ffc48ea6726561706564c400cc80cf0006379da05b6009000101c0c0cf0006379da1127b00c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a6726561706564a6776f726b657200c0a6776f726b65720001c0c0');
+INSERT INTO stored_queue.job VALUES (-8739980285370403268, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc0070079a1a759861e58acf', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x', '\x800006379da05b600701977420dc0070079a1a759861e58acf', NULL, '\x01dc0017c41001977420dc0070079a1a759861e58acfa765787069726564c400cc80cf0006379da05b6007040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da079e480a765787069726564c000a765787069726564c00000c0c0cf0006379da06aa240');
+INSERT INTO stored_queue.job VALUES (-3176437655548701387, 1750000002000000, 5120, NULL, NULL, NULL, NULL, NULL, -6136197763185081236, 4, true, false, false, false, '\x01977420e3d070009e68664284d11bdd', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x', '\x800006379da079e48001977420e3d070009e68664284d11bdd', NULL, '\x01dc0016c41001977420e3d070009e68664284d11bdda86172636869766564c0cc80cf0006379da079e480040101c0c0c0c0c0c09493cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a464656164a962616420696e70757493cf0006379da079e480a86172636869766564ab6279206f70657261746f72cd1400ad6e6f745f726574727961626c65c00000c0c0');
+INSERT INTO stored_queue.job VALUES (538702122143144096, 1750000002000000, 5120, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d070029c6aa7c21579539c', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x', '\x800006379da079e48201977420e3d070029c6aa7c21579539c', NULL, '\x01dc0016c41001977420e3d070029c6aa7c21579539caa6964656d706f74656e74c0cc80cf0006379da079e482000000c0c0c0a76f726465722037c0c09193cf0006379da079e480a8656e717565756564c0cd1400c0c00000c092a463697479aa53c3a36f205061756c6f');
+INSERT INTO stored_queue.job VALUES (1875622562168529780, 1750000002000000, 0, 1750003602000000, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420e3d070039e61bfd9dc058fa7', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', '\x', '\x000006379da079e48301977420e3d070039e61bfd9dc058fa7', NULL, '\x01dc0016c41001977420e3d070039e61bfd9dc058fa7a764656c61796564c40000cf0006379da079e483000000c0c0cf0006379e770d8880c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (86624844294763539, 1750000002000000, 0, NULL, 1750003602000000, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07004a0a7ffdbc5a8fa12', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x', '\x800006379da079e48401977420e3d07004a0a7ffdbc5a8fa12', NULL, '\x01dc0017c41001977420e3d07004a0a7ffdbc5a8fa12a86578706972696e67c400cc80cf0006379da079e484000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0cf0006379e770d8880');
+INSERT INTO stored_queue.job VALUES (-9143111232851693695, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07005a61c726df6b2054b', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x', '\x800006379da079e48501977420e3d07005a61c726df6b2054b', NULL, '\x01dc001ec41001977420e3d07005a61c726df6b2054bab756e6971756520646f6e65c400cc80cf0006379da079e485000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a4646f6e6502');
+INSERT INTO stored_queue.job VALUES (-5938034309796597873, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07006b3deb9bf1f31e683', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x', '\x800006379da079e48601977420e3d07006b3deb9bf1f31e683', NULL, '\x01dc001ec41001977420e3d07006b3deb9bf1f31e683ad756e69717565206c6561736564c400cc80cf0006379da079e486000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a66c656173656401');
+INSERT INTO stored_queue.job VALUES (-6797133381410201983, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d070079d98fb12ac2a48c1', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x', '\x800006379da079e48701977420e3d070079d98fb12ac2a48c1', NULL, '\x01dc001ec41001977420e3d070079d98fb12ac2a48c1ab756e697175652033363030c400cc80cf0006379da079e487000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a433363030cf0006379e770d8880');
+INSERT INTO stored_queue.job VALUES (-5007891386283368505, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07008a862476b33079739', '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x', '\x030006379da079e48801977420e3d07008a862476b33079739', NULL, '\x01dc0016c41001977420e3d07008a862476b33079739aa72656c6174c3b372696fc40003cf0006379da079e488000000c0c0c0c0c0c09293cf0006379da079e480a8656e717565756564c093cf0006379da079e480ab72657363686564756c6564aa7072696f72697479203300c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (5390329162491586769, 1750000002000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d07009a9518d213cb1a100', '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\x', '\xff0006379da079e48901977420e3d07009a9518d213cb1a100', NULL, '\x01dc0016c41001977420e3d07009a9518d213cb1a100a673797374656dc400ccffcf0006379da079e489000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (945387648208891782, 1750000002000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420e3d0700a92618633773d3eb6', '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x', '\x800006379da079e48a01977420e3d0700a92618633773d3eb6', NULL, '\x01dc0016c41001977420e3d0700a92618633773d3eb6a6706175736564c400cc80cf0006379da079e48a000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-3749268924863066643, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, 4476295164285694604, 0, false, true, true, false, '\x01977420e3d0700b9b1564466981395d', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x', '\x800006379da079e48b01977420e3d0700b9b1564466981395d', NULL, '\x01dc0016c41001977420e3d0700b9b1564466981395da8726573746f726564c400cc80cf0006379da079e48b000001c0c0c0c0c0c09393cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a8726573746f726564a6776f726b657200c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-5942485653539799922, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420ef887000b4dfdf5194bb53b1', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x646570656e64656e74', '\x', '\x800006379da0a7ab4001977420ef887000b4dfdf5194bb53b1', NULL, '\x01dc0022c41001977420ef887000b4dfdf5194bb53b1a9646570656e64656e74c400cc80cf0006379da0a7ab40000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700cb0c4c39c13b0f36600c41001977420e3d0700cb0c4c39c13b0f366cf0006379da0f3f680');
+INSERT INTO stored_queue.job VALUES (-5067095632373209419, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, -968232796393378849, 1, false, false, false, false, '\x01977420e3d0700cb0c4c39c13b0f366', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x', '\x800006379da079e48c01977420e3d0700cb0c4c39c13b0f366', NULL, '\x01dc0023c41001977420e3d0700cb0c4c39c13b0f366a772756e6e696e67c400cc80cf0006379da079e48c0100cf0006379e4bc1fa67a6776f726b6572cf0006379dc46af140c0c0c0c4067061676520389693cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657295cf0006379da08926c0a8657874656e646564c003cf0006379da0a7ab4093cf0006379da0a7ab40aa636865636b706f696e74b064757261626c652c203620627974657393cf0006379da0a7ab40aa636865636b706f696e74a73620627974657393cf0006379da0a7ab40a8657874656e646564c000c0c00000ce23c34600c0c0ce0007a120a468616c66c406706167652037c0c0c0c0c0c0c0c001');
+INSERT INTO stored_queue.job VALUES (-5067095632373209419, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, false, '\x01977420ef887001ae50529b70bd1ab0', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x70726f63656564696e6720646570656e64656e74', '\x', '\x800006379da0a7ab4101977420ef887001ae50529b70bd1ab0', NULL, '\x01dc0021c41001977420ef887001ae50529b70bd1ab0b470726f63656564696e6720646570656e64656e74c400cc80cf0006379da0a7ab41000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700cb0c4c39c13b0f36602c41001977420e3d0700cb0c4c39c13b0f366');
+INSERT INTO stored_queue.job VALUES (3940134928029267164, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef887007bd152286e85c01bf', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef887007bd152286e85c01bf', NULL, '\x01dc0024c41001977420ef887007bd152286e85c01bfa473656e64c400cc80cf0006379da0a7ab47000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
+INSERT INTO stored_queue.job VALUES (1100863014227436493, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -453608750887620150, 2, false, false, false, true, '\x01977420ef887002b75e6e1c7b402ce4', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4201977420ef887002b75e6e1c7b402ce4', NULL, '\x01dc0024c41001977420ef887002b75e6e1c7b402ce4a473656e64c400cc80cf0006379da0a7ab420200cf0006379e4bc1fa67c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
+INSERT INTO stored_queue.job VALUES (1100863014227436493, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -453608750887620150, 2, false, false, false, true, '\x01977420ef887003977b22143c04e54f', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4301977420ef887003977b22143c04e54f', NULL, '\x01dc0024c41001977420ef887003977b22143c04e54fa473656e64c400cc80cf0006379da0a7ab430200cf0006379e4bc1fa67c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
+INSERT INTO stored_queue.job VALUES (1100863014227436493, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -453608750887620150, 2, false, false, false, true, '\x01977420ef8870049ba8926ac8b76dd6', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4401977420ef8870049ba8926ac8b76dd6', NULL, '\x01dc0024c41001977420ef8870049ba8926ac8b76dd6a473656e64c400cc80cf0006379da0a7ab440200cf0006379e4bc1fa67c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
+INSERT INTO stored_queue.job VALUES (1100863014227436493, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -453608750887620150, 2, false, false, false, true, '\x01977420ef887005857f7077dc2bcd95', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4501977420ef887005857f7077dc2bcd95', NULL, '\x01dc0024c41001977420ef887005857f7077dc2bcd95a473656e64c400cc80cf0006379da0a7ab450200cf0006379e4bc1fa67c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
+INSERT INTO stored_queue.job VALUES (1100863014227436493, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, -453608750887620150, 2, false, false, false, true, '\x01977420ef887006af19c213d6cc0b2f', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4601977420ef887006af19c213d6cc0b2f', NULL, '\x01dc0024c41001977420ef887006af19c213d6cc0b2fa473656e64c400cc80cf0006379da0a7ab460200cf0006379e4bc1fa67c0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
+INSERT INTO stored_queue.job VALUES (651257716515862257, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef887009920a605bda3caef4', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef887009920a605bda3caef4', NULL, '\x01dc0024c41001977420ef887009920a605bda3caef4a56f72646572c400cc80cf0006379da0a7ab49000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a67365636f6e64');
+INSERT INTO stored_queue.job VALUES (-7726506546410268887, 1750000005000000, 0, 1750000125000000, NULL, NULL, NULL, NULL, -7395398001327250649, 0, false, false, true, true, '\x01977420ef8870088938a49e9ce69b76', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef8870088938a49e9ce69b76', NULL, '\x01dc0024c41001977420ef8870088938a49e9ce69b76a56f72646572c400cc80cf0006379da0a7ab480001cf0006379e4bc1fa67c0c0cf0006379da7ceb940c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a56669727374');
+INSERT INTO stored_queue.job VALUES (7793867882406386945, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef88700b9f6536f686183398', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4b01977420ef88700b9f6536f686183398', NULL, '\x01dc0016c41001977420ef88700b9f6536f686183398a873796e633a63726dc400cc80cf0006379da0a7ab4b000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (6470028433154640380, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750002875628135, 6470028433154640380, 1, false, false, false, false, '\x01977420ef88700a8c039515eba6607d', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700a8c039515eba6607d', '\x776f726b6572', '\x01dc0016c41001977420ef88700a8c039515eba6607da873796e633a63726dc400cc80cf0006379da0a7ab4a000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (7793867882406386945, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef88700c8bb2749d0610ce0c', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4c01977420ef88700c8bb2749d0610ce0c', NULL, '\x01dc0016c41001977420ef88700c8bb2749d0610ce0ca873796e633a63726dc400cc80cf0006379da0a7ab4c000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-6783626355325909527, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef88700da2f2f27bf901b57c', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700da2f2f27bf901b57c', NULL, '\x01dc0024c41001977420ef88700da2f2f27bf901b57ca473656e64c400cc80cf0006379da0a7ab4d000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
+INSERT INTO stored_queue.job VALUES (-2044277866830671839, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, true, '\x01977420ef887010b4fe4cff265aee08', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab5001977420ef887010b4fe4cff265aee08', NULL, '\x01dc0025c41001977420ef887010b4fe4cff265aee08a5656d626564c400cc80cf0006379da0a7ab50000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a978');
+INSERT INTO stored_queue.job VALUES (-2044277866830671839, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, false, false, true, '\x01977420ef88700e925053ea7f28df8f', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4e01977420ef88700e925053ea7f28df8f', NULL, '\x01dc0025c41001977420ef88700e925053ea7f28df8fa5656d626564c400cc80cf0006379da0a7ab4e000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9ccc9');
+INSERT INTO stored_queue.job VALUES (3600849308905886976, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, -579837425181283833, 1, false, false, false, true, '\x01977420ef88700fa22f9c34d8114cb0', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4f01977420ef88700fa22f9c34d8114cb0', NULL, '\x01dc0025c41001977420ef88700fa22f9c34d8114cb0a5656d626564c400cc80cf0006379da0a7ab4f0100cf0006379e4bc1fa68a6776f726b6572cf0006379dc46af140c0c0c0c09593cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a872656c6561736564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a57374617473a7636f737420373000c0c00000ce23c34600c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a932');
+INSERT INTO stored_queue.job VALUES (8369920740592495143, 1750000005000000, 0, NULL, NULL, NULL, NULL, 1, NULL, 0, false, true, false, false, '\x01977420ef8870118c24975280abd89c', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', '\x', '\x800006379da0a7ab5101977420ef8870118c24975280abd89c', NULL, '\x01dc0025c41001977420ef8870118c24975280abd89ca5696e646578c400cc80cf0006379da0a7ab51000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c000');
+INSERT INTO stored_queue.job VALUES (-5875683029600295033, 1750000005000000, 0, 1750000015000000, NULL, NULL, NULL, NULL, 8379515833976482060, 0, false, false, true, false, '\x01977420ef887012a827fd3c0658e4c3', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x', '\x800006379da0a7ab5201977420ef887012a827fd3c0658e4c3', NULL, '\x01dc0016c41001977420ef887012a827fd3c0658e4c3aa696e206261636b6f6666c400cc80cf0006379da0a7ab520001cf0006379e4bc1fa67c0c0cf0006379da14041c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-6790748263587490193, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750002875628135, -6790748263587490193, 1, false, false, false, false, '\x01977420ef8870138d769c67cb3d3de0', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x', '\x800006379da0a7ab5301977420ef8870138d769c67cb3d3de0', '\x776f726b6572', '\x01dc0016c41001977420ef8870138d769c67cb3d3de0ab6a757374206c6561736564c400cc80cf0006379da0a7ab53000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88700e925053ea7f28df8f', 201);
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef88700fa22f9c34d8114cb0', 50);
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef887010b4fe4cff265aee08', 120);
+INSERT INTO stored_queue.job_cost VALUES ('\x01977420ef8870118c24975280abd89c', 0);
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', false, '\x6f726465722037', '\x01977420e3d070029c6aa7c21579539c');
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x646f6e65', '\x01977420e3d07005a61c726df6b2054b');
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x6c6561736564', '\x01977420e3d07006b3deb9bf1f31e683');
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x33363030', '\x01977420e3d070079d98fb12ac2a48c1');
 INSERT INTO stored_queue.job_limit VALUES ('\x6261636b6c6f67', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', NULL, 'scope', NULL, NULL, NULL, false, 6, '{"\\x00","\\xff"}');
 INSERT INTO stored_queue.job_limit VALUES ('\x656e76c3ad6f', NULL, '{"\\x3d73656e64"}', 'group', NULL, 2, 60000000, false, NULL, '{"\\x73656e64","\\x73656e6400"}');
 INSERT INTO stored_queue.job_limit VALUES ('\x6c696d69743a73796e63', NULL, '{"\\x3d63c3b3706961","\\x5e73796e633a"}', 'kind', 1, NULL, NULL, false, NULL, '{"\\x63c3b3706961","\\x63c3b370696100","\\x73796e633a","\\x73796e633aff"}');
 INSERT INTO stored_queue.job_limit VALUES ('\x6f7264657273', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '{"\\x5e6f72646572"}', 'all', 1, NULL, NULL, true, NULL, '{"\\x6f72646572","\\x6f72646572ff"}');
 INSERT INTO stored_queue.job_limit VALUES ('\x746f6b656e73', NULL, '{"\\x3d656d626564"}', 'group', NULL, NULL, NULL, false, NULL, '{"\\x656d626564","\\x656d62656400"}');
 INSERT INTO stored_queue.key_setting VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 'group', NULL, NULL, NULL, 200, 30000000, NULL, NULL);
-INSERT INTO stored_queue.lane_update_v2 OVERRIDING SYSTEM VALUE VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', NULL, 1103, 15);
-INSERT INTO stored_queue.lane_v2 VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef88700886e66e1050c81d7c', NULL, 0, '\x80');
-INSERT INTO stored_queue.lane_v2 VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef8870098062c3eef9ebedc6', NULL, 0, '\x80');
-INSERT INTO stored_queue.lane_v2 VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700a99ea05909d768f00', NULL, 0, '\x80');
-INSERT INTO stored_queue.lane_v2 VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef88700799be14b6618d35cf', NULL, 0, '\x80');
-INSERT INTO stored_queue.lane_v2 VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700da0750e47cb84d46b', NULL, 0, '\x80');
-INSERT INTO stored_queue.lane_v2 VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4f01977420ef88700f9ea7419b45a481f5', NULL, 0, '\x80');
-INSERT INTO stored_queue.lane_watermark VALUES (1798702855511378, '2026-12-31 07:40:54.680549+00', 1101, '{}');
+INSERT INTO stored_queue.lane_update_v2 OVERRIDING SYSTEM VALUE VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', NULL, 1098, 14);
+INSERT INTO stored_queue.lane_v2 VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef8870088938a49e9ce69b76', NULL, 0, '\x80');
+INSERT INTO stored_queue.lane_v2 VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef887009920a605bda3caef4', NULL, 0, '\x80');
+INSERT INTO stored_queue.lane_v2 VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef887007bd152286e85c01bf', 1750000065000000, 0, '\x80');
+INSERT INTO stored_queue.lane_v2 VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700a8c039515eba6607d', NULL, 0, '\x80');
+INSERT INTO stored_queue.lane_v2 VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700da2f2f27bf901b57c', NULL, 0, '\x80');
+INSERT INTO stored_queue.lane_v2 VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', '\x800006379da0a7ab4f01977420ef88700fa22f9c34d8114cb0', NULL, 0, '\x80');
+INSERT INTO stored_queue.lane_watermark VALUES (1798706785707961, '2026-12-31 08:46:25.032726+00', 1097, '{}');
 INSERT INTO stored_queue.limit_budget VALUES ('\x746f6b656e73', NULL, 'group', '{"\\x656d626564","\\x656d62656400"}', 100, 60000000);
-INSERT INTO stored_queue.limit_spend OVERRIDING SYSTEM VALUE VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1750000005000000, 1, 50, '\x01977420ef88700f9ea7419b45a481f5', NULL);
-INSERT INTO stored_queue.limit_spend OVERRIDING SYSTEM VALUE VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1750000005000000, 2, 70, '\x01977420ef88700f9ea7419b45a481f5', NULL);
+INSERT INTO stored_queue.limit_spend OVERRIDING SYSTEM VALUE VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1750000005000000, 1, 50, '\x01977420ef88700fa22f9c34d8114cb0', NULL);
+INSERT INTO stored_queue.limit_spend OVERRIDING SYSTEM VALUE VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1750000005000000, 2, 70, '\x01977420ef88700fa22f9c34d8114cb0', NULL);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000c3a9', 1750000005000000, 0);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da0000000000000000000000000000000061', 1750000005000000, 0);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da0000000000000000000000000000000062', 1750000005000000, 0);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000c3a9', 1750000005000000, 1);
 INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da0000000000000000000000000000000061', 1750000005000000, 1);
 INSERT INTO stored_queue.limit_total VALUES ('\x746f6b656e73', '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000c3a9', 1749999975000000, 120);
-INSERT INTO stored_queue.link VALUES ('\x01977420dc0070048e8f04823a402166', '\x01977420dc00700591d4f8c47bb222e7');
-INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700c95e9dcccdd5b5e72', '\x01977420ef887000a839c24af31839d9');
-INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700c95e9dcccdd5b5e72', '\x01977420ef887001b66211e7ec0e774a');
-INSERT INTO stored_queue.meta VALUES (true, 1750002511775149, 1000000, '{"\\x63c3b3706961","\\x63c3b370696100","\\x656d626564","\\x656d62656400","\\x6f72646572","\\x6f72646572ff","\\x73656e64","\\x73656e6400","\\x73796e633a","\\x73796e633aff"}', true);
-INSERT INTO stored_queue.migration VALUES (1, '2026-12-31 07:40:54.809005+00');
-INSERT INTO stored_queue.migration VALUES (2, '2026-12-31 07:40:54.809005+00');
-INSERT INTO stored_queue.parked_job VALUES ('\x01977420ef88700eb21f59fed5a7bb27', 7189355155978865084, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', NULL, 201);
+INSERT INTO stored_queue.link VALUES ('\x01977420dc007004a582f632bac19455', '\x01977420dc0070059eac6731dfcbf7cb');
+INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700cb0c4c39c13b0f366', '\x01977420ef887000b4dfdf5194bb53b1');
+INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700cb0c4c39c13b0f366', '\x01977420ef887001ae50529b70bd1ab0');
+INSERT INTO stored_queue.meta VALUES (true, 1750002875628135, 1000000, '{"\\x63c3b3706961","\\x63c3b370696100","\\x656d626564","\\x656d62656400","\\x6f72646572","\\x6f72646572ff","\\x73656e64","\\x73656e6400","\\x73796e633a","\\x73796e633aff"}', true);
+INSERT INTO stored_queue.migration VALUES (1, '2026-12-31 08:46:25.165099+00');
+INSERT INTO stored_queue.migration VALUES (2, '2026-12-31 08:46:25.165099+00');
+INSERT INTO stored_queue.parked_job VALUES ('\x01977420ef88700e925053ea7f28df8f', -2044277866830671839, '\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\xc3a9', NULL, 201);
 INSERT INTO stored_queue.pause VALUES ('\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x', 1750000002000000, '\x6f70657261746f72');
 INSERT INTO stored_queue.pause VALUES ('\x', '\x6d61696c', 1750000002000000, '\x');
 INSERT INTO stored_queue.pause VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706f7274', 1750000002000000, '\x');
 INSERT INTO stored_queue.pause VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', 1750000005000000, '\x6f70657261746f72');
 INSERT INTO stored_queue.pause_end VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x696e646578', 1750000005000000, 1750000050000000);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a47eb08451003fcd397e58bc2d64655', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a47fb685d64e8b2a1d12656f168ba4b', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a485acb368ea86acf53e3b19eeb0761', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4865a07176d4f2e2af48fde1d1f322', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a48721536b2602d6f98c5a0ea70d95e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a487524831d4be9b0d201f701f38217', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a48782c0f8858e1785db344d7f3258a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a487bf1e2aa41afe84a45b5405ad8c6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4887911cd7512fa4c8e6d5e59bb235', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a488a3dd62c28c138f703583366cbc8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a488cbcd0ae6bbe91a04bd1d586835a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a488f630f66bbfa66d6b58b8569e1fd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4896bd6e5be593029d37cf26285444', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a48997861fc4fec9878e9a3397cb709', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a489be66b753f6148a178cc03073b4b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a48a7fc7065eb0fe3a3c1d2ef9abfcf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a48aa8032949354cd4f30e2503b47a4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a48acd5fdd5428189e5fb9857dd5fce', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a48af37ca6f5618ee4e90d9c70a3f38', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a48b1879786dd003374ad2a6b536f8a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a48b6080996c361b467ae5af9cbbffc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a48b87c72936ec48928fdd93c63984e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a48c124092db8f3645c3470e6d0eb5f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a48c3aabb71465484c86e1f27504cb8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a48c6569d36826af8f4140dc0ca4899', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a48c8ac0d8f2c6c20e7411bdb90969d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a48d549e32f57373df96a44ca9d0430', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a48d7f0843e558768c24bdb9715c5ee', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a48da5bb5eeb1001790006b2f968345', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a48dc9f76fa839d55edd229e63c8881', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a48df0908630535c95ae64ba2c1ebbe', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a48e167dfd66217f05a6a2d4a526f91', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a48f4cee04c5e9eb0cd13de5c48d471', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a48f7b3e59a1e0f78d53ba3f7416978', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a48fa38cc79da7031960f35c4247d83', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a48fca26a0c11aca0061417070f1bfc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a48fefbf543f0e3d927062fc743c8eb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a490167b3dc569e3857d4ee22d3cf96', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4903d00d60032924b875109a073835', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a490643cf2ee67bc0e3e5c8184435a7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4908b8ef50380539f672dcb89e8f94', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a490b0d38274fdf44168aa6296d6f74', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a490d7dd14c5a5b74c5ff8039a12187', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4923c882634cc3dad56fd55a32cc5c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4926f61761333a68b0ca80293b899f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49298706bd9f5750de8e0855c02c13', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a492bfb1e937e1e19d315762e00eb31', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a492e5059d6fe688290b1ddc745818e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4930c09efa49f16f24307c2fcd989c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4933484ee5b0b9195ca9f74a8cb115', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4935a0692f8d88f8869e6677dd44e1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4938162acb9fdb44fabb3dd2d82085', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a493a61ec51fb82b1caabe9ea13f4b8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a493cd0560aef7de799cbc2968ddb98', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a493f2fa0126721562a29229b7df296', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49428a7fb5024204a9cf701b9c59e3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a495349fcdb5f8b5f8f094664c9fb21', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49557cb5a8b480faa411f1560e9c3e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4957e725187596f558766ce2fd7196', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4959de1339501c110816a78f529807', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a495c21301534a2ab6d680813f35433', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a495e5b221e9afd3e4fa08f98350745', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4960c08db64147fbd04425625bfef4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a496332ebaa9e4354c9174b41af141a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49655c22c9f03838299831088f0eaf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49679ce7e6a5d3eac4b4fb6a908548', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a496a1bf22f1386a4a14b69bfd1e59f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a496c90d0b5ec29b307b4e8d8e02b1d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a496e9fc7f3210bc614ea60676ae992', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49706c353b635bd53d8fcf2724fbd3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49728a749766e6442ddee79c89de8f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49745ea24ce8c7c3a60e1be6719d33', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4976555ccdd57d438bab196fddc015', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49786dd7e25fd9c15c5b5b9a427774', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a497a6a8af702c79409ec1ae1812b01', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a497c30c94a1d8cc0ad0e6c3183c224', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a497df6257d78a11a84c9ed7d32acf1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a497fbb2c98e99cd9b05bca9bc456c7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4981b68f3620ed5790de0cc57414b4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49838cc64c3dd54edbb55f52c63073', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49856d8894281daedd4b2a0b06a232', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49875cc1a02f9df0651578b62afe14', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4989753322cf42eeeaf2097719ee65', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a498b658380c5e28f2f2c370a3a2d5b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a498d503bd3e958a645065f4ebbd9a2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a498f3124db6c69b5266b001047598e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4991373d1356bd51f8a1f15de1a914', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a499320388ec14c42892a1a7785cb5d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4996b83e157db6ccfe9f123c3f8b10', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4998de0d2d1573bde07cb4fae67e5e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a499aca61d7bb95dee9d379500a9604', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a499cab1bfb68e2c613cda1f5ceeac4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a499e9c022f9a781f3d2d8ecbe83c65', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49a0ab35d21eda0b29e34f0252a12b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49a2db53e02c02c396220f6680c9eb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49a4cfa766a33bc1a87422547a5204', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49a6a3506b1fa1b26ae733c1c295eb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49a897144abb1d1e45c197ee4d3f00', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49aa7bc913b75f3aeee6a9581f0f25', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49ac536945104ad7ab95e990efe9e8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49ae42b8ec0616bd784d9549c99356', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49b048d386a9f8dd0bc4ef0c03206b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49b22812abe6323387dcbcbcc6c5e5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49b41287bd7b9bab36b0e52b5ae6e3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49b5f562613cc5806cafb95e93995a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49b7b40261add9a5abe28c75050ca0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49b9a9610c36fc43ab9c0f45551859', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49bb8250e4aa4ff7876c451a8ce918', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49bd88dbd0e2e5a3b271398b583eeb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49cf9e827704199d5869d6c6c3f17c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49d22106106650851f709d620dc1f2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49d4544433ea12f86fb7d06b4378e2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49d64f1fe6790be6e7c66fe85f7b58', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49d8727b1ed46b5e1d85380c1f3be5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49da46d9304be4c21509338fddb5db', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49dc66ee1eb6f56e8e52e91b9c0cdf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49de5a791aed861e28f407f3914e2a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49e065549f1b6077c08373cf65d070', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49e2940dfc65f8cc814effce13202e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49e4c259784fca6c021e48a50976c1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49e6a00f7e4102ccf3bd3c5b9a6e7f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49e8a85b45290cb1a19aae7cf516ec', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49ea917f2f314277e602cb57a01d1c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49ec99678ba619c14958c36cbc6bba', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49eecee30cecb3070663bcfb3ebb59', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49f0cf5bff471f36cdd24de993ff77', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49f3b147ad146c1cd56b0572989895', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49f5a333f0c1672b4c2399551ad7b3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49f7cbbf2645db624dcc94453e9205', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49f9ae54cadfcb22ca3e5e48f01c4e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49fbb2b7037be685ac29ad143fe904', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49fda95052751ba94a5502fa27d997', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a49ffd09eaf83b05aa065b5a81c1e1d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a01a670338ed6c267daee6360517f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a039f4a32e42866727de25092f329', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a057a7db7e52e4a502e96e2a8da8f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a079bb59e9971589dc3d175264973', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a09ab2c6a32542146f330292192c1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a0bb961e6f81b6ac09963acf3df80', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a0dceee69d0d0a190c67a11d53326', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a1020899d0d7b83f0925499a5a031', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a12c18255e2706f2f5240512e0954', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a157e781e445f3b38ecf1777965fa', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a181a5f626f26f933231e32237aae', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a1ae6836e60a2aba3c857c00bc0a3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a1d9290087b45e62897efde94f498', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a1fdf880649beb5ade4a0a8c40b64', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a2202e5e6b974a7e5245249c0a0e7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a2410b5d9edd75662190e2b4db813', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a261898e6de2b91951350f8bc9572', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a2803e6ec0b49f2e96223cfa0a251', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a2a0e9774710e59c518aa0bef97b5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a2c2433a995c989b1784bd9d4429c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a2e481a77078b474b80feaa704e44', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a3035f854bfa9240a7fbd0da5b928', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a32315842aa57e1787f345249042c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a342f59d021688a90a3df7b4d674c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a370a692a2ce77cf7ce6917f95159', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a391f0b7a3e001fbfa72bc0b8c37f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a3b167687fe9c23a560d36eab1a93', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a3d5a1623ff5e0aee0f5bf112359b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a3f484bf5c31d00c08aff43e3fed0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a4146e60f84dce690b1554c764894', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a43363171478b41d1e1121b547c34', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a455e8f56b2856f2630c8025ccafe', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a47506a9318079b21e0136e2de85d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a495e3c2c5be432551362c0175705', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a4c0afe2b077c5d051d771e76157a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a4ee62924f7c48deba6d33883ead4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a51b0969319ebbb9c3231f0a76684', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a53c9721f9cf098d8e75b132586f1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a55fa46c6357199fa5aa0a6365784', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a57d17366e3d889f525342c130c0f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a59f265660960a1d77fbaef3458ff', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a6bff148aeebb5a792bde9d4834bd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a6fd5b0f40a60f96841b366056946', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a733eec8a3d958642e6e2bf3c9966', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a75e6ffad501159030ce5cd856e15', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a788e18427d8dda1ed72f2ccab282', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a7b20d78526691f75305ac219f959', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a8ce1fd1dd8d25793713506905e6b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a9057f107ca9da2fe46031eff9497', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a9341bc298904932aa3caa98ee78e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a9588ca485f5823002d2d988ad6f5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a97c65aa3d28e2adf6c09385de009', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a9a01dd0bae5782eaa4fbf774a654', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a9c7113562a5e0db1f328ca320348', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4a9e9d58e556e67a5ccc1f018e016a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4aa0b1e9dbe54e88a57d9272c6d597', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4aa2d66d8153ecbc475700e9decb31', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4aa56e3f6b11006bfb06a3e843a6ca', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4aa7e204606d23752c0f7cdf5aee08', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4aaa0511e356e6beeba8bb526ffd18', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4aaca4ba707600f0bc35221471fece', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4aaebf03d27bbab12c8ecc7a79d251', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4ab0cf43e44bf25f56ba24f5805dc3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4ab2fa129948729aa69f8e7fbbd09a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4ab4ec4050057497ef05657c77abce', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4ab6f72cbaba88b75f41e1d3b070bf', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4ab916572e49097ec51fbb94f55ec2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4abb3fa7c9e68c0edccff39a0a9bc0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4abd6e1311e155b6f0b02744bb0955', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4abf991084f60eb942f84eeef6f2d0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4ac1d48127bb52535e0b92847a5702', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4ac3f35e05d5e949beb354592cabde', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4ac6067a6703868a6a35ee52d9a8bd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4ac81485fcc557ff272c2c5ec9c410', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4aca7860a24e02ac06f2dd0765319c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4acca669fe003aba0a058663ae8208', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4acec73bd0a166fadb0abf85ad30eb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4ad0fbabbe633902f59dff2b363a8c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4ad3400ac91da99a48a73ce0a2a037', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4ad54b520bbdaffcca375d687bd1a0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4ad75729a5ed996857cb61edde16cc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4ad9e52a1288dce461089a60f6949f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4adc79d5428d56df0740ce3009d5c6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4adeb53f49eb3f2b4847440256d591', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4ae0a20b7c951a379d3d708954bd21', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4ae2d172ff7308f9eab1d31cd3ed4b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4ae545c8b27167aaf3be0477706561', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4ae79ae80aadbc55883d9ba1124683', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4aea25232c16855d0db9445a2d2cc0', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4aec4998c89b96520b213deecf118e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4aee771883cdef953afddcbe30633d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4af09ecd7fa363c9c8f59ed32889a2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4af2c248232797b83e8de6902b4517', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4af4b8d245979142552dbbba7f65ad', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4af782ec29618a9018beb94e9654e5', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4af9e19dc802ddef597053766fa137', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4afc075ec856c6c6178e041dc50c32', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4afe2fa77de07206e4fac536b45ccb', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b006134ea0c8b0ba94b3910d9d8e6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b0278899bae12df3917784a85f48b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b04973711c57e696d660512827a03', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b06aa9b65187ee99468d4564716a9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b08ff8fbc61cf407bdc0d23dcc325', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b0b5e58ad41d93c897d63a8e89e34', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b0db5400480fc9d4cc1c21915c7ec', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b0fd3d50fb796140ddc5d0fa5ad1e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b11fe0cd2d6900eb913f3237d388c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b1409ecdb9f6765f431fa8fb8cf08', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b163e8b8c499fb92e278ca4651bb1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b1893904767a71a2238a4f7eb901d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b1ac6d98ae3ed8cdf8dc853da6f89', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b1d14962a6a287e8f9864241c71c2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b1f2813c0ec52bb37b514c95e0a1a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b2166354e5ffc68dab20e3a97ee2b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b237d3126e2d765c36780a56e413e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b25c9e6139ce93095fca0268249da', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b39737157cca01f7613511da38a60', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b3d0a2bb745fa1eaa14daa7f0fd3c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b3fa94dce34522c56b8685c6df6ae', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b41e3f85e1b00458d7cbb6ce9d4b3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b441a896ff9ca5c1d825f951a4f84', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b468a4c029557545dd24189b18ff9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b49222f4756972603ade4b73188c2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b4b6c1732d40741feab53c58ec64b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b4d771dca71769bee179dbbb6c0ab', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b4f9f5e232e7e3700f13daa6c72df', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b51ac873a09b60751e5e00037c143', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b53e09cd901d77a93f72afb52c98e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b562942e78535bb41a1790c3592fc', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b58a4bcab90fb85b30f0e61496dc4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b5be1f87b70216e05ed26b04c12e7', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b5fa8594737f64e26df13020b7f85', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b75e2b533790ac4baa4fd4bc971c9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b8b932103f61e2e6a505f3e39b400', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b8f6ef3fe55513cd27e43c8388315', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b9396b43bc1e559e5338f731f3454', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b961f05778f0791bb9306744d2a0e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b9917916c4066a83b5b7e08beef9e', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4b9cb9fd53e833120aca8702dff17e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4ba5c44722ff9955535a56420c5908', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4ba8ccf62425a47de516e844517482', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4bba37591e091f87d2671c3c4be7b6', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4bd590b233b25506d02627899f16fa', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4be6f12d0cdad58bfe3a52a9c8bb1b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4bef63b471cfb7b324b2b74e53eb07', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4bf9885fcab603b945a8bd4ced4a8b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4bfd4713c7bad4bcbc4f558bfc655c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4c004f29822ace6a994f4e1aa45582', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4c02a8dc56bc068aa7237819f12a57', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4c17390ea50c07c49ce35c56229267', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4c1a5ca34bfd7f9b237163ea46e181', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4c43db9d8178e6c6c58e96b04bec9c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4c5507f442aecb601ff074974015af', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4cba80209f6869cef3874cffda700d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4cc226c7275b1e634a65e64496df01', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4cc7b310d1c7b9649dafb26471fcba', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4cce6576744c390716763afe27e2d9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4cd1b6b055593321e10f25fd24c5ce', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4cd424fae44d84f50bf0ba8e8c8a7c', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4cd84d65da57401f939d16f8066a0b', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4cde703b2c284f4453b5f21b735704', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4cfdf52433d565ef5744e0f6408c3c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4d07ef87dfa1369d1253f9f605c046', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4d0ab55a0acf431e770845d9d2dc36', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4d10660baeea34f70ae3456e2865d8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4d16420d63f6d1aeff2b94c0ff5dd1', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4d26002fdfab70148e742d38dd5c57', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4d2926bb698eee9da06562f26637d9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4d2d8889168d0cbdb413aa5224c09f', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4d30201cee31b78f92211add0e8abd', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4d384c425a948153b774c0881dd7a4', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4d7ac251f916071efe959ae8c0fc15', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4d7f9bc9671ee860f9ac9b116145e3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4d82fcd799665cac4fca9c8bcc8f5c', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4dae1be007cba886461608f5ec0a74', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4db2f67d8772ec8cb1ec5db35fd8d3', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4db5801725bea5741947304ea95b8e', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4dba8eba0305544e9419dcb854a746', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4dc8335712f8919504ef515567fdd9', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4dcaae28e0fe9cb86ee9e27d4714ca', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4dcccb9d31d1acf0ac39081e270f27', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4dcefaccea0f52906c7fc74aaf3d07', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4dd12ce8d157c208d20a95680d190a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4dd6564ae4ba04ef2a4bb14fa1e410', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4ddc4980b7879eb8be3a28a277ff2e', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4ed3b161205e6199bee7aece0fe30d', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a4f14b69852a32b4a6bec397886164e', 5);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a5047339025a071c6c1c66f6dbc74e2', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a50ad5b68b45548712fb585892af922', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a50fde3f6a60671ecafb99f9f68f09c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a5103a328523b072345b6ecd9249673', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a510b03ac09327ebafd5c0fdeb89562', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a512e83dfad95fab5e66071519b8f6a', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a51841702a61cf313934bb45e5c2523', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a519a4f1651f08ab477f3aefcb807e9', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a5209fb7434e6e5288ca8a668301931', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a520f112a6e198fc1c94fac27edd175', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a5234881b772ca1727933259452ef7c', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a52428dd01a55ef0ea747d8f7b640e8', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a52616eca7303ce5c93606ff2d91f85', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a52695a0a35fc1ef850e8fe0df31d0e', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a527136ae249ee3b455d791c5864099', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a527545ecdef3cc2cbb1bb2ea380aea', NULL);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a5279d1ff7a7bbdbd8fa92120736808', 1);
-INSERT INTO stored_queue.receipt VALUES ('\x000663e94a504fce788e48d014975daf5dc3853a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348baaa6dfc5d178bb714421b47e2eac', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348bb69ea4c225c5e82e7dd6c078aa3b', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c0d15caac00599742ea09978259c9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c1e109f50ba8c839a074a790ae551', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c217d4cfe3473f6e56059d3230acf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c24ef8069eaee1a5b7c1133e7599f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c282b713a00f60a24a27949415d9b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c2b06a9a2ee2619f4a5e342848969', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c2ddd3bf2d871ff9e42b1adf08b06', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c30a1883e5f0b555c5d51a2737116', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c334ba72a9390dd8214dcb116ff34', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c35f7a819714d602cd6bf26bd2748', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c3892e46327e06a4e8340f316e9e5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c3b339d42a65484573ac941db2e29', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c3dc0dfec0c8c20916ad5ad42aa3d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c4069f8ce7762ccbeb315bb9e2f8e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c430d142468868126b966e758207c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c45c06936a53899d861d073504af0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c485f1b725b40f3369195fe293cea', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c4b068074811b85aedff872a41c59', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c4d88620e43e05291b4222e2c1a71', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c5024c9cc8ec8c8c385f1a22740f9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c52f900efcca4cc37f6a9aee67769', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c56217cac830c7996a931fc6c7627', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c58a3ef6540998620b08434c15cbd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c5ba50346eeb619511d7bc9ea3acd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c5e71a585358ca8f3b10870ea3855', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c60f57dc23656b321173638744f11', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c64275eab51e8fde405ce2fafea20', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c670194ac97d59b236d25ca30d857', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c699e480c1f7d29fab4f9a6d28341', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c6c38ce9a429d1b83f79935bf9f87', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c6ee4a2abb7098dab5c6fb535e9ae', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c7183cf753e92aafc77da975261a6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c74439052c5290379a101f2176069', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c76d741ccdbe46804bd293287e9cf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c7962bddb219a66d9250441ace8b1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c7bdee2d4d73cafd6fa2cbc009c67', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c7e7797403a84c3c5bcb1d59825b2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c814b8842f987c13e637e0014a13f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c849d88faaecb277c0c64710ac673', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c8727b6ca28a2d3f29be730e6337f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c8a23bc23c2994f2fb66dc1493d61', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c8cbd74d85386a9340b3dd263a4cb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c8f5df708de1e30a118b743612d38', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c922d45bde19ccf1fb7e2636bb1d3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c951962adb3e7665b5cced775c293', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c9839ee372672fcef713c958e6ed9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c9ae266eeb4f046c62b5fea8b01b4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348c9d9479942af642cc745c591c2e99', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348ca04478ca96ab716e2da0abfb1f36', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348ca31d51211176aa37f5aeef0e2023', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348ca64227c679cabf015a2a2e5ff24c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348ca90e4d472b719d7bb2f030df6468', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348cabc3f4fdf69c1bbc3f518cd0fed2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348cae6993418d4077b868bd77e14450', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348cb1479c3b00e9656a04b8d241902c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348cb47215ed28482c74370b15948642', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348cb76fa05908d36a0568cccdf087d2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348cba1cf9769a304fc49bf34bca317e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348cbd56d4248d2550dfe518ef055558', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348cc0262148a35bc2c9da281054d232', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348cc2fb867b153f3bdf65ced6b6a80d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348cc59d01cb3a3aea33e665dd37fe18', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348cc861d912337357bd1985decff721', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348ccb0e03d02605c3418d2567a64090', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348ccd8b7d87d7e9676ccf2c33217a92', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348cd0361fbf6976d8a2172efe0029f7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348cd30e370da375b567262f175b5e6f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348cd5a260bc10cedef09f02ff504f84', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348cd852538f35b6b7d2c4fa9f1ae6b3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348cdaf2c9f842d486043b809bf73fe3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348cdd89303263da6417f2e4121bd2a4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348ce0568043c8f2f532bbbde91eec53', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348ce319e21ea5467b1ba334d4932729', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348ce5ac9828ebbabc157ef81bf5032e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348ce85ef05993e8f780d516c976b096', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348ceb1214213dca2ee7d81789235b02', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348ceda59aa302b5391d5dc0d8007e37', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348cf0705697147261be46fac0908676', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348cf2cdccb61d2c6515fe6ef7864968', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348cf4aeea447954f664d68ec268738b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348cf6909715c0b4b5b19e47afc03ac9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d006070b7d5a49cc2435141c84bc2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d0899ed726b9ca8d9c2101e8ad8f4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d0b985837d29d0578d916c371d570', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d0ef88ae9ff58d4bfdc000dc65bd5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d12248fadbe92ae5b421319b056df', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d164916e5ae391dc06e419bcbc850', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d190f283fd48d907946fd3159c824', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d1bb947f4d179c7ae638e586fbf1e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d1e6dc2c9fcbc2e67096aea0863d9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d217f588324ff550126fa15ae9f41', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d24924a98c7a6ca660afe035ab76e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d27a3ee9a94bb2e6176027d52ca55', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d2a6e18311f2b875a09e2fbdc61f3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d2d2d06ad4e5a1c81a1371cd5c6bc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d3010250a9614a698d9b5a86942cd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d335cad32be1aaa45e9c05acde7f8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d36229f9d48826a6ce9e62db762d0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d38f5a77462c3610c6b7a9c3b30ed', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d3ba7de99169cc1ebd8e751673798', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d3e90c72e5111b9fa9cfdbdd3d904', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d4167b1c291653a8dc9e6a9dfc325', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d442ddd21ad8cc2e867c3cc296d2d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d462b4c387888858e94db3f4ea7e6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d485c241fe11245b887e72108497e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d4a4132960909aae7fac6df797f11', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d4c2dc0aadc4d90b6a622bd622e6c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d4e28ab48aa8befe14dc312b6c10c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d5027a00d1b2fcb12fcb14563fb08', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d5209e179f8895233b35097a2b5a3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d53faed8f119dd8e5c808718a1b33', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d55d965df415e9aba5ecc0e9e3849', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d57c8cc5f7a38ad75fd8e2ba3dad9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d59b4a940c421b2667d463be0be61', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d5b9d93880313de080534cf29ff58', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d5da324cc6b3305edee22e2055b02', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d5fa08f499911a12cbbfc23795ee2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d618111a002b940f3a6233bc534b9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d636ab7269d57330ea750bc097c6b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d65483e064c1a219ae68b23dc7024', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d67320ef72ee52bb160a48e051006', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d6915bd8d35957c71149176e077d2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d6b4a2b36029c1a896e9f436e745b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d6d426f8e8a9f96f9a52b2366d805', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d6f3a03b3ce1520cc47268bcc6116', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d71167da788fc6cf3c548966c39a2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d72fb2f3a2bc82d79d4d7e1ab16c0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d74d7ff6b50af6fc2d88fc73745dd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d76e4c23489ac126ec8c584a94b0d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d78bf860f92e6e16ed48e4ce1cb60', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d7aa6becfcfe3b3fb2db73f04de4c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d7c9f6ab4346c1c981ee2bb7bc6fd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d7e8fbfa59b7d691a39e743bc759e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d8068ebf4e3cf05f1debf0436b7f8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d8252446563642baa218ff8b26d0b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d8473b3eb5106ae6eee92744a1b62', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d86671f6e5f7d550745f1ded48799', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d88461b1e32a290360ed0c410d9fc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d8a30199e9c445331c9e251bd4b11', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d8c22e1e709c9df907d2c900060af', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d8e1f34a208efa064aacfde8b9b2f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d8ffb5b531fa2d6254eee777b97f3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d91ec484b4c19eea583e7a2cf4c61', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d93cc910153b1716cea7d5461a0d4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d95a1ecbf966022d77b689f5dd507', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d978dbbbb0eaaddc9f6f7bd80f59f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d99643aced6555687620cca09802c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d9b68c5f31bc5ddf083482c1fc5e4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d9d63b770ae8f292a7727d38c6a86', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348d9f50465087b5b92f095beb0f343b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348da122f517be1319fde61114f38f3f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348da31127cea63406845f0260b80dcb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348da4e9de57c1b8f05a8d067345a4cc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348da6dd62671eaffe2d555a91150c04', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348da8b90fd524ef4753b3ff98a2e6a3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348dab8489e6b9bd667f6a27ec35439f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348dad8021478e1b8565638f37abf9e3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348daf66951a3bea0842cafc4d077d97', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348db15163f54c0a6fd1740bb5e1979c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348db3338d415207500f5dc7d7d10638', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348db5236b0eccfb6c896f484671cb20', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348db7073b3b646c903a7262645476a6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348db8e0a2ed5bb68cfe531825a9d5c9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348dbc6439291f05f2a3100330846126', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348dbf48691d0a3c39032f00973f2dbd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348dc17ff17a4cb3bba2e6742745c245', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348dc36d2e4bc90075e4fc8b20537145', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348dc570e2baa1f391cd40f0bae33443', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348dc754da5b05289a05d7b4cb2f2b17', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348dc94c802d77191216a3139b047de7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348dcb52e43171170a268b521acd1e7d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348dcd495da7a7b39d3a8e8bf8a45a87', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348dcf2d169a6b25fb246607ace35cbe', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348dd1215681e98abe20464ba58f328f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348dd3589112d98fae058dac63815ab7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348dd55dec5a649a57fdf7bc398a7faf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348dd73fd5e4715cc0cb36a5de539006', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348dd93d7393c113e0c0b03cbc320dfa', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348ddb42ecce9999264b4b8ab7fd38f7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348ddd434cdedb8465f2a223474b52a5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348ddf225f5045b1a7645e7212a742fe', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348de11a0500ff16d64e75fe9a4152b3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348de2fdf9f2885de8d5b0f1a7873865', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348de4f661e619ec2a64dbdce5983f8f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348de6db1a6d5935223b71048a8b7173', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348de8e465d309419fd56cbe7436b77f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348deaf5baa4b0c9f597c8dafd5b071d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348decf8d5083be848960e0ffd0b1079', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348deed85b625a9172dc33ac99f72548', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348df0d77496457a2f893638e9a07c0a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348df2b611881823a8297bb5959c74a1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348df4b4ef79ce5d9887f2caa20e583b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348df69889d987cd855f1b597a2dbb1a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348df891a9c4be85d37deb2afccdc5a8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348dfa9e9c7e6b61ebc0180e5a838d91', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348dfc9b96f3a6b04eadc1f93f560431', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348dfe7e1ceb3d2fdda4bc016121538d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e007b439cc31df4d7cee7f2f15d5b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e025bbe08038c48dca2dccd371d84', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e0457baaeba0f932cd41db53ca296', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e063864c63ac154203850dd259458', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e0832974ef6d96276b6c5899ae74f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e0a3f96a4cc999f511f8775edde0f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e0c3e2f800c588401649fc03812b1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e0e228ae733f10c4b66d090bf6706', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e101d31c2742da1268ed9e901a89c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e11fe1e67887984b7fd6576e7732b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e13fb761715221c47db396f116c91', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e15e01896e897c1c9d1b288f95e7a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e17d841525cdeed9f3aea122a67b7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e19d7d9e2a186ae54b3ff41c39fef', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e1bd63762645465424c4bebd122d3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e1dbfdb7d884bdaf39321621165df', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e1fde6ac2862f0ed738903830759d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e21c8979b1aa058eac3bb640f65ed', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e23c522740a4e5ebdde34c2b5e5e0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e25aaf378e895234f625e340df394', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e27ad1111531f9720bbfaedd62865', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e29b789d79151eb9c124a030e95e3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e2bb84c650ac42fd6f95fd2cfbf09', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e2dde05e57f7f69f3595ab360b4df', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e2fdb73123886a7678d1161e91c46', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e31c0c23e52eb3fc355bfa77f0437', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e33c36a687738cae6a306c5861419', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e35aad69f93803c5400cb56aa5b3c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e3847014333d2918b70b378ba22cd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e3a596257c5da6b702134a8eba7cd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e3d46d330db09315be7fb5108871c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e3ffd04f69e326b8e72c2d11d06b4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e4316b3e6fef28844f8e1ad167a2f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e467b1174ab6d69990c72b693f73f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e4a13861dddba448f491b220cb37c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e4d4d01267100a84a69016b74d471', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e503de4426826e75f9a089f1c6875', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e532a7693800b90630d8fbbaa42bd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e5677c8237f8ab068201a73321c4e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e5a0dedca29c612e2dbc2211f6cb5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e5d521d87c9f4f0c00971687dffd2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e602d068f599583e4d4a2b3ce16ac', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e637daaebe31d3344539a85450d7b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e6700fec998116e6bde9c458e9d21', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e6a195a9148d8db354c28a5053369', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e6d794ac69b3a33c8123a39d91f00', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e70ec1220e61029430af7b4eef5c2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e743f6707c20ca2042d9fa9c51936', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e77d2300f1a777bbf654df2e351ae', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e7adfa52e3e07d07fda150ba40a9f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e7e30608b81b8564247147082d0a1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e816ffe88dae618f1a8aed0863c6a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e8461a366af2873892ba5fa384f73', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e876609569e6d4f096308f27f9706', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e8a49b32aac2f4a13d4865bf619b5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e8d356a56a9016c39ac1a665441bc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e907aaf99ff0a4133683dca3140bd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e93c2cba2de9d16effc72c7170cee', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e96b43bdaf3492f60e8e9a7d2d194', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e99ae6ea8be4b4cccc64368ac4efb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348e9ce1dce5e30b4aa1ba8ecd54ae69', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348ea005cf75389671c66f5bc62d717b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348ea2dca53d99c656797dcea28b7e1f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348ea5e9dd33b015a9b0065aeaeb4958', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348eb7ce941856acbcf9f6712c35796b', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348ed7b86577b0ac3abe4ba193d43a2b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348ee35865060b80de09d9382f00ac23', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348eea08dc47c0aae6e15eec8d9d3a74', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348eef9f3a315dd43ca00f13ab064520', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348ef3514de27ed60eae7df60491d03f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348ef78c4301e1912231435707c1cd77', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348efd4f97e0034773973baa824c518e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348f00f8aeecc2adda0ee6a92560ccbf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348f0560d01a4f4b5d099751beef6436', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348f17106c3e71fc404b82196ff42c5c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348f26b1ce55735eef18df2be4d6fb69', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348f3a7764d8f5bd281752a16ea2ea4a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348f42078f6322f1988245c63909b87e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348f4b4a3d31ae8d2b1068a82d14b342', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348f4efe0f4784db0558ea2685dac8fb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348f542fe53c65ebce5c1789b5dc5920', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348f56d400b59e9ec5e55c64e98c74b9', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348f5c024786b346b090c595d743c36d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348f5e7f0628ab69c00d6c8330163ae0', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348f74725108e67a5b4956e583f98f9c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348f8843dc6d65b4b0f9c0a9f3b0f3a5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348fb87f08bafdfa720c5fe7b6574e85', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348fbd81d9d70209c69e4f190fc0f928', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348fc16be49c871cd6dc17575b209f3b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348fc63a7925c3094c237a21b2f38cee', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348fc8984ef254e3da589911920d07f0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348fca636c68fad112fef61a01652a6d', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348fcd5d3351ada67ae1574aa60193c6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348fd199b0dae94f444c6d227bc5e772', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348fdc65dc39febc3586b211d06f3dad', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348fe1fe35ea7f9d156e5aa185022262', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348fe3e4611a487419651c9f96058353', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348fe7976a3330ba41e9b71415cb920b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348febbaeb036ed7db07b30b30895501', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348ff037320cc6cc08079ee7b07507a4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348ff28963e32d3fb6f3d4652d2c189b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348ff63517e01bdd6b330ccf863d6198', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348ff87f19f9bd586cd837b3fd640f95', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea3490008202a6062a8f48735ff547918c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea349019c3c36b77112f63f4cea28d1de6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea34901d00f65abbeed5475da2e0b6ef45', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea34901f1d38f4d0b625c79689485f33a8', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea349034e10cb87de647cf66d7d26d39a8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea349039370331310d81f3011d1b89ab81', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea34903b12a65c2f4da2f3f26727eafbca', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea34903ee44b03eb7a85c57ed76c1bcf48', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea349040d8df5944d96dd0a154dee99792', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea348eab5dfd9dab6e349ab4a91edc8041', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea349042b654af3d941ca5ac254fadcfb1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea349044c51bc345f56e8943bd3e203bd7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea349046dc6e13ae9b1dfa5a3c71dd1974', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea349048c4b700cb6a6f7b3cac26037895', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea34904d51764a3a394113969aa1795650', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea3490527bf5d23bd3c0ad9f4594a75b2b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea3491209ebbc05317e97bbcdca91d7fa8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea34913e5a91738e2a8c71d25b549d8928', 5);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea34920569e76a10d61abd35be634b7756', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea349209b8f853056a35a04b388efe7ede', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea34920ec99f538d3da03b7c78fa46fa9e', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea349233b4719bd3e60e9e8a3bcc0a4ae3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea34923946bbe5a180bd5ed2b204a4b95c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea34923d9444bdc457fabc171e3d6ccb8f', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea349254351ce02e97dba771e62c631531', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea3492b38c2e44c1dd92b89f0d2743a5c9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea3492c052f2631d2d0daa64f3a58bcfda', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea34932331b700c5036b9624c12c9b9ba8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea3493280545f4487f567c0de2f471cd58', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea349342b68e6b04418b2c7b96ead3d729', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea34934f36e16e4040a2ea77e4fce232b8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea34936e392a909569d9811298747c6e58', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea349376938933b2e8cd956916d0eedb12', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea349381be7d8e056a4be8540507cbeb88', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea349385fc758332c182fdd0b7d4f777b6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663ea34938af2695455f8a96ff9858f542973', 1);
 INSERT INTO stored_queue.scope VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x61636d65');
 INSERT INTO stored_queue.scope VALUES ('\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564');
 INSERT INTO stored_queue.scope VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6c696d69746564');
 INSERT INTO stored_queue.scope VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x6d657465726564');
-INSERT INTO stored_queue.scope_head_v2 VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700a99ea05909d768f00', NULL, 0);
-INSERT INTO stored_queue.scope_head_v2 VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef88700886e66e1050c81d7c', NULL, 0);
-INSERT INTO stored_queue.scope_head_v2 VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4701977420ef88700799be14b6618d35cf', NULL, 0);
-INSERT INTO stored_queue.scope_head_v2 VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4f01977420ef88700f9ea7419b45a481f5', NULL, 0);
-INSERT INTO stored_queue.setting_request VALUES ('\x617263686976655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798702915048345);
-INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f73656373', '\x4a44dc15364204a80fe80e9039455cc1608281820fe2b24f1e5233ade6af1dd5', '\x3130', 1798702915048345);
-INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f736563735f62795f6b696e64', '\x44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a', '\x7b7d', 1798702915048345);
-INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f6361705f73656373', '\x8b34042b7a96b3ba94b27ad723ca8f57787eefbab2083b3098173c444aefbfdf', '\x33363030', 1798702915048345);
-INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f666163746f72', '\x4b227777d4dd1fc61c6f884f48641d02b4d121d3fd328cb08b5531fcacdabf8a', '\x34', 1798702915048345);
-INSERT INTO stored_queue.setting_request VALUES ('\x666169726e657373', '\x360c05205088fe390b52b275662ac6ba2fe1be3f77a7a17abf7299c23309fb3a', '\x227072696f7269747922', 1798702915048345);
-INSERT INTO stored_queue.setting_request VALUES ('\x6964656d706f74656e63795f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798702915048345);
-INSERT INTO stored_queue.setting_request VALUES ('\x6c656173655f67726163655f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798703622048345);
-INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f617474656d707473', '\xef2d127de37b942baad06145e54b0c619a1f22327b2ebbcfbec78f5564afe39d', '\x35', 1798703622048345);
-INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f63726173686573', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798703622048345);
-INSERT INTO stored_queue.setting_request VALUES ('\x70757267655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798702915048345);
+INSERT INTO stored_queue.scope_head_v2 VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700a8c039515eba6607d', NULL, 0);
+INSERT INTO stored_queue.scope_head_v2 VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4d01977420ef88700da2f2f27bf901b57c', NULL, 0);
+INSERT INTO stored_queue.scope_head_v2 VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef8870088938a49e9ce69b76', NULL, 0);
+INSERT INTO stored_queue.scope_head_v2 VALUES ('\x33f3aaf34d26511b8e30aa1912f7445f00000000000000000000000000000000', '\x656d626564', '\x800006379da0a7ab4f01977420ef88700fa22f9c34d8114cb0', NULL, 0);
+INSERT INTO stored_queue.setting_request VALUES ('\x617263686976655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798706845353094);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f73656373', '\x4a44dc15364204a80fe80e9039455cc1608281820fe2b24f1e5233ade6af1dd5', '\x3130', 1798706845353094);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f736563735f62795f6b696e64', '\x44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a', '\x7b7d', 1798706845353094);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f6361705f73656373', '\x8b34042b7a96b3ba94b27ad723ca8f57787eefbab2083b3098173c444aefbfdf', '\x33363030', 1798706845353094);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f666163746f72', '\x4b227777d4dd1fc61c6f884f48641d02b4d121d3fd328cb08b5531fcacdabf8a', '\x34', 1798706845353094);
+INSERT INTO stored_queue.setting_request VALUES ('\x666169726e657373', '\x360c05205088fe390b52b275662ac6ba2fe1be3f77a7a17abf7299c23309fb3a', '\x227072696f7269747922', 1798706845353094);
+INSERT INTO stored_queue.setting_request VALUES ('\x6964656d706f74656e63795f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798706845353094);
+INSERT INTO stored_queue.setting_request VALUES ('\x6c656173655f67726163655f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798707552353094);
+INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f617474656d707473', '\xef2d127de37b942baad06145e54b0c619a1f22327b2ebbcfbec78f5564afe39d', '\x35', 1798707552353094);
+INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f63726173686573', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798707552353094);
+INSERT INTO stored_queue.setting_request VALUES ('\x70757267655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798706845353094);
 INSERT INTO stored_queue.weight VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', 300);
 INSERT INTO stored_queue.worker VALUES ('\x776f726b6572', 1750000000000000, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', 1750000005000000, '\x7b2273636f7065223a205b2230386130343763323564623135313136613533303138306630643836393939653030303030303030303030303030303030303030303030303030303030303030222c202261636d65225d2c20226b696e6473223a205b5b2272656c61745c753030663372696f222c20747275655d2c205b2273796e633a222c2066616c73655d5d2c2022636f6e63757272656e6379223a20342c202272756e6e696e67223a20312c20227363686564756c6573223a205b5b2272656c61745c753030663372696f222c205b2230386130343763323564623135313136613533303138306630643836393939653030303030303030303030303030303030303030303030303030303030303030222c202261636d65225d2c2022302033202a202a202a20555443222c205b313735303030303030303030303030305d5d5d7d');
 SELECT pg_catalog.setval('stored_queue.arrival_number_seq', 36, true);
 SELECT pg_catalog.setval('stored_queue.change_arrival_seq', 5, true);
-SELECT pg_catalog.setval('stored_queue.lane_update_v2_number_seq', 15, true);
+SELECT pg_catalog.setval('stored_queue.lane_update_v2_number_seq', 14, true);
 SELECT pg_catalog.setval('stored_queue.limit_spend_number_seq', 2, true);
 SELECT pg_catalog.setval('stored_queue.sweep_counter', 9, true);
 ALTER TABLE ONLY stored_queue.access_tokens
     ADD CONSTRAINT access_tokens_pkey PRIMARY KEY (is_only_row);
+ALTER TABLE ONLY stored_queue.applied_limit
+    ADD CONSTRAINT applied_limit_pkey PRIMARY KEY (name);
 ALTER TABLE ONLY stored_queue.arrival
     ADD CONSTRAINT arrival_pkey PRIMARY KEY (xid, number);
 ALTER TABLE ONLY stored_queue.backlog_lock
@@ -5745,7 +5968,7 @@ CREATE INDEX limit_spend_by_age ON stored_queue.limit_spend USING btree (name, a
 CREATE INDEX limit_spend_of_job ON stored_queue.limit_spend USING btree (id);
 CREATE INDEX limit_start_by_age ON stored_queue.limit_start USING btree (name, at);
 CREATE INDEX limit_start_of_key ON stored_queue.limit_start USING btree (name, key, at, seq);
-CREATE INDEX parked_job_of_lane ON stored_queue.parked_job USING btree (scope, job_group, kind, cost);
+CREATE INDEX parked_job_of_kind ON stored_queue.parked_job USING btree (kind, scope, job_group, cost);
 CREATE INDEX reserved_slot_by_end ON stored_queue.reserved_slot USING btree (ends_at);
 CREATE INDEX reserved_slot_of_key ON stored_queue.reserved_slot USING btree (((scope || job_group)));
 CREATE INDEX scope_head_closed ON stored_queue.scope_head USING btree (closed_until) WHERE (closed_until IS NOT NULL);
