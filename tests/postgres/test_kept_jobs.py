@@ -29,6 +29,11 @@ def rival(postgres_url, clock):
         yield queue
 
 
+@pytest.fixture
+def remembers_few(monkeypatch):
+    monkeypatch.setattr(kept_jobs, "FEW_JOBS", 0)
+
+
 def gather(queue, count, *, fails, **options):
     """Start a workflow, and end all its children but one."""
     run = Run(queue, lambda flow: flow.gather("all", [child(echo, n) for n in range(count + 1)], **options))
@@ -80,6 +85,7 @@ def test_kept_jobs_cost_each_process_one_read(queue, rival, clock, keep):
     assert queue.counts(ACME)[JobState.DEAD] == 200
 
 
+@pytest.mark.usefixtures("remembers_few")
 @pytest.mark.parametrize("fails", [False, True])
 def test_children_are_purged_once_their_outcomes_are_stored(queue, clock, fails):
     queue.reschedule(ACME, dead_children(queue, 3), delay_secs=1000)
@@ -103,6 +109,7 @@ def test_only_the_jobs_of_a_purged_owner_are_read(queue, rival, clock, keep):
     assert (retention_cost(queue)[1] < 5000, queue.counts(ACME)[JobState.DEAD]) == (True, dead - 2)
 
 
+@pytest.mark.usefixtures("remembers_few")
 def test_groups_are_checked_in_turns(queue, clock, monkeypatch):
     monkeypatch.setattr(kept_jobs, "WATCHED_GROUPS", 2)
     joins = []
@@ -115,6 +122,7 @@ def test_groups_are_checked_in_turns(queue, clock, monkeypatch):
     assert [queue.reap_expired().purged for _ in range(2)] == [0, 1]
 
 
+@pytest.mark.usefixtures("remembers_few")
 def test_job_that_was_locked_is_not_left_behind(queue, clock, postgres):
     queue.enqueue(ACME, "plain")
     job = queue.complete(queue.lease_next(ACME, "plain", worker_id="w"))
@@ -124,10 +132,12 @@ def test_job_that_was_locked_is_not_left_behind(queue, clock, postgres):
     with postgres.connect(autocommit=False) as other:
         other.execute(queue.database.sql("SELECT FROM {schema}.job WHERE id = %s FOR UPDATE"), [job.job_id.bytes])
         assert [queue.reap_expired().purged for _ in range(2)] == [0, 0]
+        assert not queue._engine.row_locks.known  # no write has waited for it, and no warning will follow
     assert queue.reap_expired().purged == 1
 
 
-def test_job_that_commits_late_is_found_when_all_are_read_again(queue, clock, postgres, monkeypatch):
+@pytest.mark.parametrize("settings", [(), ("FEW_JOBS", "MIN_REREAD_SECS", "REREAD_SECS_PER_JOB")], ids=["few", "many"])
+def test_job_that_commits_late_is_found_when_all_are_read_again(queue, clock, postgres, monkeypatch, settings):
     queue.enqueue(ACME, "plain")
     lease = queue.lease_next(ACME, "plain", worker_id="w", lease_ttl_secs=1000)
     with postgres.connect(autocommit=False) as connection:
@@ -137,11 +147,12 @@ def test_job_that_commits_late_is_found_when_all_are_read_again(queue, clock, po
         gather(queue, 1, fails=False)
         clock.advance(101)
         assert queue.reap_expired().purged == 0
-    monkeypatch.setattr(kept_jobs, "MIN_REREAD_SECS", 0)
-    monkeypatch.setattr(kept_jobs, "REREAD_SECS_PER_JOB", 0)
+    for name in settings:
+        monkeypatch.setattr(kept_jobs, name, 0)
     assert queue.reap_expired().purged == 1
 
 
+@pytest.mark.usefixtures("remembers_few")
 def test_job_that_is_released_under_a_longer_age_is_purged_when_due(queue, clock):
     join, _ = awaited_jobs(queue, 1), awaited_jobs(queue, 1)
     clock.advance(101)

@@ -23,6 +23,8 @@ Section = tuple[bool, JobState]
 Position = tuple[int, bytes]
 """The finish time and id of a job, in the order of a scan."""
 
+FEW_JOBS = 32
+"""Each pass reads this many kept jobs again, which costs little, and leaves no job for a later one."""
 WATCHED_GROUPS = 1024
 """How many groups a pass checks, in turns. It continues for as long as it finds some released."""
 MAX_GROUPS = 50_000
@@ -57,7 +59,7 @@ class _Group(NamedTuple):
 
 
 class KeptJobs:
-    """Requires `lock`."""
+    """The kept jobs that one engine has read. Callers must hold `lock`."""
 
     def __init__(self, database: Database) -> None:
         self.lock = threading.Lock()
@@ -94,7 +96,7 @@ class KeptJobs:
         unchecked = len(self._groups)
         while unchecked > 0 and self._check_groups(min(unchecked, WATCHED_GROUPS)):
             unchecked -= WATCHED_GROUPS
-        if not self._groups:
+        if self._job_count <= FEW_JOBS:
             self._forget()
 
     def _check_groups(self, count: int) -> bool:

@@ -30,7 +30,7 @@ _THREAD_WAIT_SECS = 0.2
 _CANDIDATES = "SELECT id FROM {{schema}}.job WHERE kind <> '' AND {} ORDER BY {} LIMIT $2 FOR NO KEY UPDATE SKIP LOCKED"
 _OVERDUE = _CANDIDATES.format("state = 1 AND deadline <= $1", "scope, place")
 _EXPIRED = _CANDIDATES.format("expires_at <= $1", "expires_at")
-# This includes locked rows, which a scan must remember before it resumes beyond them. The write skips them.
+# This includes locked rows, which a scan must remember before it resumes beyond them. `_retire` skips them.
 _FINISHED = """
 SELECT moved_at, id FROM {schema}.job
 WHERE kind <> '' AND state >= 2 AND archived = $1 AND state = $2 AND (moved_at, id) > ($3, $4) AND moved_at <= $5
@@ -140,7 +140,9 @@ class ReaperPass:
         def retire_alone() -> list[_Retired]:
             if not database.read(_TRY_RETENTION_LOCK)[0][0]:
                 raise _RetentionTaken
-            return list(self._sweep(self._retention_rule, iter([job_ids])))
+            locked = self._engine.row_locks.try_locks(job_ids)
+            free = [job_id for job_id in job_ids if job_id not in locked]
+            return list(self._sweep(self._retention_rule, iter([free])))
 
         self._settings.reload_if_stale()  # a pass over a backlog is long
         results = database.transaction_once(self._engine._new_call(), retire_alone)

@@ -47,9 +47,13 @@ class RowLocks:
 
     def locked_among(self, job_ids: Sequence[bytes]) -> set[bytes]:
         """Return the jobs whose rows are locked now."""
-        locked = {job_id for (job_id,) in self._database.read(_LOCKED, [bytea_array(job_ids)])}
+        locked = self.try_locks(job_ids)
         self._note(locked)
         return locked
+
+    def try_locks(self, job_ids: Sequence[bytes]) -> set[bytes]:
+        """Lock the free jobs until the transaction ends, and return the others, without remembering them."""
+        return {job_id for (job_id,) in self._database.read(_LOCKED, [bytea_array(job_ids)])}
 
     def write_all(self, job_ids: Sequence[bytes], write: Callable[[], T]) -> T:
         """Make an atomic write of these jobs, or raise JobLocked."""

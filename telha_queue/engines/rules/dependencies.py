@@ -48,11 +48,12 @@ def blockers_on_retry(store: Store, job: RecordFields, initial_states: Mapping[b
     )
 
 
-def is_awaited(store: Store, job: StoredJob) -> bool:
-    """Whether the job is dead and a pending job is waiting for it to be retried."""
+def awaited_by(store: Store, job: StoredJob) -> bytes | None:
+    """Return the id of a pending job that is waiting for this one to be retried, if this one is dead."""
     if job.fields.state != JobState.DEAD or not job.fields.has_dependents:
-        return False
-    return any(job.fields.job_id in unpack_ids(other.waits_for) for other in store.pending_dependents(job))
+        return None
+    waiting = (other for other in store.pending_dependents(job) if release_command(other, job.fields) is not None)
+    return next((other.job_id for other in waiting), None)
 
 
 def release_command(job: RecordFields, dependency: RecordFields) -> Command | None:

@@ -85,10 +85,8 @@ def apply(
 
 
 def _reason_to_keep(store: Store, job: StoredJob, read_row: Callable[[bytes], bytes | None]) -> bytes | Place | None:
-    if dependencies.is_awaited(store, job):
-        for other in store.pending_dependents(job):
-            if dependencies.release_command(other, job.fields) is not None:
-                return other.job_id
+    if (waiting_id := dependencies.awaited_by(store, job)) is not None:
+        return waiting_id
     place = place_of(job.fields)
     return place if place is not None and is_uncollected(place, job.scope, read_row) else None
 
@@ -107,7 +105,7 @@ def _find_finished(
     record = store.record(job)
     if record.state not in FINISHED_STATES:
         return InvalidTransition(record.job_id, verb=operation, state=record.state)
-    if operation == "purge" and dependencies.is_awaited(store, job):
+    if operation == "purge" and dependencies.awaited_by(store, job) is not None:
         return JobAwaited(record.job_id)
     return record
 
