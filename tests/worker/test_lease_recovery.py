@@ -85,6 +85,29 @@ def test_poll_does_not_wait_for_the_rest_of_a_reaper_pass(clock, monkeypatch, wa
         assert worker.wait_idle()
 
 
+def test_reclaimed_job_keeps_its_place_although_retention_continues(clock, monkeypatch, wait_until):
+    queue = memory_queue(clock=clock)
+    jobs = [queue.enqueue(ACME, "x").job_id for _ in range(2)]
+    queue.lease_next(ACME, worker_id="gone", lease_ttl_secs=10)
+    clock.advance(secs=10)
+    reap, started, retention_ended = queue.reap_expired, [], threading.Event()
+
+    def slow_pass():
+        retention_ended.wait(0.05)
+        reap()
+        retention_ended.wait(2 * TIMEOUT_SECS)
+
+    monkeypatch.setattr("telha_queue.worker.leasing.poll_passes.MAX_WAIT_SECS", 2 * TIMEOUT_SECS)
+    monkeypatch.setattr(queue, "start_reaper", lambda: None)
+    monkeypatch.setattr(queue, "reap_expired", slow_pass)
+    with Worker(queue, tasks=[task("x")(lambda job: started.append(job.job_id))], concurrency=1, preset="fail-fast"):
+        try:
+            wait_until(lambda: len(started) == 2)
+        finally:
+            retention_ended.set()
+    assert started == jobs
+
+
 def test_worker_is_idle_only_after_the_pass_that_its_poll_asked_for(clock, monkeypatch):
     config = QueueConfig(lease_grace_secs=1, backoff_base_secs=0, purge_after_secs=5, idempotency_secs=5)
     queue = memory_queue(config, clock=clock)

@@ -26,6 +26,9 @@ _MAX_GAP_SECS = 60
 """The preset's grace period, which every lease of a fail-fast worker outlasts."""
 _NEVER_US = 2**63
 
+Reclaim = Callable[[Callable[[], bool]], object]
+"""Starts a reaper pass. Its argument returns whether the expired leases have been reclaimed."""
+
 
 class LeaseRecovery:
     """Watches the leases of a worker's kinds. Not thread-safe."""
@@ -44,15 +47,15 @@ class LeaseRecovery:
         """Return True if the check interval has passed or a known lease has expired. Thread-safe."""
         return self._queue.now_us() >= min(self._next_check_us, self._first_expiry_us)
 
-    def recover(self, request_pass: Callable[[], object] | None = None) -> None:
+    def recover(self, reclaim: Reclaim | None = None) -> None:
         """Recover the expired leases, if a check is due.
 
-        `request_pass` starts a reaper pass elsewhere. A check then stays due until it has seen the leases reclaimed.
+        `reclaim` runs the reaper pass elsewhere. A check then stays due until it has seen the leases reclaimed.
         """
         if not self.is_due():
             return
         try:
-            self._check(request_pass or self._queue.reap_expired)
+            self._check(reclaim or (lambda _: self._queue.reap_expired()))
         except PermissionDenied as error:
             log.warning("leaving expired leases to the server's reaper and its backoff: %s", error)
             self._first_expiry_us = self._next_check_us = _NEVER_US
@@ -67,7 +70,7 @@ class LeaseRecovery:
             with suppress(PermissionDenied):
                 self._cancel_backoff(job, self._queue.now_us())
 
-    def _check(self, reap: Callable[[], object]) -> None:
+    def _check(self, reclaim: Reclaim) -> None:
         leased = page = self._list(JobState.LEASED)
         while len(page) == MAX_LIST:
             page = self._list(JobState.LEASED, page[-1])
@@ -76,8 +79,8 @@ class LeaseRecovery:
         if now_us >= self._rescan_us:  # jobs reclaimed while this worker was absent or busy are among the oldest
             for job in self._list(JobState.PENDING):
                 self._cancel_backoff(job, now_us)
-        if any(self._expiry_us(job) <= now_us for job in leased):
-            reap()
+        if expired := [job for job in leased if self._expiry_us(job) <= now_us]:
+            reclaim(lambda: not any(self._is_expired(job, now_us) for job in expired))
         watched = {job.job_id: job for job in leased}
         for known in {job.job_id: job for job in self._leased + leased}.values():
             if (known.lease_deadline or 0) <= now_us:  # another reaper may grant a shorter grace period
@@ -91,6 +94,13 @@ class LeaseRecovery:
         self._first_expiry_us = min(map(self._expiry_us, self._leased), default=_NEVER_US)
         self._next_check_us = now_us + max(_MIN_INTERVAL_US, len(leased) * _INTERVAL_PER_LEASE_US)
         self._rescan_us = now_us + round(min(self._queue.config.lease_ttl_secs, _MAX_GAP_SECS) * 1_000_000)
+
+    def _is_expired(self, known: JobRecord, now_us: int) -> bool:
+        try:
+            job = self._queue.get(known.scope, known.job_id)
+        except JobNotFound:
+            return False
+        return job.state == JobState.LEASED and self._expiry_us(job) <= now_us
 
     def _list(self, state: JobState, after: JobRecord | None = None) -> list[JobRecord]:
         return self._queue.list(self._scope, state=state, kinds=self._kinds, limit=MAX_LIST, after=after)

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import time
+from collections.abc import Callable
 from contextlib import suppress
 
 from telha_queue.config import MAX_SECS
@@ -9,6 +11,10 @@ from telha_queue.errors import JobError, PermissionDenied
 from telha_queue.job import ReapReport
 from telha_queue.queue import Queue
 from telha_queue.reaper import Reaper
+
+MAX_WAIT_SECS = 0.25
+"""Bounds the wait for a lease that the pass cannot reclaim yet, for example because its job is locked."""
+_CHECK_SECS = 0.01
 
 
 class PollPasses:
@@ -35,6 +41,18 @@ class PollPasses:
         else:
             self._beyond = self._reaper.run_now()
         self.requests += 1
+
+    def reclaim(self, is_reclaimed: Callable[[], bool]) -> None:
+        """Like `request`, but wait briefly for `is_reclaimed`, so that those jobs keep their place in the order.
+
+        A pass reclaims leases first. If an earlier one is still running, it may be purging, so this does not wait.
+        """
+        is_busy = not self.wait(0)
+        self.request()
+        deadline = time.monotonic() + MAX_WAIT_SECS
+        while not is_busy and time.monotonic() < deadline:
+            if self.wait(_CHECK_SECS) or is_reclaimed():
+                return
 
     def wait(self, timeout_secs: float) -> bool:
         """Wait for the pass of the latest request. Returns False on timeout or after `stop`."""
