@@ -93,15 +93,25 @@ class SpaceReclaimer {
     for (size_t i = 0; i < kColumnFamilies && !is_stopping_; ++i) {
       if (is_flush_due_[i] && has_room_to_flush(families_[i])) is_flush_due_[i] = !db_->Flush({}, families_[i]).ok();
     }
-    for (Family family : families_) compact(family);
+    bool has_dropped_jobs = false;
+    for (Family family : families_) has_dropped_jobs |= compact(family) && is(family, ColumnFamily::kIds);
+    // If `ids` was flushed on its own, the other rows of those jobs may still be in the WAL and the memtables.
+    if (has_dropped_jobs && files_->wal_bytes() >= min_flush_gain_bytes()) is_flush_due_.fill(true);
+  }
+
+  uint64_t directory_bytes() const noexcept {
+    uint64_t bytes = files_->wal_bytes();
+    for (Family family : families_) bytes += property(family, Property::kLiveSstFilesSize);
+    return bytes;
+  }
+
+  uint64_t min_flush_gain_bytes() const noexcept {
+    return std::min(std::max(directory_bytes() / 4, kMinFlushGainBytes), memtable_bytes_);
   }
 
   // A column family's unflushed tombstones stand for their share of its size. Those of `ids` count the purged jobs, and
   // so stand for their share of the directory. Those of `jobs` say nothing, because every transition writes one.
   bool is_worth_flushing() const noexcept {
-    uint64_t directory_bytes = files_->wal_bytes();
-    for (Family family : families_) directory_bytes += property(family, Property::kLiveSstFilesSize);
-    const uint64_t wanted_bytes = std::min(std::max(directory_bytes / 4, kMinFlushGainBytes), memtable_bytes_);
     return std::ranges::any_of(families_, [&](Family family) {
       const uint64_t tombstones = property(family, Property::kNumDeletesActiveMemTable);
       if (tombstones == 0 || is(family, ColumnFamily::kJobs)) return false;
@@ -109,13 +119,15 @@ class SpaceReclaimer {
       const uint64_t rows = stored.values + property(family, Property::kNumEntriesActiveMemTable);
       const uint64_t values = std::max(rows, 2 * tombstones) - tombstones;
       const uint64_t bytes = is(family, ColumnFamily::kIds)
-                                 ? directory_bytes
+                                 ? directory_bytes()
                                  : stored.bytes + property(family, Property::kCurSizeActiveMemTable);
-      return bytes / values * tombstones >= wanted_bytes;
+      return bytes / values * tombstones >= min_flush_gain_bytes();
     });
   }
 
-  void compact(Family family) noexcept {
+  // Returns whether it has compacted any range.
+  bool compact(Family family) noexcept {
+    bool has_compacted = false;
     rocksdb::CompactRangeOptions options;
     options.exclusive_manual_compaction = false;
     options.bottommost_level_compaction = rocksdb::BottommostLevelCompaction::kForceOptimized;
@@ -124,11 +136,13 @@ class SpaceReclaimer {
       const KeyRange range = layout.aligned(tombstones);
       const SstLayout::Totals inputs = layout.inputs_of(range);
       if (inputs.tombstones == 0 || 2 * inputs.tombstones < inputs.values || inputs.is_being_compacted) continue;
-      if (is_stopping_ || !has_room_to_flush(family)) return;  // a compaction first flushes the rows in its range
+      if (is_stopping_ || !has_room_to_flush(family)) break;  // a compaction first flushes the rows in its range
       const rocksdb::Slice first(range.first), last(range.last);
-      if (!db_->CompactRange(options, family, &first, &last).ok()) return;
+      if (!db_->CompactRange(options, family, &first, &last).ok()) break;
+      has_compacted = true;
       layout = SstLayout(db_, family);
     }
+    return has_compacted;
   }
 
   // A flush that fails also fails writes, so its size must be known beforehand.

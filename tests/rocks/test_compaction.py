@@ -124,6 +124,14 @@ def test_purging_an_idle_queue_returns_its_space(path, jobs, config, restarts):
         assert queue.failure is None
 
 
+def test_wal_is_freed_although_the_purge_is_no_longer_in_the_memtables(path):
+    with Queue.open(path, DEFAULT_BUFFERS) as queue:
+        purge(queue, run_jobs(queue, 50))
+        queue.reopen()
+        run_jobs(queue, 50)
+        reap_until(queue, lambda: sum(file_sizes(path, "*.log").values()) < MIB // 2)
+
+
 def test_deleting_data_returns_its_space(path):
     keys = [b"%d" % number for number in range(200)]
     with Queue.open(path, DEFAULT_BUFFERS) as queue:
