@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
+from copy import deepcopy
 from typing import Any, NamedTuple, Protocol, Self
 
 from telha_queue.config import QueueConfig
@@ -43,8 +44,11 @@ class ComparableSpec(JobSpec):
     def __copy__(self) -> Self:
         return self._replace()
 
+    def __deepcopy__(self, memo: dict[int, object]) -> Self:
+        return self._replace(**deepcopy(self._asdict(), memo))
+
     def __getstate__(self) -> dict[str, Any]:
-        """Omit the task's functions, which cannot be serialized or deep-copied. The copy can still be enqueued."""
+        """Omit the task's functions, which cannot be serialized. The copy can still be enqueued."""
         return {name: value for name, value in vars(self).items() if not callable(value)}
 
 

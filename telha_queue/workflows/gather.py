@@ -54,6 +54,8 @@ def _checked_digest(label: str, spec: JobSpec, scope: Scope) -> bytes:
         raise InvalidStep(f"a child of {label} has an idempotency or unique key; remove it")
     if (own := scope_of(spec, scope)) != scope:
         raise InvalidStep(f"a child of {label} has scope {own}; children run in the workflow's scope")
+    if isinstance(spec, TaskSpec) and not hasattr(spec, "decode_result"):
+        raise InvalidStep(f"a child of {label} was serialized, and cannot decode its result; call spec(...) here")
     return spec_digest(spec)
 
 

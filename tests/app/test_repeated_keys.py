@@ -2,7 +2,7 @@
 
 import asyncio
 import copy
-import pickle
+import multiprocessing
 from collections import OrderedDict
 from collections.abc import Generator, Iterable
 from contextlib import closing
@@ -112,9 +112,13 @@ def test_modified_spec_keeps_its_scope_and_decoder(app: App) -> None:
 
 def test_modified_spec_can_be_copied_and_sent_to_another_process(app: App) -> None:
     spec = app.task(save).options(scope="other").spec({})._replace(priority=3, cost=2)
-    assert vars(copy.copy(spec)) == vars(spec)
-    for copied in copy.deepcopy(spec), pickle.loads(pickle.dumps(spec)):
-        assert (copied, copied.scope) == (spec, Scope.named("other"))
+    for copied in copy.copy(spec), copy.deepcopy(spec):
+        assert (copied, vars(copied)) == (spec, vars(spec))
+    sender, receiver = multiprocessing.Pipe()
+    with sender, receiver:
+        sender.send(spec)
+        sent = receiver.recv()
+    assert (sent, sent.scope) == (spec, Scope.named("other"))
 
 
 def test_atomic_batch_keeps_its_dependencies_and_ignores_an_expired_holder(app: App) -> None:

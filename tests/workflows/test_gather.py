@@ -279,6 +279,11 @@ def test_no_timer_outlives_its_step(make_queue, clock, ending):
     assert queue.counts(ACME)[JobState.PENDING] == 0
 
 
+def test_spec_that_has_lost_its_decoder_is_rejected_before_it_runs(queue):
+    run = Run(queue, lambda flow: flow.gather("pages", [TaskSpec("a")]))
+    assert ("was serialized" in run.run().last_error, states(queue, "a")) == (True, [])
+
+
 def test_errors_of_first_name_it(queue):
     assert "child of first 'any'" in Run(queue, lambda flow: flow.first("any", [1])).run().last_error
 

@@ -53,13 +53,14 @@ RETURNING (
 A claim that finds no job stores no receipt, so a delayed copy of its request could otherwise lease a later job. The row
 locks keep reapers away from the claim's jobs while the commit waits for a standby.
 """
-_BOUND_ARGUMENT = 11
+_BOUND_INDEX = 11
+"""Of the scan bound in `_claim_arguments`, from 0."""
 _UNDEFINED = ("42883", "42704")
 """The SQLSTATEs of a missing function and a missing type."""
 _RETRY_SECS = 0.25
 _SHORT_WAIT = "set_config('lock_timeout', '100ms', true)"
 _HOLDING_WAIT = "set_config('lock_timeout', least($11::bigint / 8000 + 1, 2147483647)::text, true)"
-"""An eighth of the TTL, in milliseconds."""
+"""An eighth of the TTL, which is $11, in milliseconds."""
 _POLL_SECS = 0.01
 
 
@@ -133,7 +134,7 @@ class Leasing(Operations):
             # A failover or a restore has brought back schema 3. The claim keeps its id, as it may have been resent.
             self._has_claim_v2 = False
             older = arguments[: len(arguments) - len(prefetch)]
-            older[_BOUND_ARGUMENT] = b""
+            older[_BOUND_INDEX] = b""
             return build(_claim_statement(False, len(write), False, "", ""), older)(session)
 
         try:

@@ -140,7 +140,7 @@ class ReaperPass:
         def retire_alone() -> list[_Retired]:
             if not database.read(_TRY_RETENTION_LOCK)[0][0]:
                 raise _RetentionTaken
-            locked = self._engine.row_locks.try_locks(job_ids)
+            locked = self._engine.row_locks.lock_free_jobs(job_ids)
             free = [job_id for job_id in job_ids if job_id not in locked]
             return list(self._sweep(self._retention_rule, iter([free])))
 

@@ -47,11 +47,11 @@ class RowLocks:
 
     def locked_among(self, job_ids: Sequence[bytes]) -> set[bytes]:
         """Return the jobs whose rows are locked now."""
-        locked = self.try_locks(job_ids)
+        locked = self.lock_free_jobs(job_ids)
         self._note(locked)
         return locked
 
-    def try_locks(self, job_ids: Sequence[bytes]) -> set[bytes]:
+    def lock_free_jobs(self, job_ids: Sequence[bytes]) -> set[bytes]:
         """Lock the free jobs until the transaction ends, and return the others, without remembering them."""
         return {job_id for (job_id,) in self._database.read(_LOCKED, [bytea_array(job_ids)])}
 

@@ -42,7 +42,7 @@ class PollPasses:
             self._beyond = self._reaper.run_now()
         self.requests += 1
 
-    def reclaim(self, is_reclaimed: Callable[[], bool]) -> None:
+    def request_and_wait(self, is_reclaimed: Callable[[], bool]) -> None:
         """Like `request`, but wait briefly for `is_reclaimed`, so that those jobs keep their place in the order.
 
         A pass reclaims leases first. If an earlier one is still running, it may be purging, so this does not wait.

@@ -265,7 +265,7 @@ class Poller:
     def _fill_slots(self, version: int) -> tuple[bool, tuple[Exact, ...]]:
         """Lease up to capacity. Returns whether any job was leased, and the kinds that still have capacity."""
         if self._recovery is not None:
-            self._recovery.recover(self._passes.reclaim)
+            self._recovery.recover(self._passes.request_and_wait)
         if self._reaps and self._queue.config.lease_grace_secs > 0:
             self._passes.request()
         if self._scheduler and time.monotonic() - self._scheduled_at >= self._interval_secs():

@@ -185,8 +185,10 @@ class _Channel:
     def _lock_pipe(self, is_locked: bool) -> None:
         """Exclude the handler's forks, which send their log records here too. Only Linux can lock a socket."""
         if IS_LINUX:
+            import fcntl  # Windows lacks it
+
             with suppress(OSError):  # a sandbox may lack the call
-                os.lockf(self._connection.fileno(), os.F_LOCK if is_locked else os.F_ULOCK, 0)
+                fcntl.lockf(self._connection.fileno(), fcntl.LOCK_EX if is_locked else fcntl.LOCK_UN)
 
     def end_call(self) -> None:
         """Forget the current jobs. Must precede their outcomes, after which the next jobs may arrive."""

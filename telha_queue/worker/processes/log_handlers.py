@@ -103,7 +103,7 @@ def writes_plain_text(handler: logging.Handler) -> bool:
 
 
 def writes_in_forks(handler: logging.Handler) -> bool:
-    """Whether a fork of a task process writes this handler's records itself, instead of sending them to the worker."""
+    """Whether a fork of a task process writes this handler's records itself. Only Linux can lock the pipe."""
     if isinstance(handler, Proxy):
         return handler.runs_filters and needs_worker(handler.copy) and bool(destination(handler.copy))
     return bool(destination(handler))

@@ -33,7 +33,8 @@ END $$;
 
 -- Checks the limits that treat all jobs alike in a kind (level 0), in a scope and kind (1), or in a lane (2). Unless
 -- `is_open`, the only job there that may be leased is the one at `only_place`, if any. `closed_until` is set if
--- none may be leased before that time or the next write to the key.
+-- none may be leased before that time or the next write to the key. count_admitted_v1 and full_until_v1 apply the same
+-- rules to many keys at once.
 CREATE OR REPLACE FUNCTION {schema}.check_limits_v1(
     s {schema}.search_v1, p_level integer, p_scope bytea, p_kind bytea, p_group bytea,
     OUT is_open boolean, OUT only_place bytea, OUT closed_until bigint

@@ -15,4 +15,3 @@ CREATE TABLE {schema}.applied_limit (
 
 -- With the kind first, a change of one budget skips the parked jobs of the others.
 CREATE INDEX parked_job_of_kind ON {schema}.parked_job (kind, scope, job_group, cost);
-DROP INDEX {schema}.parked_job_of_lane;
