@@ -20,6 +20,7 @@
 #include <vector>
 
 #include "storage/column_families.hpp"
+#include "storage/compaction_room.hpp"
 #include "storage/environment.hpp"
 #include "storage/file_system.hpp"
 #include "storage/open_check.hpp"
@@ -52,7 +53,7 @@ class NullLogger final : public rocksdb::Logger {
 class BackgroundErrors : public rocksdb::EventListener {
  public:
   void OnBackgroundError(rocksdb::BackgroundErrorReason reason, rocksdb::Status* error) override {
-    if (reason == rocksdb::BackgroundErrorReason::kCompaction && error->IsNoSpace() && !are_writes_stalled()) {
+    if (reason == rocksdb::BackgroundErrorReason::kCompaction && error->IsNoSpace() && can_compaction_wait()) {
       *error = rocksdb::Status::OK();
       return;
     }
@@ -89,6 +90,8 @@ class BackgroundErrors : public rocksdb::EventListener {
   }
 
  private:
+  bool can_compaction_wait() const noexcept { return CompactionOrigin::is_reclaimer || !are_writes_stalled(); }
+
   bool are_writes_stalled() const noexcept {
     rocksdb::DB* const db = db_.load();
     if (db == nullptr) return false;
@@ -293,7 +296,7 @@ class Database {
     options.env = env_.get();
     options.max_file_opening_threads = file_opening_threads(settings.path);
     background_errors_ = std::make_shared<BackgroundErrors>();
-    options.listeners = {background_errors_};
+    options.listeners = {background_errors_, std::make_shared<CompactionOrigin>()};
     gap_filter_.begin();
     options.wal_filter = &gap_filter_;
     if (options_override_) options_override_(&options, &families[static_cast<size_t>(ColumnFamily::kJobs)].options);

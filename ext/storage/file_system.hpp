@@ -240,7 +240,7 @@ class TrackingFileSystem final : public rocksdb::FileSystemWrapper {
     IOStatus status = map_quota_error([&] { return target()->NewWritableFile(path, options, out, debug); });
     status = track(path, 0, std::move(status), out);
     if (status.ok() && path.ends_with(".sst")) {
-      *out = std::make_unique<RoomLimitedFile>(std::move(*out), background_room_bytes(target(), path));
+      *out = std::make_unique<RoomLimitedFile>(std::move(*out), DiskRoom(target(), path));
     }
     return status;
   }

@@ -7,9 +7,11 @@
 #include <dirent.h>
 #include <fcntl.h>
 #include <rocksdb/file_system.h>
+#include <sys/statvfs.h>
 #include <unistd.h>
 
 #include <cerrno>
+#include <cstdint>
 #include <memory>
 #include <string>
 #include <utility>
@@ -124,8 +126,14 @@ class PinnedFileSystem final : public rocksdb::FileSystemWrapper {
                                      Debug debug) override {
     return FileSystem::GetChildrenFileAttributes(path, options, out, debug);  // calls the methods above
   }
-  IOStatus GetFreeSpace(Path path, Options options, uint64_t* out, Debug debug) override {
-    return target()->GetFreeSpace(pinned::resolve(path), options, out, debug);
+  // RocksDB's version takes a file system that has no size for a full one. It also multiplies by f_bsize, which on
+  // macOS is not the unit of the counts.
+  IOStatus GetFreeSpace(Path path, Options, uint64_t* out, Debug) override {
+    struct statvfs disk{};
+    if (::statvfs(pinned::resolve(path).c_str(), &disk) != 0) return io_status(errno, path);
+    const uint64_t blocks = ::geteuid() == 0 ? disk.f_bfree : disk.f_bavail;
+    *out = disk.f_blocks == 0 ? UINT64_MAX : blocks * disk.f_frsize;
+    return IOStatus::OK();
   }
 
  private:

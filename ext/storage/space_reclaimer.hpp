@@ -132,13 +132,13 @@ class SpaceReclaimer {
     options.exclusive_manual_compaction = false;
     options.bottommost_level_compaction = rocksdb::BottommostLevelCompaction::kForceOptimized;
     SstLayout layout(db_, family);
-    for (const KeyRange& tombstones : std::vector(layout.tombstone_ranges)) {
+    for (const KeyRange& tombstones : layout.tombstone_ranges()) {
       const KeyRange range = layout.aligned(tombstones);
       const SstLayout::Totals inputs = layout.inputs_of(range);
       if (inputs.tombstones == 0 || 2 * inputs.tombstones < inputs.values || inputs.is_being_compacted) continue;
       if (is_stopping_ || !has_room_to_flush(family)) break;  // a compaction first flushes the rows in its range
       const rocksdb::Slice first(range.first), last(range.last);
-      if (!db_->CompactRange(options, family, &first, &last).ok()) break;
+      if (!db_->CompactRange(options, family, &first, &last).ok()) break;  // later ranges need more room
       has_compacted = true;
       layout = SstLayout(db_, family);
     }
@@ -147,7 +147,7 @@ class SpaceReclaimer {
 
   // A flush that fails also fails writes, so its size must be known beforehand.
   bool has_room_to_flush(Family family) const noexcept {
-    const uint64_t room_bytes = background_room_bytes(db_->GetFileSystem(), db_->GetName());
+    const uint64_t room_bytes = DiskRoom(db_->GetFileSystem(), db_->GetName()).for_reclaimer();
     if (property(family, Property::kCurSizeAllMemTables) <= room_bytes) return true;
     uint64_t bytes = kRowOverheadBytes * property(family, Property::kNumDeletesActiveMemTable);
     rocksdb::ReadOptions options;

@@ -4,6 +4,7 @@
 #include <rocksdb/db.h>
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -41,14 +42,25 @@ class SstLayout {
         totals.add(rows);
         if (rows.tombstones == 0) continue;
         const auto found = properties.find(file.directory + '/' + file.relative_filename);
-        tombstone_ranges.push_back(found == properties.end() ? keys
-                                                             : TombstoneRange::of(*found->second).value_or(keys));
+        const auto recorded = found == properties.end() ? std::nullopt : TombstoneRange::of(*found->second);
+        tombstone_ranges_.push_back(recorded.value_or(keys));
       }
     }
   }
 
   Totals totals;
-  std::vector<KeyRange> tombstone_ranges;  // one for each file that has tombstones
+
+  // Returns one range for each file that has tombstones, starting with those whose compaction keeps the fewest rows.
+  std::vector<KeyRange> tombstone_ranges() const noexcept {
+    std::multimap<uint64_t, KeyRange> by_kept_rows;
+    for (const KeyRange& range : tombstone_ranges_) {
+      const Totals inputs = inputs_of(aligned(range));
+      by_kept_rows.emplace(inputs.values - std::min(inputs.values, inputs.tombstones), range);
+    }
+    std::vector<KeyRange> ranges;
+    for (const auto& [kept_rows, range] : by_kept_rows) ranges.push_back(range);
+    return ranges;
+  }
 
   // Widens a range to whole files of the deepest level that it overlaps. RocksDB 7.8 would leave out a file that has no
   // key in the range, and then keep the tombstones because of that file.
@@ -94,6 +106,7 @@ class SstLayout {
   }
 
   std::vector<std::vector<File>> levels_;
+  std::vector<KeyRange> tombstone_ranges_;
 };
 
 }  // namespace telha

@@ -230,3 +230,50 @@ def test_compaction_without_room_fails_no_write_and_is_repeated(path, fill_disk)
         queue.enqueue(ACME, "x", bytes(MIB // 2))
         ballast.unlink()
         reap_until(queue, lambda: sst_bytes(queue, "payloads") + sst_bytes(queue, "results") < 220 * DOCUMENT_BYTES)
+
+
+@pytest.mark.matrix
+@pytest.mark.linux(tool="mount")
+def test_range_without_room_does_not_hold_up_the_others(path, fill_disk):
+    with Queue.open(path / "queue", DEFAULT_BUFFERS) as queue:
+        thinned = run_jobs(queue, 300)
+        queue.reopen()
+        emptied = run_jobs(queue, 50)
+        queue.reopen()
+        purge(queue, emptied)
+        queue.reopen()
+        purge(queue, thinned[::3] + thinned[1::3])
+        fill_disk(MIB // 2)
+        queue.reopen()
+        reap_until(queue, lambda: sst_bytes(queue, "payloads") < 320 * DOCUMENT_BYTES)
+        assert queue.failure is None
+
+
+def overwrite(queue, keys):
+    """Store new values, and flush them into a file of their own."""
+    with queue.transaction() as tx:
+        for key in keys:
+            tx.put("texts", key, os.urandom(DOCUMENT_BYTES))
+    queue.reopen()
+
+
+@pytest.mark.linux(tool="mount")
+def test_compaction_that_writes_cause_may_take_most_of_the_free_space(path, fill_disk):
+    keys = [b"%03d" % number for number in range(400)]
+    with Queue.open(path / "queue", DEFAULT_BUFFERS) as queue:
+        overwrite(queue, keys)
+        fill_disk(13 * MIB)
+        for _ in range(3):  # RocksDB merges four files
+            overwrite(queue, keys[::21])
+        wait_until(lambda: sst_bytes(queue, "data") < 410 * DOCUMENT_BYTES)
+        assert queue.failure is None
+
+
+@pytest.mark.linux(tool="mount")
+def test_purging_returns_space_on_a_file_system_that_reports_no_size(path):
+    if not mounts.can_mount():
+        pytest.skip("no permission to mount")
+    with mounts.tmpfs(path, 0), Queue.open(path / "queue", DEFAULT_BUFFERS) as queue:
+        assert os.statvfs(path).f_bavail == 0
+        purge(queue, run_jobs(queue, 50))
+        reap_until(queue, lambda: directory_bytes(path / "queue") < MIB // 2)
