@@ -54,7 +54,9 @@ def check_live_leases(location: object, folder: Path, rng: Random) -> Iterator[V
     # A worker ends with the thread that started it, so the pool must outlive the last check.
     with open_queue(own) as queue, ThreadPoolExecutor(1) as pool, ExitStack() as stack:
         queue.set_limit("slots", running=WORKERS * SLOTS)
-        queue.enqueue_many(Scope.SYSTEM, [JobSpec(KIND)] * WORKERS * SLOTS, atomic=True)
+        # Repeated crashes make these jobs suspects. With an expiry, they do not wait for each other.
+        job = JobSpec(KIND, expires_at=queue.now_us() + 365 * 86_400 * 1_000_000)
+        queue.enqueue_many(Scope.SYSTEM, [job] * WORKERS * SLOTS, atomic=True)
         holders = [stack.enter_context(_Holder(own, folder / f"holder-{n}.errors")) for n in range(WORKERS)]
         for holder in holders:
             holder.read_leases()
