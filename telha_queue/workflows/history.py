@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import threading
+from bisect import bisect_left
 from collections import OrderedDict, deque
 from collections.abc import Iterator
 from dataclasses import dataclass, field
@@ -10,7 +11,8 @@ from itertools import islice
 
 from telha_queue._internal.platform import after_fork
 from telha_queue.model.workflow_rows import Rows
-from telha_queue.workflows.steps import Step, decode_step
+from telha_queue.render.workflows import MAX_STEP
+from telha_queue.workflows.steps import Step, decode_step, read_open_step
 
 PAGE_STEPS = 100
 MAX_CACHE_BYTES = 32 * 2**20
@@ -69,15 +71,23 @@ class History:
         self._prefix = _Prefix()
         self._is_caching = True
 
-    def load(self) -> None:
-        """Read the first page. The cached steps are valid if the last is unchanged, since it names its lease."""
+    def load(self) -> Step | None:
+        """Read the first page, and return the step that was written last, if any.
+
+        The cached steps are valid if the last of them is unchanged, since it names its lease.
+        """
         if (prefix := cache.take(self._rows.steps)) is not None:
             row = self._rows.get(self._rows.step(prefix.steps[-1].number))
             if row is not None and decode_step(row) == prefix.steps[-1]:
                 self._prefix = prefix
                 self.ahead.extend(prefix.steps)
         self._unread = self._read(self.ahead[-1].number if self.ahead else 0)
-        self.ahead.extend(islice(self._unread, 1))
+        uncached = next(self._unread, None)
+        if uncached is not None:
+            self.ahead.append(uncached)
+            if uncached.ended_at is not None:  # more steps may follow
+                return read_open_step(self._rows) or _read_last_stored(self._rows)
+        return self.ahead[-1] if self.ahead else None
 
     def pop(self) -> Step:
         """Remove and return the next step. May block to read a page."""
@@ -116,3 +126,22 @@ class History:
         if may_resume and self._prefix.steps:
             cache.put(self._rows.steps, _Prefix([*self._prefix.steps], self._prefix.size_bytes))
         self._unread = iter(())  # the generator refers to this object
+
+
+def last_stored_number(rows: Rows) -> int:
+    """Return the number of the last stored step, or 0. Rows cannot be scanned backwards, so this bisects."""
+
+    def is_last(number: int) -> bool:
+        following = next(rows.scan(rows.steps, 1, rows.step(number)), None)
+        return following is None or following[0] >= rows.open_step
+
+    low = high = 0
+    while high < MAX_STEP and not is_last(high):
+        low, high = high + 1, min(4 * high + 4, MAX_STEP)
+    return low + bisect_left(range(low, high), True, key=is_last)
+
+
+def _read_last_stored(rows: Rows) -> Step | None:
+    number = last_stored_number(rows)
+    row = rows.get(rows.step(number)) if number else None
+    return None if row is None else decode_step(row)

@@ -117,7 +117,9 @@ class Replay:
         if follows_restart or has_run:
             if (rewind := self.rows.get(self.rows.rewind)) is not None:
                 self._discard_from(int.from_bytes(rewind))
-            self._history.load()
+            last_step = self._history.load()
+            if last_step is not None and not follows_restart:
+                self._progress.show(last_step.progress)
             if self._ahead and self._ahead[0].type == "restart":
                 self.last_restart = self._pop()
         job._workflow = self

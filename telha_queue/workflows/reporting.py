@@ -14,6 +14,13 @@ class Progress:
         self.latest: tuple[float, str | None] | None = None
         self._job = job
         self._is_due = False
+        self._shown: tuple[float, str | None] | None = None
+
+    def show(self, stored: tuple[float, str | None] | None) -> None:
+        """Report the last copy before the replay, which may take long."""
+        if stored is not None:
+            self._job.progress(*stored)
+            self._shown = stored
 
     def record(self, update: tuple[float, str | None]) -> None:
         """Record what the workflow reports."""
@@ -24,8 +31,8 @@ class Progress:
         self.latest, self._is_due = stored or self.latest, True
 
     def restore(self) -> None:
-        """Report that copy, unless the workflow has reported since."""
-        if self._is_due and self.latest is not None:
+        """Report that copy, unless it is shown already or the workflow has reported since."""
+        if self._is_due and self.latest is not None and self.latest != self._shown:
             self._job.progress(*self.latest)
 
 

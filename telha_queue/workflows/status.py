@@ -6,7 +6,6 @@ a malformed one is reported in its place, and texts are truncated.
 
 from __future__ import annotations
 
-from bisect import bisect_left
 from collections.abc import Iterator
 from itertools import islice
 from typing import TYPE_CHECKING, Any
@@ -32,6 +31,7 @@ from telha_queue.render.workflows import (
 )
 from telha_queue.workflows.children import children_at
 from telha_queue.workflows.control import is_released
+from telha_queue.workflows.history import last_stored_number
 from telha_queue.workflows.steps import Step, decode_step, last_retry
 from telha_queue.workflows.waits import MAX_SIGNALS
 
@@ -93,7 +93,7 @@ class _Reader:
 
     def status(self, first_step: int | None, limit: int) -> WorkflowStatus:
         # The open step is read first. If it ends meanwhile, it is found again among the stored ones.
-        open_row, last_stored = self._rows.get(self._rows.open_step), self._last_stored()
+        open_row, last_stored = self._rows.get(self._rows.open_step), last_stored_number(self._rows)
         open_step = children = None
         collected = 0
         if open_row is not None:
@@ -140,18 +140,6 @@ class _Reader:
         rows.sort(key=lambda child: CHILD_STATES.index(child.state))
         following = positions.stop if positions.stop < step.enqueued else None
         return Children(self._describe(step.number, step), positions, rows, following)
-
-    def _last_stored(self) -> int:
-        """Return the number of the last stored step, or 0. Rows cannot be scanned backwards, so this bisects."""
-
-        def is_last(number: int) -> bool:
-            page = self._data.scan(self._rows.steps, after=self._rows.step(number), limit=1)
-            return not page or page[0][0] >= self._rows.open_step
-
-        low = high = 0
-        while high < MAX_STEP and not is_last(high):
-            low, high = high + 1, min(4 * high + 4, MAX_STEP)
-        return low + bisect_left(range(low, high), True, key=is_last)
 
     def _stored(self, first: int, page_rows: int) -> Iterator[StepStatus]:
         for key, row in self._rows.scan(self._rows.steps, page_rows, self._rows.step(first - 1)):

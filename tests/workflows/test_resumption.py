@@ -4,7 +4,7 @@ import pytest
 
 from telha_queue.worker import Permanent
 from telha_queue.workflows import history, retry_from
-from tests.workflows.harness import ACME, Calls, Run
+from tests.workflows.harness import ACME, Calls, Run, crash
 
 
 def resume(run, clock):
@@ -63,7 +63,46 @@ def test_replay_does_not_move_progress_back(queue, clock):
     run = Run(queue, flow_function)
     run.run()
     resume(run, clock)
-    assert shown == ["early", None, "in the step"]
+    assert shown == ["early", "in the step", "in the step"]
+
+
+@pytest.mark.parametrize("is_cached", [True, False])
+@pytest.mark.parametrize("pause", ["sleep", "failure"])
+def test_progress_is_restored_once_before_the_replay(queue, clock, monkeypatch, pause, is_cached):
+    shown, written, calls = [], [], Calls(pause=[OSError()])
+
+    def flow_function(flow):
+        shown.append(run.record.progress)
+        for done in range(1, 7):
+            flow.step("part", flow.job.progress, done / 8)
+        flow.sleep("pause", 1) if pause == "sleep" else flow.step("pause", calls, "pause")
+
+    run, progress = Run(queue, flow_function), type(queue).progress
+    run.run()
+    if not is_cached:
+        monkeypatch.setattr(history, "cache", history._Cache())
+    monkeypatch.setattr(type(queue), "progress", lambda *args: written.append(args[2]) or progress(*args))
+    assert (resume(run, clock).progress, shown, written) == (0.75, [None, 0.75], [0.75])
+
+
+def test_progress_after_a_crash_or_a_retry_is_that_of_the_last_step_that_is_kept(queue, clock, monkeypatch):
+    shown = []
+
+    def flow_function(flow):
+        shown.append(run.record.progress)
+        for done in range(1, 7):
+            flow.step("part", flow.job.progress, done / 8)
+        raise Permanent
+
+    run = Run(queue, flow_function)
+    run.run()
+    run.retry()
+    crash(queue, "flow")
+    monkeypatch.setattr(history, "cache", history._Cache())
+    resume(run, clock)
+    retry_from(queue, ACME, run.job_id, 3)
+    run.run()
+    assert shown == [None, 0.75, 0.25]
 
 
 @pytest.mark.parametrize("is_deployed_later", [False, True])
