@@ -6,6 +6,9 @@ Only the outcome writer updates them, in one thread at a time. Readers take no l
 from __future__ import annotations
 
 from collections.abc import Sequence
+from copy import copy
+from itertools import groupby
+from operator import attrgetter
 
 from telha_queue._internal._worker import Histogram, count_jobs
 from telha_queue.errors import JobNotFound, LeaseConflict
@@ -36,6 +39,7 @@ cancelled: the outcome was rejected because the job was cancelled while it ran.
 lost: the outcome was rejected because the lease was lost for another reason.
 unwritten: the outcome could not be written.
 """
+_lease_generation = attrgetter("record.lease_generation")
 
 
 class KindCounters:
@@ -48,7 +52,7 @@ class KindCounters:
         self.run = Histogram(BOUNDS_SECS)
         """Handler run time."""
         self.wait = Histogram(BOUNDS_SECS)
-        """Time from enqueue to lease; first attempts only."""
+        """Time from enqueue to the first lease."""
 
 
 class Counters:
@@ -56,10 +60,20 @@ class Counters:
 
     def __init__(self, kinds: Sequence[str]) -> None:
         self.kinds = {kind: KindCounters() for kind in kinds}
+        self._without_waits = {kind: copy(counters) for kind, counters in self.kinds.items()}
+        """The same counters, except that waits go to a histogram that is never read."""
+        ignored = Histogram(BOUNDS_SECS)
+        for counters in self._without_waits.values():
+            counters.wait = ignored
 
     def add(self, batch: Sequence[RunningJob]) -> list[RunningJob]:
         """Count the durations and completions of a written batch. Returns the other jobs, for `add_ending`."""
-        return count_jobs(batch, self.kinds, Done)
+        if max(map(_lease_generation, batch), default=1) == 1:
+            return count_jobs(batch, self.kinds, Done)
+        others: list[RunningJob] = []
+        for was_leased_before, jobs in groupby(batch, _was_leased_before):
+            others += count_jobs([*jobs], self._without_waits if was_leased_before else self.kinds, Done)
+        return others
 
     def add_ending(self, job: RunningJob) -> None:
         """Count a job that was not completed."""
@@ -78,3 +92,9 @@ class Counters:
     def total(self, ending: str) -> int:
         """Return the count for one of ENDINGS, summed over all kinds."""
         return sum(kind.endings[ending] for kind in self.kinds.values())
+
+
+def _was_leased_before(job: RunningJob) -> bool:
+    """Read the trail, because after a restore even a first lease has a generation above 1."""
+    record = job.record
+    return record.lease_generation > 1 and sum(event.transition == "leased" for event in record.events) > 1
