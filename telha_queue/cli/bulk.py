@@ -117,7 +117,7 @@ def _first_matches_table(report: BulkReport) -> tables.Table:
     now = now_us()
     rows = [
         tables.Row(
-            (str(job.job_id), describe.state_of(job), describe.age_of(job, now), job.kind), describe.error_line(job)
+            (str(job.job_id), describe.state_label(job), describe.age_of(job, now), job.kind), describe.error_line(job)
         )
         for job in report.first
     ]

@@ -47,7 +47,7 @@ def find_job_or_task(queue: Queue, text: str) -> JobRecord:
             exits.print_error(lookup.ambiguity(text, jobs))
             for job in jobs[: lookup.MAX_CANDIDATES]:
                 age = describe.age_of(job, tables.now_us())
-                click.echo(printable(f"  {job.job_id}  {describe.state_of(job):9}  {age:>4}  {job.kind}"), err=True)
+                click.echo(printable(f"  {job.job_id}  {describe.state_label(job):9}  {age:>4}  {job.kind}"), err=True)
             raise click.exceptions.Exit(exits.USAGE)
     if len(jobs) > 1:
         listing = command_hint("jobs", "list", "--header", f"{framework_tasks.ID_HEADER}={text.strip()}")

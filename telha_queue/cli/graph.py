@@ -72,7 +72,7 @@ def _row(branch: Branch, notes: dict[UUID, str]) -> tables.Row:
     job = branch.job
     note = "; ".join(filter(None, (notes[job.job_id], describe.error_line(job))))
     text = f"{branch.prefix}{job.kind}" + (f": {note}" if note else "")
-    return tables.Row((str(job.job_id), describe.state_of(job), text))
+    return tables.Row((str(job.job_id), describe.state_label(job), text))
 
 
 Neighbours = Callable[["Queue", JobRecord], dict[UUID, JobRecord | None]]
@@ -93,7 +93,7 @@ def _branches(
             child_prefix = prefix + ("   " if is_last else "│  ")
             yield from _branches(queue, other, neighbours, depth - 1, limit, seen, child_prefix)
     if omitted:
-        states = Counter("removed" if other is None else describe.state_of(other) for _, other in omitted)
+        states = Counter("removed" if other is None else describe.state_label(other) for _, other in omitted)
         yield Branch(f"{prefix}└─ {len(omitted)} more: {', '.join(f'{n} {state}' for state, n in states.items())}")
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator
-from itertools import groupby, islice
+from itertools import groupby
 from typing import TYPE_CHECKING, Any
 from uuid import UUID
 
@@ -14,12 +14,14 @@ from telha_queue.cli import arguments, exits, filters, tables
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.options import limit_option, queue_options
 from telha_queue.cli.tables import now_us
+from telha_queue.config import CONTROL_KINDS
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.facade import framework_tasks
-from telha_queue.job import JobRecord
+from telha_queue.job import Exact, JobRecord, JobState
 from telha_queue.render import describe, scopes, waiting, workflows
+from telha_queue.render.control_jobs import CONTROL_PREFIX, is_completed_control, is_default_list
 from telha_queue.render.internal import without_internal
-from telha_queue.render.paging import JobPage
+from telha_queue.render.paging import IsOmitted, JobPage, queue_page, search_without
 from telha_queue.render.text import age
 from telha_queue.search import JobFilter, Selection
 
@@ -44,14 +46,22 @@ def list_jobs(path: str | None, as_json: bool, limit: int, after: str | None, re
     start a search, which lists the newest jobs first. It stops after examining 10,000 jobs and prints the command that
     continues it.
 
-    --json prints one object per line.
+    The table omits completed control jobs, unless a filter other than --scope, --state, --since and --until is set.
+    Pass --kind telha. to list them.
+
+    --json prints one object per line, and omits no job.
     """
     is_search = uses_search(options, ready, (*filters.SEARCH_PARAMS, "retrying"))
     after_id = None if after is None or is_search else arguments.job_id(after)
     with open_queue(path) as queue:
         which = filters.job_filter(options, queue.now_us())
         view = without_internal(queue)
-        page = _search(view, which, limit, after) if is_search else _list(view, which, ready, limit, after_id)
+        is_omitted = None if as_json or ready else _omitted_jobs(view, which)
+        if is_search:
+            page = _search(view, which, is_omitted, limit, after)
+        else:
+            after_key = None if after_id is None else view.find(after_id).key
+            page = queue_page(in_queue_order(view, which, ready, after_key), is_omitted, limit)
         tasks = {job.job_id: framework_tasks.listed_task(job) for job in page.jobs}
         statuses = {} if as_json else status_notes(queue, page.jobs)
         waits = {} if as_json else waiting.notes(queue, page.jobs)
@@ -65,11 +75,14 @@ def list_jobs(path: str | None, as_json: bool, limit: int, after: str | None, re
         tables.show(_table(page.jobs, names, statuses, waits, tasks, is_search))
     if page.after is not None and len(page.jobs) < limit:
         advice = "continue, or narrow the search with --scope, --state, --since or --until"
-        click.echo(f"stopped after examining {page.scanned:,} jobs; older jobs may match, so {advice}", err=True)
+        rest = "older" if is_search else "further"
+        click.echo(f"stopped after examining {page.scanned:,} jobs; {rest} jobs may match, so {advice}", err=True)
     elif not page.jobs and which.scope is not None and which.scope not in names:
         exits.warn_empty_scope(which.scope)
     elif not page.jobs:
         click.echo("no jobs match", err=True)
+    if is_omitted is not None:
+        click.echo(f"completed control jobs are omitted; pass --kind {CONTROL_PREFIX} to list them", err=True)
     if page.after is not None:
         filters.print_next_page(which, page.after)
 
@@ -105,18 +118,19 @@ def drain(page: list[JobRecord]) -> Iterator[JobRecord]:
         yield page.pop()
 
 
-def _list(queue: Queue, which: JobFilter, ready: bool, limit: int, after: UUID | None) -> JobPage:
-    matches = in_queue_order(queue, which, ready, None if after is None else queue.find(after).key)
-    jobs = list(islice(matches, limit))
-    return JobPage(jobs, None if next(matches, None) is None else str(jobs[-1].job_id))
+def _omitted_jobs(queue: Queue, which: JobFilter) -> IsOmitted | None:
+    """Return the test for the jobs that the table omits, or None if there are none."""
+    if is_default_list(which) and queue.counts(which.scope, [*map(Exact, CONTROL_KINDS)])[JobState.COMPLETED]:
+        return is_completed_control
+    return None
 
 
-def _search(queue: Queue, which: JobFilter, limit: int, after: str | None) -> JobPage:
+def _search(queue: Queue, which: JobFilter, is_omitted: IsOmitted | None, limit: int, after: str | None) -> JobPage:
     """Collect up to `limit` matches, stopping at the first call that reaches the bound on examined jobs."""
     jobs: list[JobRecord] = []
     scanned = 0
     while True:
-        page = queue.search(which, limit=min(limit - len(jobs), PAGE_JOBS), after=after)
+        page = search_without(queue, which, is_omitted, min(limit - len(jobs), PAGE_JOBS), after)
         jobs += page.jobs
         after, scanned = page.after, scanned + page.scanned
         if after is None or len(jobs) == limit or len(page.jobs) < PAGE_JOBS:
@@ -155,7 +169,7 @@ def _table(
             common = str(job.attempts), describe.age_of(job, now)
             ended = "-" if job.ended_at is None else age(now - job.ended_at)
             numbers = (*common, ended) if is_search else (str(job.priority), *common)
-            cells = str(job.job_id), describe.state_of(job), *numbers, job.kind
+            cells = str(job.job_id), describe.state_label(job), *numbers, job.kind
             rows.append(tables.Row(cells, note) if headings else tables.Row((*cells, label, note)))
     header = ("ID", "STATE", *(("FAILS", "AGE", "ENDED") if is_search else ("PRI", "FAILS", "AGE")), "KIND")
     return tables.Table(header if headings else (*header, "SCOPE", "NOTE"), rows, right=(2, 3, 4), state=1)

@@ -26,6 +26,7 @@ _STYLES = {
     "leased": "yellow",
     "completed": "green",
     "dead": "bold red",
+    "cancelled": "magenta",
     "failed": "red",
     "reaped": "red",
 }

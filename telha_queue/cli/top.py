@@ -20,6 +20,7 @@ from telha_queue.cli.workers import WorkerReport, read_report
 from telha_queue.errors import UnsupportedByEngine
 from telha_queue.job import JobState
 from telha_queue.render import counts, pauses, schedules
+from telha_queue.render.control_jobs import listed_kinds
 from telha_queue.render.internal import without_internal
 from telha_queue.render.text import clipped, duration, printable
 from telha_queue.render.workers import MAX_LEASED_JOBS, LeaseHolder, holders_of, kinds_label, rows_of, scope_label
@@ -151,7 +152,7 @@ def queue_view(now: QueueSample, before: QueueSample) -> RenderableType:
         duration(now.wait_us) if now.wait_us else "-",
     )
     kinds = _table("kind", "jobs/s", *map(str, counts.STATES), "ready")
-    busiest = sorted(now.kinds.items(), key=lambda item: -item[1][JobState.PENDING] - item[1][JobState.LEASED])
+    busiest = sorted(listed_kinds(now.kinds), key=lambda item: -item[1][JobState.PENDING] - item[1][JobState.LEASED])
     for kind, by_state in busiest[:_MAX_ROWS]:
         ready = "?" if now.ready is None else f"{now.ready.get(kind, 0):,}"
         _add_row(kinds, kind, _rate(kind, now, before), *(f"{by_state[state]:,}" for state in counts.STATES), ready)

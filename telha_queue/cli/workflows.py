@@ -116,10 +116,10 @@ def _step_row(step: workflows.StepStatus) -> tables.Row:
 
 def _child_row(child: workflows.Child, now_us: int, waits: dict[UUID, str]) -> tables.Row:
     if (job := child.job) is None:
-        return tables.Row((str(child.position), "", child.state, ""))
+        return tables.Row((str(child.position), "", child.label, ""))
     status = describe.status_note(job, now_us, wait=waits[job.job_id])
     note = "; ".join(filter(None, (status, describe.error_line(job))))
-    return tables.Row((str(child.position), str(job.job_id), child.state, job.kind), note)
+    return tables.Row((str(child.position), str(job.job_id), child.label, job.kind), note)
 
 
 def _summary(value: workflows.Value) -> str:

@@ -33,6 +33,7 @@ class RowText(NamedTuple):
     kind: str
     id: str
     state: str
+    """A cancelled job is displayed as "cancelled", but is "dead" here, as it is in every other filter."""
     priority: str
     """Empty for the default priority."""
     failures: str
@@ -40,7 +41,7 @@ class RowText(NamedTuple):
     group: str
     arguments: str
     all_arguments: str
-    """`arguments` before it was shortened. The only part that is searched but not displayed."""
+    """`arguments` before it was shortened. It is searched, but not displayed."""
     payload_note: str
     """Says why there are no `arguments`, unless the payload is empty."""
     task: str

@@ -25,6 +25,11 @@ def state_of(job: JobRecord) -> str:
     return job.state.name.lower()
 
 
+def state_label(job: JobRecord) -> str:
+    """Return the state for a table or page, which tell a cancelled job from other dead ones."""
+    return "cancelled" if job.dead_reason == "cancelled" else state_of(job)
+
+
 def age_of(job: JobRecord, now_us: int) -> str:
     """Return the time since enqueue, in compact form."""
     return age(now_us - job.created_at)

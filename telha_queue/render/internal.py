@@ -13,10 +13,11 @@ from telha_queue.data import MAX_SCAN, Data
 from telha_queue.engines.rules.limits import matches_kind
 from telha_queue.errors import InvalidScope, PermissionDenied, UnsupportedByEngine
 from telha_queue.facade.arguments import kind_filter
-from telha_queue.job import Exact, JobRecord, JobState, KindArgument, position_of
+from telha_queue.job import Exact, JobRecord, JobState, KindArgument
 from telha_queue.render.counts import sum_of
+from telha_queue.render.paging import search_without
 from telha_queue.scope import Scope
-from telha_queue.search import MAX_SCANNED_JOBS, JobFilter, SearchPage
+from telha_queue.search import JobFilter, SearchPage
 
 if TYPE_CHECKING:
     from telha_queue.queue import Queue
@@ -148,17 +149,7 @@ class _View:
         """A lookup by id or idempotency key asks for particular jobs, so it also finds internal ones."""
         if any(field is not None for field in (which.scope, which.id_prefix, which.idempotency_key)):
             return self._source.search(which, limit=limit, after=after)
-        jobs: builtins.list[JobRecord] = []
-        page_jobs, scanned = limit, 0
-        while True:
-            page = self._source.search(which, limit=page_jobs, after=after)
-            jobs += self._visible(page.jobs)
-            has_stopped = len(page.jobs) < page_jobs  # at the end, or at a bound on one call's work
-            after, page_jobs, scanned = page.after, MAX_BATCH_JOBS, scanned + page.scanned
-            if len(jobs) > limit:
-                return SearchPage(jobs[:limit], position_of(jobs[limit - 1]).hex(), scanned)
-            if len(jobs) == limit or after is None or has_stopped or scanned >= MAX_SCANNED_JOBS:
-                return SearchPage(jobs, after, scanned)
+        return search_without(self._source, which, lambda job: job.scope in self._hidden, limit, after)
 
     def _visible(self, jobs: builtins.list[JobRecord]) -> builtins.list[JobRecord]:
         return [job for job in jobs if job.scope not in self._hidden]

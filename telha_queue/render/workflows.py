@@ -75,6 +75,11 @@ class Child(NamedTuple):
         """One of `CHILD_STATES`."""
         return "purged" if self.job is None else describe.state_of(self.job)
 
+    @property
+    def label(self) -> str:
+        """Like `state`, but "cancelled" for a cancelled child."""
+        return self.state if self.job is None else describe.state_label(self.job)
+
 
 class Children(NamedTuple):
     """The enqueued children of a gather within a range of positions."""
@@ -164,7 +169,8 @@ def step_note(step: StepStatus) -> str:
 
 def children_summary(children: Children) -> str:
     """Count children by state, and name their positions unless they are all of the gather's."""
-    counts = ", ".join(f"{count} {state}" for state, count in children.counts.items()) or "none enqueued"
+    labels = Counter(child.label for child in children.rows)
+    counts = ", ".join(f"{count} {label}" for label, count in labels.items()) or "none enqueued"
     if len(children.rows) in (0, children.step.children):
         return counts
     return f"{counts} at positions {children.positions[0]} to {children.positions[-1]} of {children.step.children:,}"

@@ -28,6 +28,8 @@ class Cause:
         self.times_us: list[int] = []
         """When each job died, or was enqueued if it is retrying, newest first."""
         self.examples: list[JobRecord] = []
+        self.is_cancellation = True
+        """Whether all its jobs were cancelled."""
 
     @property
     def jobs(self) -> int:
@@ -55,6 +57,7 @@ class Cause:
 
     def add(self, job: JobRecord) -> None:
         """Add a job that is no newer than the others."""
+        self.is_cancellation &= job.dead_reason == "cancelled"
         self.kinds[job.kind] += 1
         self.scopes[job.scope] += 1
         self.times_us.append(listed_at(job))

@@ -13,7 +13,7 @@ from telha_queue.facade import framework_tasks
 from telha_queue.facade.row_text import row_text
 from telha_queue.job import listed_at
 from telha_queue.render import kinds, limits, pauses, schedules, scopes, workers, workflows
-from telha_queue.render.describe import error_line, state_of, status_note, task_note
+from telha_queue.render.describe import error_line, state_label, status_note, task_note
 from telha_queue.render.text import clipped, duration, printable, size, timestamp
 from telha_queue.server.pages.contents import value_contents
 from telha_queue.server.pages.timeline import run_time_us
@@ -105,7 +105,7 @@ FILTERS: dict[str, Callable[..., Any]] = {
     "usage_columns": limits.usage_columns,
     "usage_cells": limits.usage_cells,
     "usage_status": limits.status,
-    "state": state_of,
+    "state": state_label,
     "listed_at": listed_at,
     "status_note": status_note,
     "listed_task": framework_tasks.listed_task,

@@ -2,16 +2,19 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from contextlib import suppress
 from typing import NamedTuple
 
 from telha_queue.bulk import ACTIONS
 from telha_queue.causes import cause_of
+from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.errors import InvalidArgument, JobNotFound
 from telha_queue.facade import framework_tasks
 from telha_queue.job import JobRecord, JobState, listed_at
 from telha_queue.render import lookup, parse, waiting
-from telha_queue.render.paging import JobPage
+from telha_queue.render.control_jobs import is_completed_control, is_default_list
+from telha_queue.render.paging import JobPage, queue_page, search_without
 from telha_queue.render.text import iso_time, printable
 from telha_queue.search import MAX_SCANNED_JOBS, JobFilter, Selection
 from telha_queue.server.pages.bulk import actions_for
@@ -55,13 +58,15 @@ def job_list(ctx: PageContext) -> Page:
     unsupported = [name for name in query if name not in queue_query]
     if which.retrying:
         unsupported.append(queue_query.pop("state"))
+    omits_control = is_default_list(which) and ctx.counts.control[JobState.COMPLETED] > 0
+    is_omitted = is_completed_control if omits_control else None
     if not is_queue_order:
-        found = JobPage(*ctx.session.search(which, limit=PAGE_JOBS, after=ctx.param("after") or None))
+        found = JobPage(*search_without(ctx.session, which, is_omitted, PAGE_JOBS, ctx.param("after") or None))
     elif unsupported or (ctx.param("after") and last is None):
         name = unsupported[0] if unsupported else "this value of after"
         raise InvalidArgument(f"{name} applies only to lists that are newest first, not to ready jobs or order=queue")
     else:
-        found = _in_queue_order(ctx, which, last, is_ready)
+        found = queue_page(_in_queue_order(ctx, which, last, is_ready), is_omitted, PAGE_JOBS)
     return Page(
         "jobs.html",
         {
@@ -69,6 +74,7 @@ def job_list(ctx: PageContext) -> Page:
             "queue_query": queue_query,
             "is_queue_order": is_queue_order,
             "found": found,
+            "omits_control": omits_control,
             "is_full": len(found.jobs) == PAGE_JOBS,
             "waits": waiting.notes(ctx.session, found.jobs),
             "states": ["", "pending", READY, RETRYING, "leased", "completed", "dead", ARCHIVED],
@@ -110,18 +116,24 @@ def job_after(ctx: PageContext) -> JobRecord | None:
     return ctx.session.find(job_id)
 
 
-def _in_queue_order(ctx: PageContext, which: JobFilter, last: JobRecord | None, is_ready: bool) -> JobPage:
-    jobs = ctx.session.list(
-        which.scope,
-        state=which.state,
-        kinds=which.kinds,
-        limit=PAGE_JOBS + 1,
-        after=last,
-        archived=which.archived,
-        group=which.group,
-        ready=is_ready,
-    )
-    return JobPage(jobs[:PAGE_JOBS], str(jobs[-2].job_id) if len(jobs) > PAGE_JOBS else None)
+def _in_queue_order(ctx: PageContext, which: JobFilter, last: JobRecord | None, is_ready: bool) -> Iterator[JobRecord]:
+    """Yield the matches after `last`. The first read is enough for a page that omits none of them."""
+    limit = PAGE_JOBS + 1
+    while True:
+        jobs = ctx.session.list(
+            which.scope,
+            state=which.state,
+            kinds=which.kinds,
+            limit=limit,
+            after=last,
+            archived=which.archived,
+            group=which.group,
+            ready=is_ready,
+        )
+        yield from jobs
+        if len(jobs) < limit:
+            return
+        last, limit = jobs[-1], MAX_BATCH_JOBS
 
 
 def _actions(which: JobFilter, now_us: int) -> list[str]:

@@ -14,6 +14,7 @@ from telha_queue.doctor.checks import CHECKS
 from telha_queue.errors import InvalidArgument, short_repr
 from telha_queue.facade.unfinished import is_retrying
 from telha_queue.job import JobRecord, JobState, listed_at
+from telha_queue.render.control_jobs import listed_kinds
 from telha_queue.render.paging import jobs_within_budget
 from telha_queue.scope import Scope
 from telha_queue.search import MAX_SCANNED_JOBS
@@ -44,7 +45,7 @@ def overview(ctx: PageContext) -> Page:
     session, scope = ctx.session, ctx.scope
     counts, by_kind = ctx.counts.total, ctx.counts.by_kind  # also authorizes reading the scope's history
     period = _period(ctx)
-    kinds = ctx.counts.derived("by urgency", lambda: sorted(by_kind.items(), key=lambda row: _urgency(row[1])))
+    kinds = ctx.counts.derived("by urgency", lambda: sorted(listed_kinds(by_kind), key=lambda row: _urgency(row[1])))
     now_us = session.now_us()
     buckets = ctx.histories.buckets(scope, period, now_us)
     dead = _newest_dead(ctx, now_us - _DAY_US) if counts[JobState.DEAD] else _Dead([], [])

@@ -21,6 +21,7 @@ from telha_queue._internal.platform import IS_WINDOWS
 from telha_queue._internal.version import __version__
 from telha_queue.errors import JobError, Unauthenticated
 from telha_queue.job import JobState
+from telha_queue.render.control_jobs import CONTROL_PREFIX
 from telha_queue.search import MAX_SCANNED_JOBS
 from telha_queue.server.address import Exposure
 from telha_queue.server.http.auth import COOKIE, check_parameters, session_of
@@ -126,6 +127,7 @@ _TEMPLATES = Environment(
 _TEMPLATES.filters.update(FILTERS)
 _TEMPLATES.globals.update(
     version=__version__,
+    control_prefix=CONTROL_PREFIX,
     max_scanned=MAX_SCANNED_JOBS,
     labels=LABELS | {"task": "Celery task id"},
     periods=PERIODS,
