@@ -8,6 +8,7 @@ from collections.abc import Iterable, Mapping
 from types import MappingProxyType
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from telha_queue._internal.named_tuples import attribute_only, field_names, field_values
 from telha_queue._internal.text import DURATION_EXAMPLES, parse_duration, unprintable, unquote
 from telha_queue.errors import ConfigError, short_repr
 from telha_queue.scope import exact_text
@@ -17,6 +18,7 @@ ENV_PREFIX = "TELHA_JOBS_"
 _SERVICE_VARIABLE = r"(.+_)?(service_host|service_port(_.+)?|port(_[0-9]+_(tcp|udp|sctp).*)?|name|env_.+)"
 DURABILITIES = ("sync", "group", "os")
 FAIRNESS_MODES = ("priority", "fair")
+PURGE_SETTINGS = ("purge_after_secs", "purge_completed_after_secs")
 
 MAX_SECS = 10 * 365 * 24 * 3600
 """Upper limit for any duration in a setting or argument: ten years."""
@@ -55,6 +57,7 @@ SCHEDULE_KIND, SIGNAL_KIND, WAKE_KIND = CONTROL_KINDS = "telha.schedule", "telha
 """The kinds of the jobs that drive stored schedules and workflows."""
 
 
+@attribute_only(after="fairness")
 class _Settings(NamedTuple):
     lease_ttl_secs: float = 300
     lease_grace_secs: float = 0
@@ -75,6 +78,7 @@ class _Settings(NamedTuple):
     purge_after_secs: float = 0
     idempotency_secs: float = 0
     fairness: str = "priority"
+    purge_completed_after_secs: float = 0
 
 
 class QueueConfig(_Settings):
@@ -109,6 +113,10 @@ class QueueConfig(_Settings):
         long as the job exists.
     fairness: the order of leases across scopes. "priority": by priority and then age, as within a scope. "fair": scopes
         take turns, weighted by `Queue.set_weight`.
+    purge_completed_after_secs: how long after a job completes the reaper deletes it, with its result and its keys. At
+        most `purge_after_secs` and at least `idempotency_secs`, if those are set. The default, 0, leaves completed jobs
+        to `purge_after_secs`, which alone applies to dead jobs, the ticks of periodic tasks and control jobs. A
+        workflow's child stays until the workflow has stored its outcome. Unpacking and `_fields` omit this setting.
     """
 
     __slots__ = ()
@@ -130,11 +138,20 @@ class QueueConfig(_Settings):
         @classmethod
         def _make(cls, iterable: Iterable[Any]) -> QueueConfig:
             """Validate in `_make` and `_replace` too, which would otherwise bypass `__new__`."""
-            return cls(*iterable)
+            if isinstance(iterable, _Settings):
+                return cls(*field_values(iterable))
+            if len(values := tuple(iterable)) > len(cls._fields):
+                raise ConfigError(f"a QueueConfig has {len(cls._fields)} positions, not {len(values)}; use keywords")
+            return cls(*values)
+
+        def _replace(self, /, **changes: Any) -> QueueConfig:
+            return self._make(super()._replace(**changes))
+
+        __replace__ = _replace
 
     def __reduce__(self) -> tuple[Any, ...]:
         # A MappingProxyType cannot be pickled or copied.
-        return type(self), tuple(dict(value) if isinstance(value, Mapping) else value for value in self)
+        return type(self), tuple(dict(value) if isinstance(value, Mapping) else value for value in field_values(self))
 
     @classmethod
     def from_env(cls, environ: Mapping[str, str] | None = None) -> QueueConfig:
@@ -148,13 +165,17 @@ class QueueConfig(_Settings):
         for variable, text in variables.items():
             if variable.startswith(ENV_PREFIX):
                 field = variable[len(ENV_PREFIX) :].lower()
-                if field in cls._fields or not re.fullmatch(_SERVICE_VARIABLE, field):
+                if field in SETTING_NAMES or not re.fullmatch(_SERVICE_VARIABLE, field):
                     values[field] = _parse(variable, field, unquote(text))
         return cls(**values)
 
     def replace(self, **changes: Any) -> QueueConfig:
         """Return a validated copy with the given fields changed."""
         return type(self)(**{**self._asdict(), **changes})
+
+
+SETTING_NAMES = field_names(QueueConfig)
+"""The names of all settings. `QueueConfig._fields` has only those with a position."""
 
 
 def _parse(variable: str, field: str, text: str) -> float | str:
@@ -195,16 +216,23 @@ def _validate(config: QueueConfig) -> dict[str, Any]:
     _check_range(config, "idempotency_secs", 0, MAX_SECS, integer=False)
     _check_range(config, "archive_after_secs", 0, MAX_SECS, integer=False)
     _check_range(config, "purge_after_secs", 0, MAX_SECS, integer=False)
+    _check_range(config, "purge_completed_after_secs", 0, MAX_SECS, integer=False)
     if 0 < config.purge_after_secs <= config.archive_after_secs:
         raise ConfigError(
             f"purge_after_secs must be 0 or greater than archive_after_secs ({config.archive_after_secs}), "
             f"not {config.purge_after_secs}"
         )
-    if 0 < config.purge_after_secs < config.idempotency_secs:
+    if 0 < config.purge_after_secs < config.purge_completed_after_secs:
         raise ConfigError(
-            f"idempotency_secs must be at most purge_after_secs ({config.purge_after_secs}), "
-            f"not {config.idempotency_secs}: purging a job deletes its key"
+            f"purge_completed_after_secs must be at most purge_after_secs ({config.purge_after_secs}), "
+            f"not {config.purge_completed_after_secs}: it can only shorten the time that a job is kept"
         )
+    for field in PURGE_SETTINGS:
+        if 0 < getattr(config, field) < config.idempotency_secs:
+            raise ConfigError(
+                f"idempotency_secs must be at most {field} ({getattr(config, field)}), "
+                f"not {config.idempotency_secs}: purging a job deletes its key"
+            )
     durability = _check_choice(config, "durability", DURABILITIES)
     fairness = _check_choice(config, "fairness", FAIRNESS_MODES)
     by_kind = MappingProxyType(_validate_backoff_bases(config.backoff_base_secs_by_kind))

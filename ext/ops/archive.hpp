@@ -7,6 +7,7 @@
 #include <limits>
 #include <string>
 
+#include "cache/limit_rule.hpp"
 #include "ops/enqueue_throttle.hpp"
 #include "record/record.hpp"
 #include "record/row.hpp"
@@ -18,6 +19,18 @@ constexpr int64_t kNever = std::numeric_limits<int64_t>::max();
 // Adds a duration to a timestamp, saturating at kNever.
 inline int64_t add_saturating(int64_t at_us, int64_t duration_us) noexcept {
   return at_us > kNever - duration_us ? kNever : at_us + duration_us;
+}
+
+// Whether purge_completed_after_secs applies to a job. Must match `may_purge_sooner` in engines/rules/retention.py.
+inline bool may_purge_sooner(const record::RecordView& job) noexcept {
+  if (job.state != record::kCompleted || is_control_kind(job.kind)) return false;
+  msgpack::Reader headers(job.headers);
+  uint32_t count = 0;
+  if (is_nil(job.headers) || !headers.array(&count)) return true;
+  for (Bytes name, value; count >= 2 && headers.text(&name) && headers.text(&value); count -= 2) {
+    if (view_of(name) == "telha-tick") return false;
+  }
+  return true;
 }
 
 // An incremental scan of the finished jobs in one column family. A round covers them all and may take several passes.

@@ -68,6 +68,7 @@ cdef extern from "ops/archive.hpp" namespace "telha" nogil:
         string idempotency_row
 
     int64_t add_saturating(int64_t at_us, int64_t duration_us) noexcept
+    bint may_purge_sooner(const RecordView& job) noexcept
 
 cdef extern from "ops/owned_rows.hpp" namespace "telha" nogil:
     cdef cppclass OwnedRows:
@@ -114,16 +115,15 @@ cdef inline Status apply_retention(
     """
     cdef CallGuard guard
     cdef MutexLock lock
-    cdef int64_t archive_us, purge_us
+    cdef int64_t live_us
     cdef Status status = guard.enter(store)
     if not status.ok():
         return status
     lock = MutexLock(store.reaper_mutex)
-    archive_us = store.job_settings.get().archive_after_us
-    purge_us = store.job_settings.get().purge_after_us
-    if (archive_us > 0 or purge_us > 0) and retention.live.begin_if_due(now_us):
-        status = _run_pass(store, retention, JOBS, archive_us if archive_us > 0 else purge_us, now_us, counts)
-    if status.ok() and purge_us > 0 and retention.archived.begin_if_due(now_us):
+    live_us = _age_us(store, JOBS, True)
+    if live_us < NEVER and retention.live.begin_if_due(now_us):
+        status = _run_pass(store, retention, JOBS, live_us, now_us, counts)
+    if status.ok() and _age_us(store, ARCHIVE, True) < NEVER and retention.archived.begin_if_due(now_us):
         status = _run_pass(store, retention, ARCHIVE, NEVER, now_us, counts)
     retention.end_pass(now_us)
     lock.unlock()
@@ -210,7 +210,7 @@ cdef inline Status _scan_prefix(Store* store, RetentionPass* run, const char* pr
 
 cdef inline size_t _enqueues_allowed(Store* store, size_t jobs_changed) noexcept nogil:
     """Allow two new jobs for every three removed. A job that is archived and later purged is changed twice."""
-    if store.job_settings.get().archive_after_us > 0 and store.job_settings.get().purge_after_us > 0:
+    if _archive_age_us(store, JOBS) < _purge_age_us(store, True) < NEVER:
         return (jobs_changed + 2) // 3
     return (2 * jobs_changed + 2) // 3
 
@@ -263,22 +263,34 @@ cdef inline Status _read_due(
     return cursor.status()
 
 
-cdef inline bint _archives(Store* store, RetentionPass* run) noexcept nogil:
-    """Whether the pass archives the due jobs that it does not purge."""
-    return run.family == JOBS and store.job_settings.get().archive_after_us > 0
+cdef inline int64_t _archive_age_us(Store* store, ColumnFamily family) noexcept nogil:
+    """The age at which a job in this column family is archived, or NEVER."""
+    cdef int64_t age_us = store.job_settings.get().archive_after_us
+    return age_us if family == JOBS and age_us > 0 else NEVER
 
 
-cdef inline int64_t _age_us(Store* store, RetentionPass* run) noexcept nogil:
-    """The age at which a job in the scanned column family is archived or purged."""
-    if _archives(store, run):
-        return store.job_settings.get().archive_after_us
-    return store.job_settings.get().purge_after_us
+cdef inline int64_t _purge_age_us(Store* store, bint is_sooner) noexcept nogil:
+    """The age at which a job is purged, or NEVER. `is_sooner` says whether purge_completed_after_secs covers it."""
+    cdef int64_t age_us = store.job_settings.get().purge_after_us
+    if is_sooner and store.job_settings.get().purge_completed_after_us > 0:
+        return store.job_settings.get().purge_completed_after_us
+    return age_us if age_us > 0 else NEVER
+
+
+cdef inline int64_t _age_us(Store* store, ColumnFamily family, bint is_sooner) noexcept nogil:
+    """The age at which a job in this column family is archived or purged, or NEVER."""
+    return min(_archive_age_us(store, family), _purge_age_us(store, is_sooner))
+
+
+cdef inline bint _is_sooner(Store* store, const DueJob* due) noexcept nogil:
+    return store.job_settings.get().purge_completed_after_us > 0 and may_purge_sooner(due.job)
 
 
 cdef inline bint _can_be_due(Store* store, RetentionPass* run, const char* key, int64_t ahead_us) noexcept nogil:
     """Whether created_at allows the job to be due. If not, no later job of the same priority is due either."""
     cdef int64_t created_at = <int64_t>min(key_created_at_us(key), <uint64_t>NEVER)
-    cdef int64_t due_us = add_saturating(max(created_at - ahead_us, 0), _age_us(store, run))
+    cdef int64_t age_us = _age_us(store, run.family, key_state(key) == COMPLETED)
+    cdef int64_t due_us = add_saturating(max(created_at - ahead_us, 0), age_us)
     if due_us > run.now_us:
         run.scan.observe_due(due_us)
     return due_us <= run.now_us
@@ -293,13 +305,19 @@ cdef inline bint _load(RetentionPass* run, const char* key, Bytes value, DueJob*
     return True
 
 
+cdef inline bint _has_reached(const DueJob* due, int64_t age_us, int64_t now_us) noexcept nogil:
+    return age_us < NEVER and add_saturating(due.finished_us, age_us) <= now_us  # a clock can reach NEVER
+
+
+cdef inline bint _should_archive(Store* store, RetentionPass* run, const DueJob* due) noexcept nogil:
+    return _has_reached(due, _archive_age_us(store, run.family), run.now_us)
+
+
 cdef inline bint _should_purge(Store* store, const DueJob* due, int64_t now_us) noexcept nogil:
     """Whether a finished job is old enough to purge, and neither a dependent nor its workflow needs it."""
     cdef Bytes key = due.job.idempotency_key
-    cdef int64_t purge_us = store.job_settings.get().purge_after_us
     return (
-        purge_us > 0
-        and add_saturating(due.finished_us, purge_us) <= now_us
+        _has_reached(due, _purge_age_us(store, _is_sooner(store, due)), now_us)
         and not _has_blocked_dependents(store, &due.job)
         and (is_nil(key) or not is_uncollected(store, due.row, key.data, key.size))
     )
@@ -307,11 +325,11 @@ cdef inline bint _should_purge(Store* store, const DueJob* due, int64_t now_us) 
 
 cdef inline bint _is_due(Store* store, RetentionPass* run, const DueJob* due) noexcept nogil:
     """Whether a finished job should be archived or purged now. If not, record when to check again."""
-    cdef int64_t due_us = add_saturating(due.finished_us, _age_us(store, run))
+    cdef int64_t due_us = add_saturating(due.finished_us, _age_us(store, run.family, _is_sooner(store, due)))
     if due_us > run.now_us:
         run.scan.observe_due(due_us)
         return False
-    if _archives(store, run) or _should_purge(store, due, run.now_us):
+    if _should_archive(store, run, due) or _should_purge(store, due, run.now_us):
         return True
     run.scan.observe_due(run.now_us)  # it is still needed; check again next round
     return False
@@ -360,7 +378,7 @@ cdef inline Status _process_one(
         if due.idempotency_row.size() > 0 or is_nil(due.job.idempotency_key):
             batch_counts.purged += 1
             return _delete_job(store, batch, owned, due.row, &due.job, &due.idempotency_row)
-    elif _archives(store, run):
+    elif _should_archive(store, run, due):
         batch_counts.archived += 1
         _put_archived(store, batch, due.row, &due.job)
         return Status()

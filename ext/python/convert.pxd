@@ -230,6 +230,7 @@ cdef inline int read_job_settings(config, JobSettings* out) except -1:
     out.idempotency_us = round(config.idempotency_secs * 1_000_000)
     out.archive_after_us = round(config.archive_after_secs * 1_000_000)
     out.purge_after_us = round(config.purge_after_secs * 1_000_000)
+    out.purge_completed_after_us = round(config.purge_completed_after_secs * 1_000_000)
     for kind, base_secs in config.backoff_base_secs_by_kind.items():
         name = borrow_utf8(kind)
         out.add_kind_base(name.data, name.size, base_secs)

@@ -23,9 +23,10 @@ struct JobSettings {
   int64_t backoff_base_secs = 10;
   int64_t backoff_factor = 4;
   int64_t backoff_cap_secs = 3600;
-  int64_t archive_after_us = 0;  // 0: never
-  int64_t purge_after_us = 0;    // 0: never
-  int64_t idempotency_us = 0;    // 0: for as long as the job is stored
+  int64_t archive_after_us = 0;          // 0: never
+  int64_t purge_after_us = 0;            // 0: never
+  int64_t purge_completed_after_us = 0;  // 0: like other jobs; otherwise at most a purge_after_us that is set
+  int64_t idempotency_us = 0;            // 0: for as long as the job is stored
 
   void add_kind_base(const char* kind, size_t size, int64_t base_secs) noexcept {
     kind_bases_.emplace_back(std::string(kind, size), base_secs);

@@ -66,6 +66,7 @@ cdef extern from "storage/settings.hpp" namespace "telha" nogil:
         int64_t idempotency_us
         int64_t archive_after_us
         int64_t purge_after_us
+        int64_t purge_completed_after_us
         void add_kind_base(const char* kind, size_t size, int64_t base_secs) noexcept
         int64_t kind_base_secs(const char* kind, size_t size) noexcept const
 

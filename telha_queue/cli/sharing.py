@@ -7,7 +7,7 @@ from contextlib import ExitStack
 
 from telha_queue._internal.platform import has_rocksdb
 from telha_queue._internal.unix_socket import is_dead_socket
-from telha_queue.config import QueueConfig
+from telha_queue.config import SETTING_NAMES
 from telha_queue.errors import PermissionDenied, StoreLocked
 from telha_queue.queue import Queue
 
@@ -15,7 +15,7 @@ if has_rocksdb():  # otherwise `require_path` rejects every directory
     from telha_queue.shared import launch
     from telha_queue.shared.protocol import SOCKET_NAME
 
-_SHARED_SETTINGS = frozenset(QueueConfig._fields) - {"lease_ttl_secs"}  # each worker requests its own TTL
+_SHARED_SETTINGS = frozenset(SETTING_NAMES) - {"lease_ttl_secs"}  # each worker requests its own TTL
 _OWNER_EXIT_SECS = 3.0
 """How long a finished command waits for an owner that does not respond. One that is closing the store gets longer."""
 

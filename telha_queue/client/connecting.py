@@ -22,7 +22,7 @@ from telha_queue.client.async_transport import AsyncTransport
 from telha_queue.client.engine import ServerEngine
 from telha_queue.client.local_transport import LocalTransport
 from telha_queue.client.transport import Transport
-from telha_queue.config import ENV_PREFIX, QueueConfig
+from telha_queue.config import ENV_PREFIX, SETTING_NAMES, QueueConfig
 from telha_queue.errors import ConfigError, short_repr
 from telha_queue.facade.arguments import timestamp_us
 from telha_queue.queue import Queue
@@ -130,5 +130,5 @@ def _system_ca_certificates() -> bytes | None:
 def _settings(settings: Any) -> QueueConfig:
     """Parse the server's queue settings, ignoring any that this release does not know."""
     return QueueConfig.from_env(
-        {f"{ENV_PREFIX}{name.upper()}": value for name, value in settings.items() if name in QueueConfig._fields}
+        {f"{ENV_PREFIX}{name.upper()}": value for name, value in settings.items() if name in SETTING_NAMES}
     )

@@ -66,6 +66,7 @@ from telha_queue.wire.features import (
     FINISH_FEATURE,
     KEYS_FEATURE,
     METERING_FEATURE,
+    PURGE_COMPLETED_FEATURE,
     RECLAIM_FEATURE,
     SEARCH_FEATURE,
     SETTINGS_FEATURE,
@@ -517,6 +518,8 @@ class ServerEngine:
 
     def configure(self, values: Mapping[str, Any]) -> None:
         self._server.require("stored settings", SETTINGS_FEATURE)
+        if "purge_completed_after_secs" in values:
+            self._server.require("purge_completed_after_secs", PURGE_COMPLETED_FEATURE)
         self.transport.call("Configure", configure_request(values))
 
     def settings(self, is_worker: bool) -> dict[str, Setting]:

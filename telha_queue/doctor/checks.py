@@ -13,13 +13,16 @@ from telha_queue.config import ENV_PREFIX, QueueConfig
 from telha_queue.doctor.hosts import NETWORK_TYPES, Host, TenantHost
 from telha_queue.doctor.results import NOT_APPLICABLE, NOT_CHECKED, PASSED, WARNING, NotApplicable, Result, Unknown
 from telha_queue.doctor.schedules import survey
+from telha_queue.engines.rules.retention import may_purge_sooner
 from telha_queue.errors import JobError, ServerUnreachable, UnsupportedByEngine
 from telha_queue.job import JobState, listed_at
+from telha_queue.model.workflow_rows import place_of
 from telha_queue.queue import Queue
 from telha_queue.render.internal import without_internal
 from telha_queue.render.scopes import label
 from telha_queue.render.text import duration, plural, size
 from telha_queue.render.workers import MAX_LEASED_JOBS, unserved_kinds
+from telha_queue.reports import Setting
 from telha_queue.scope import Scope
 
 MIN_FREE_BYTES = 256_000_000
@@ -68,11 +71,20 @@ def _disk_space(subject: _Subject) -> Result:
     return Result(WARNING, f"only {message}", remedy)
 
 
+def _age_us(settings: dict[str, Setting], name: str) -> int:
+    """Return a setting in microseconds, or 0 if an older owner or server lacks it."""
+    return round(settings[name].value * 1_000_000) if name in settings else 0
+
+
 def _retention(subject: _Subject) -> Result:
     settings = subject.host.settings()
     purge = settings["purge_after_secs"]
-    if purge.value:
-        return Result(PASSED, f"finished jobs are purged after {duration(round(purge.value * 1_000_000))}")
+    purge_us, completed_us = _age_us(settings, "purge_after_secs"), _age_us(settings, "purge_completed_after_secs")
+    if completed_us:
+        others = f"are purged after {duration(purge_us)}" if purge_us else "are kept forever"
+        return Result(PASSED, f"completed jobs are purged after {duration(completed_us)}; dead jobs and ticks {others}")
+    if purge_us:
+        return Result(PASSED, f"finished jobs are purged after {duration(purge_us)}")
     try:
         outlook, capacity_days = _forecast(subject.host)
     except (Unknown, UnsupportedByEngine) as error:
@@ -113,9 +125,9 @@ def _overdue_work(subject: _Subject) -> Iterator[str]:
     """Describe what a reaper should have done by now. Samples in key order: a listing by time may scan every job."""
     queue, settings = subject.host.queue, subject.host.settings()
     margin_us = round((2 * queue.config.reaper_interval_secs + REAPER_MARGIN_SECS) * 1_000_000)
-    grace_us, archive_us, purge_us = (
-        round(settings[name].value * 1_000_000)
-        for name in ("lease_grace_secs", "archive_after_secs", "purge_after_secs")
+    grace_us, archive_us, purge_us, completed_us = (
+        _age_us(settings, name)
+        for name in ("lease_grace_secs", "archive_after_secs", "purge_after_secs", "purge_completed_after_secs")
     )
     live_retention = ("archived", archive_us) if archive_us else ("purged", purge_us)
     now_us = queue.now_us()
@@ -125,10 +137,14 @@ def _overdue_work(subject: _Subject) -> Iterator[str]:
         if late_us > grace_us + margin_us:
             yield f"a lease expired {duration(late_us)} ago and has not been reclaimed"
         for archived, (action, kept_us) in ((False, live_retention), (True, ("purged", purge_us))):
-            if kept_us:  # a dead job may be kept for its dependents, so it proves nothing
-                jobs = queue.list(scope, state=JobState.COMPLETED, archived=archived, limit=_SAMPLED_JOBS)
-                if (late_us := now_us - kept_us - min(map(listed_at, jobs), default=now_us)) > margin_us:
-                    yield f"a completed job should have been {action} {duration(late_us)} ago"
+            if not (kept_us or completed_us):
+                continue
+            # A dead job may be kept for its dependents, and a child for its workflow, so they prove nothing.
+            jobs = queue.list(scope, state=JobState.COMPLETED, archived=archived, limit=_SAMPLED_JOBS)
+            sooner = [job for job in jobs if may_purge_sooner(job) and place_of(job) is None]
+            for verb, age_us, covered in (action, kept_us, jobs), ("purged", completed_us, sooner):
+                if age_us and (late_us := now_us - age_us - min(map(listed_at, covered), default=now_us)) > margin_us:
+                    yield f"a completed job should have been {verb} {duration(late_us)} ago"
 
 
 def _workers(subject: _Subject) -> Result:

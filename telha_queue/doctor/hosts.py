@@ -160,7 +160,10 @@ class DirectoryHost(StorageHost):
         }
 
     def requests(self) -> Requests:
-        return {} if self._is_idle else {name: [value] for name, value in self._owner["explicit"].items()}
+        if self._is_idle:
+            return {}
+        explicit = self._owner.get("all_explicit", self._owner["explicit"])
+        return {name: [value] for name, value in explicit.items() if name in STORABLE}
 
     def disk(self) -> DiskUsage:
         return directory_usage(self._path)

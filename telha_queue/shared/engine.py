@@ -5,7 +5,7 @@ from __future__ import annotations
 import builtins
 import os
 import weakref
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
@@ -24,7 +24,7 @@ from telha_queue.shared.launch import Launcher
 from telha_queue.shared.older_releases import BridgedCalls
 from telha_queue.shared.pool import ConnectionPool
 from telha_queue.shared.protocol import METHODS, PROPERTIES, SOCKET_NAME
-from telha_queue.shared.settings import from_resolved
+from telha_queue.shared.settings import from_resolved, require_known
 from telha_queue.shared.snapshots import snapshot_through_owner
 from telha_queue.shared.spawn import python_command
 from telha_queue.shared.update_calls import PARAMETERS, update_call, update_many_call
@@ -65,6 +65,10 @@ class SharedEngine(BridgedCalls):
         reference, launcher = weakref.WeakMethod(method), self.launcher
         self._pool.on_connect = lambda: (apply := reference()) and apply(launcher.config, launcher.resolved)
         self._pool.on_connect()
+
+    def configure(self, values: Mapping[str, Any]) -> None:
+        require_known(values, self.settings(False))
+        self._pool.call("configure", (values,), True, self)
 
     def settings(self, is_worker: bool) -> dict[str, Setting]:
         return from_resolved(self._pool.call("settings", (is_worker,)))

@@ -313,7 +313,14 @@ class Service:
 
 def describe_process(queue: Queue, addresses: Sequence[str]) -> dict[str, Any]:
     """Return an owner's RocksDB build, the storable settings that it chose, and its listen addresses."""
-    return {"build": build_info(), "explicit": queue._settings.explicit, "addresses": list(addresses)}
+    explicit = queue._settings.explicit
+    return {
+        "build": build_info(),
+        # The doctor of release 0.4.0 reads this entry, and fails on a name that it does not know.
+        "explicit": {name: value for name, value in explicit.items() if name in queue.config._fields},
+        "all_explicit": explicit,
+        "addresses": list(addresses),
+    }
 
 
 def _read_property(queue: Queue, name: str) -> object:

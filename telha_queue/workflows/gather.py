@@ -162,7 +162,10 @@ class Gather:
         return failure
 
     def _recheck_secs(self) -> float:
-        """Return the longest suspension, which lets the workflow read results before they are purged."""
+        """Return the longest suspension, which lets the workflow read results before an older release purges them.
+
+        A reaper that applies `purge_completed_after_secs` keeps uncollected children, so that setting needs no replays.
+        """
         return min(RECHECK_SECS, self._replay.queue.config.purge_after_secs / 2 or RECHECK_SECS)
 
     def _wake_jobs(self) -> list[JobSpec]:

@@ -9,7 +9,7 @@ from math import prod
 import pytest
 
 from telha_queue import errors
-from telha_queue.config import DURABILITIES, QueueConfig
+from telha_queue.config import DURABILITIES, SETTING_NAMES, QueueConfig
 from tests.checks.pages import page, quoted, table
 
 CONFIGURATION = page("docs/reference/configuration.md")
@@ -23,7 +23,7 @@ def number(cell: str) -> float:
 def test_settings_match_queue_config() -> None:
     rows = table(CONFIGURATION, "setting")
     names = [quoted(row["setting"])[0] for row in rows]
-    assert sorted([*names, "durability", "fairness", "backoff_base_secs_by_kind"]) == sorted(QueueConfig._fields)
+    assert sorted([*names, "durability", "fairness", "backoff_base_secs_by_kind"]) == sorted(SETTING_NAMES)
     for name, row in zip(names, rows, strict=True):
         low, high = number(row["min"]), number(row["max"])
         assert getattr(QueueConfig(), name) == number(row["default"]), name

@@ -49,7 +49,7 @@ def test_targets_settings_and_errors_exist(path: Path) -> None:
     targets |= set(re.findall(r"^    (?:\$ )?make ([a-z][a-z-]*)\b", text, re.MULTILINE))
     assert targets <= set(re.findall(r"^([a-z-]+):", page("Makefile"), re.MULTILINE))
     variables = {name.lower() for name in re.findall(r"\bTELHA_JOBS_([A-Z_]+[A-Z])\b", text)}
-    assert variables <= set(QueueConfig._fields)
+    assert variables <= set(QueueConfig()._asdict())
     error_names = re.findall(r"`(Store\w+|Storage\w+|Lease\w+t|Invalid\w+|Corrupt\w+)`", text)
     assert [name for name in sorted(error_names) if not hasattr(errors, name) and not hasattr(workflows, name)] == []
 

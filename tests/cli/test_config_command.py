@@ -7,6 +7,7 @@ import pytest
 from telha_queue import Queue, QueueConfig, Scope, connect
 from telha_queue.cli import worker as worker_command
 from telha_queue.worker import Worker
+from tests.polling import wait_until
 
 
 def sources(result):
@@ -44,6 +45,20 @@ def test_set_show_and_unset(telha, monkeypatch):
 def test_an_invalid_setting_creates_nothing(telha, path, arguments, message):
     result = telha("config", "set", "--create", *arguments.split())
     assert (result.exit_code, message in result.stderr, path.exists()) == (2, True, False)
+
+
+def test_retention_of_completed_jobs_beside_copy_export_and_import(telha, path, postgres_url):
+    telha("config", "set", "--create", "purge_completed_after_secs=1ms")
+    assert telha("copy", path, postgres_url).exit_code == 0
+    with connect(postgres_url) as queue:
+        first = queue.enqueue(Scope.SYSTEM, "first")
+        second = queue.enqueue(Scope.SYSTEM, "second", depends_on=[first])
+        queue.complete(queue.lease_next(Scope.SYSTEM, worker_id="w"))
+        wait_until(lambda: queue.reap_expired().purged)
+        export = telha("jobs", "export", "--server", postgres_url)
+        assert telha("jobs", "enqueue", "--jsonl", "-", stdin=export.stdout.encode()).exit_code == 0
+    with Queue.open(path, shared=True) as queue:
+        assert queue.lease_next(Scope.SYSTEM, worker_id="w").kind == second.kind
 
 
 def test_a_postgres_url_names_the_queue(telha, postgres_url):

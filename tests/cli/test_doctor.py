@@ -172,6 +172,7 @@ def test_rocksdb_build(open_queue, monkeypatch):
         ({"lease_ttl_secs": DAY, "purge_after_secs": 300}, "should have been purged 2 min 1 s ago"),
         ({"lease_ttl_secs": DAY, "archive_after_secs": 300}, "should have been archived 2 min 1 s ago"),
         ({"lease_ttl_secs": DAY, "archive_after_secs": 1, "purge_after_secs": 300}, "been purged 2 min 1 s ago"),
+        ({"lease_ttl_secs": DAY, "purge_completed_after_secs": 300}, "should have been purged 2 min 1 s ago"),
     ],
 )
 def test_overdue_work_shows_that_nothing_reaps(clock, config, evidence):
@@ -198,6 +199,16 @@ def test_kind_without_a_worker(clock):
         assert check(queue, "workers")[:2] == ("warning", "no worker for mail (1 pending)")
         queue.announce_worker(None, "mail", worker_id="w", started_at=1)
         assert check(queue, "workers").status == "passed"
+
+
+def test_retention_of_completed_jobs_alone(clock):
+    with memory_queue(QueueConfig(purge_completed_after_secs=300), clock) as queue:
+        queue.enqueue(ACME, "report", headers={"telha-tick": "1"})
+        queue.complete(queue.lease_next(ACME, worker_id="w"))
+        clock.advance(DAY)
+        assert check(queue, "reaper").status == "passed"
+        message = "completed jobs are purged after 5 min; dead jobs and ticks are kept forever"
+        assert check(queue, "retention")[:2] == ("passed", message)
 
 
 def test_adjusted_setting():

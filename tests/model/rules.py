@@ -119,7 +119,9 @@ class Draw(Random):
             delay_secs=self.choice(DELAYS_SECS),
             idempotency_key=self.choice(("k1", "k2", "k3")) if self.flag(0.4) else None,
             max_attempts=self.choice((None, None, 1, 2)),
-            headers=self.choice((None, None, {"traceparent": "00-1"})),
+            headers=self.choice(
+                (None, None, {"traceparent": "00-1"}, {"a": "telha-tick"}, {"a": "", "telha-tick": "1"})
+            ),
             expires_secs=self.choice((1, 3, 6, 30)) if self.flag(0.4) else None,
             unique=unique,
             group=self.choice(GROUPS) if self.flag() else None,
@@ -624,6 +626,13 @@ def set_weight(machine, draw):
 @rule(2, "limits", max_transitions=0)
 def configure(machine, draw):
     machine.call("configure", backoff_factor=draw.choice([None, 1, 2]))
+    machine.call("settings")
+
+
+@rule(2, "extended", max_transitions=0)
+def configure_completed_retention(machine, draw):
+    """The ages lie on both sides of `archive_after_secs`."""
+    machine.call("configure", purge_completed_after_secs=draw.choice([None, 2, 5, 30]))
     machine.call("settings")
 
 

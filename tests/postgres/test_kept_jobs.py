@@ -85,6 +85,32 @@ def test_kept_jobs_cost_each_process_one_read(queue, rival, clock, keep):
     assert queue.counts(ACME)[JobState.DEAD] == 200
 
 
+def test_spared_ticks_are_read_once_and_purged_with_the_dead(queue, clock):
+    queue.configure(purge_after_secs=1000, purge_completed_after_secs=100)
+    queue.enqueue_many(ACME, [JobSpec("report", headers={"telha-tick": "1"})] * 200)
+    queue.complete_many(queue.lease_many(ACME, 200, worker_id="w"))
+    clock.advance(101)
+    assert queue.reap_expired().purged == 0
+    _, reply_bytes, entries = retention_cost(queue)
+    assert (reply_bytes < 1000, entries < 10) == (True, True)
+    clock.advance(900)
+    assert queue.reap_expired().purged == 200
+
+
+@pytest.mark.usefixtures("remembers_few")
+def test_child_that_is_released_under_a_longer_completed_age_is_not_forgotten(queue, clock):
+    queue.configure(purge_after_secs=0, purge_completed_after_secs=100)
+    run = gather(queue, 2, fails=False)
+    clock.advance(101)
+    assert queue.reap_expired().purged == 0
+    queue.configure(purge_completed_after_secs=10_000)
+    queue.reschedule(ACME, run.job_id, delay_secs=0)
+    run.run(tasks=[])
+    assert queue.reap_expired().purged == 0
+    clock.advance(10_000)
+    assert queue.reap_expired().purged == 2
+
+
 @pytest.mark.usefixtures("remembers_few")
 @pytest.mark.parametrize("fails", [False, True])
 def test_children_are_purged_once_their_outcomes_are_stored(queue, clock, fails):

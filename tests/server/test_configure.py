@@ -30,6 +30,21 @@ def test_a_connected_worker_follows_an_administrator(jobs, address, make_token, 
             worker.configure(lease_ttl_secs=None)
 
 
+def test_only_an_administrator_shortens_the_retention_of_completed_jobs(jobs, address, make_token, clock):
+    job = jobs.enqueue(ACME, "mail")
+    with (
+        connect(address, token=make_token("admin", permissions=[Permission.ADMIN])) as admin,
+        connect(address, token=make_token("worker", ACME, permissions=[Permission.LEASE])) as worker,
+    ):
+        with pytest.raises(PermissionDenied):
+            worker.configure(purge_completed_after_secs=1)
+        admin.configure(purge_completed_after_secs=60)
+        assert worker.settings()["purge_completed_after_secs"] == Setting(60, "stored")
+        assert worker.complete(worker.lease_next(ACME, worker_id="w")).job_id == job.job_id
+    clock.advance(60)
+    assert jobs.reap_expired().purged == 1
+
+
 def test_a_malformed_value_is_rejected(address):
     with connect(address) as client:
         for value in ("", "[" * 5000, '"7"'):

@@ -9,12 +9,12 @@ import pydoc
 
 import pytest
 
-from telha_queue.config import MAX_SECS, QueueConfig
+from telha_queue.config import MAX_SECS, SETTING_NAMES, QueueConfig
 from telha_queue.errors import ConfigError
 
 HUGE = 10**5000
 BACKOFF_BASES = "backoff_base_secs_by_kind"
-NUMERIC_FIELDS = [field for field in QueueConfig._fields if field not in (BACKOFF_BASES, "durability", "fairness")]
+NUMERIC_FIELDS = [field for field in SETTING_NAMES if field not in (BACKOFF_BASES, "durability", "fairness")]
 
 
 class DeceptiveStr(str):
@@ -67,6 +67,25 @@ def test_idempotency_period_must_not_exceed_purge_age():
     assert QueueConfig(idempotency_secs=60, archive_after_secs=1).purge_after_secs == 0
     with pytest.raises(ConfigError, match=r"idempotency_secs must be at most purge_after_secs \(59\), "):
         QueueConfig(idempotency_secs=60, purge_after_secs=59)
+
+
+def test_completed_age_lies_between_the_key_lifetime_and_the_purge_age():
+    for others in {}, {"purge_after_secs": 60, "idempotency_secs": 60}, {"archive_after_secs": 100}:
+        assert QueueConfig(purge_completed_after_secs=60, **others).purge_completed_after_secs == 60
+    with pytest.raises(ConfigError, match=r"purge_completed_after_secs must be at most purge_after_secs \(59\), "):
+        QueueConfig(purge_completed_after_secs=60, purge_after_secs=59)
+    with pytest.raises(ConfigError, match=r"idempotency_secs must be at most purge_completed_after_secs \(60\), "):
+        QueueConfig(purge_completed_after_secs=60, idempotency_secs=61)
+
+
+def test_completed_age_has_no_position_but_survives_copies():
+    config = QueueConfig.from_env({"TELHA_JOBS_PURGE_COMPLETED_AFTER_SECS": "1h"})
+    *_, fairness = config
+    assert (len(config), fairness, config[-1], config._fields[-1]) == (19, "priority", "priority", "fairness")
+    assert config != QueueConfig()
+    assert [copy.deepcopy(config), config._make(config), config._replace(), config.replace()] == [config] * 4
+    with pytest.raises(ConfigError):
+        config._replace(purge_completed_after_secs=-1)
 
 
 def test_config_error_truncates_long_value():
@@ -135,7 +154,7 @@ def test_help_lists_every_setting_with_its_default():
     assert {name: parameter.default for name, parameter in signature.parameters.items()} == QueueConfig()._asdict()
     text = pydoc.plain(pydoc.render_doc(QueueConfig))
     assert "lease_ttl_secs=300" in text
-    assert [field for field in QueueConfig._fields if f"{field}: " not in QueueConfig.__doc__] == []
+    assert [field for field in SETTING_NAMES if f"{field}: " not in QueueConfig.__doc__] == []
 
 
 def test_fairness_is_validated():

@@ -8,7 +8,7 @@ from uuid import UUID
 import pytest
 
 from telha_queue import JobSpec, JobState, Scope
-from telha_queue.config import WAKE_KIND
+from telha_queue.config import PURGE_SETTINGS, WAKE_KIND
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.engines.postgres import reaping
 from telha_queue.errors import JobNotFound, PermissionDenied
@@ -144,10 +144,11 @@ def test_results_are_stored_before_retention_purges_them(make_queue, clock, call
     assert (run.result(), calls) == (["fast", "slow"], ["fast", "slow"])
 
 
-def test_retention_keeps_children_until_they_are_collected(make_queue, clock, calls, echo, monkeypatch):
+@pytest.mark.parametrize("setting", PURGE_SETTINGS)
+def test_retention_keeps_children_until_they_are_collected(make_queue, clock, calls, echo, monkeypatch, setting):
     monkeypatch.setattr(reaping, "PAGE_JOBS", 2)
     monkeypatch.setattr(reaping, "SCAN_JOBS", 2)
-    queue = make_queue(purge_after_secs=100)
+    queue = make_queue(**{setting: 100})
     run = Run(queue, gathers(echo, "abc"), echo)
     run.run(tasks=[])
     run_due(queue, [echo], scope=ACME)

@@ -51,6 +51,14 @@ def test_configured_retention_keeps_signals_for_a_restore(make_queue, clock):
     assert queue.get(ACME, signal.job_id).state is JobState.COMPLETED
 
 
+def test_retention_of_completed_jobs_leaves_signals_to_the_sweep(make_queue, clock):
+    run = Run(queue := make_queue(purge_completed_after_secs=1), twice)
+    run.signal("go")
+    for secs, signals in (599, 1), (1, 0):
+        sweep(run, clock, secs)
+        assert queue.counts(ACME, SIGNAL_KIND)[JobState.COMPLETED] == signals
+
+
 @pytest.mark.parametrize("archive_secs", [0, 60])
 def test_key_lasts_until_the_workflow_is_purged(make_queue, clock, archive_secs):
     run = Run(queue := make_queue(archive_after_secs=archive_secs), twice)

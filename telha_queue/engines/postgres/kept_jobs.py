@@ -2,6 +2,7 @@
 
 The scans for jobs to purge resume after the last kept job. The jobs before it are grouped by what keeps them, and a
 pass watches one row or step for each group. That only decides when to read a job; `rules.retention` decides the rest.
+The jobs that `purge_completed_after_secs` spares need no group, because the scans for `purge_after_secs` reach them.
 """
 
 from __future__ import annotations
@@ -14,7 +15,7 @@ from typing import NamedTuple
 
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.rules.owned_rows import FAMILY_PREFIX
-from telha_queue.engines.rules.retention import Hold
+from telha_queue.engines.rules.retention import Cutoffs, Hold
 from telha_queue.job import ID_BYTES, JobState, unpack_ids
 from telha_queue.model.workflow_rows import Place, RowKeys, is_uncollected
 
@@ -68,14 +69,20 @@ class KeptJobs:
 
     def _forget(self) -> None:
         self.resume_after: dict[Section, Position] = {}
+        self.resume_completed_after: dict[Section, Position] = {}
+        """Likewise for the scans of `purge_completed_after_secs`, which run ahead of the others."""
         self.to_revisit: dict[bytes, None] = {}
         """The ids of jobs that the scans may skip, and that are in no group: they were released or locked."""
         self._groups: dict[Hashable, _Group] = {}
         self._job_count = 0
+        self._is_first_pass = True
         self._started_at = time.monotonic()
 
     def add(self, hold: Hold) -> None:
         """Remember a job that the rule has kept."""
+        if hold.reason is None:  # these never stop arriving, so counting later ones would postpone the reread forever
+            self._job_count += self._is_first_pass
+            return
         fields, scope = hold.job.fields, hold.job.scope
         key: Hashable
         if isinstance(hold.reason, Place):
@@ -87,10 +94,12 @@ class KeptJobs:
             self._groups.setdefault(key, group).job_ids.extend(fields.job_id)
             self._job_count += 1
 
-    def refresh(self, purge_cutoff_us: int) -> None:
+    def refresh(self, cutoffs: Cutoffs) -> None:
         """Move the jobs that may no longer be needed to `to_revisit`, or make the scans start over."""
         reread_at = self._started_at + max(MIN_REREAD_SECS, self._job_count * REREAD_SECS_PER_JOB)
-        is_age_longer = any(at_us > purge_cutoff_us for at_us, _ in self.resume_after.values())
+        scans = (self.resume_after, cutoffs.purge_us), (self.resume_completed_after, cutoffs.purge_completed_us)
+        is_age_longer = any(at_us > cutoff_us for positions, cutoff_us in scans for at_us, _ in positions.values())
+        self._is_first_pass = False
         if is_age_longer or time.monotonic() >= reread_at:
             self._forget()
         unchecked = len(self._groups)

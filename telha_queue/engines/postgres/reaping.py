@@ -16,7 +16,7 @@ from telha_queue.engines.postgres.operations import Operations
 from telha_queue.engines.postgres.settings import SettingsCache
 from telha_queue.engines.postgres.working_set import PAGE_JOBS, WorkingSet
 from telha_queue.engines.rules import retention, updates
-from telha_queue.job import FINISHED_STATES, DeadJob, ReapReport
+from telha_queue.job import FINISHED_STATES, DeadJob, JobState, ReapReport
 from telha_queue.model.workflow_rows import place_of
 
 T = TypeVar("T")
@@ -100,15 +100,18 @@ class ReaperPass:
                 self._kept.lock.release()
 
     def _retire_all(self) -> None:
-        archive_cutoff_us, purge_cutoff_us = retention.cutoffs_us(self._settings.config, self._now_us)
-        self._kept.refresh(purge_cutoff_us)
+        cutoffs = retention.cutoffs_at(self._settings.config, self._now_us)
+        self._kept.refresh(cutoffs)
         self._revisit()
-        if purge_cutoff_us >= 0:
+        if cutoffs.purge_us >= 0:
             for section in product((False, True), FINISHED_STATES):
-                self._retire_section(section, purge_cutoff_us, self._kept.resume_after)
-        if archive_cutoff_us >= 0:
+                self._retire_section(section, cutoffs.purge_us, self._kept.resume_after)
+        if cutoffs.purge_completed_us >= 0:
+            for section in product((False, True), [JobState.COMPLETED]):
+                self._retire_section(section, cutoffs.purge_completed_us, self._kept.resume_completed_after)
+        if cutoffs.archive_us >= 0:
             for state in FINISHED_STATES:
-                self._retire_section((False, state), archive_cutoff_us, {})
+                self._retire_section((False, state), cutoffs.archive_us, {})
 
     def _revisit(self) -> None:
         job_ids, most_purged = [*self._kept.to_revisit], self._purged + SCAN_JOBS

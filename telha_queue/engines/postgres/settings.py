@@ -8,7 +8,7 @@ import time
 from collections.abc import Mapping
 from typing import Any
 
-from telha_queue.config import CONTROL_KINDS, QueueConfig
+from telha_queue.config import CONTROL_KINDS, PURGE_SETTINGS, QueueConfig
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.rules import settings as rules
 from telha_queue.errors import ConfigError, JobError, ServerUnreachable
@@ -23,7 +23,7 @@ _RENEWED_AFTER = 0.1
 """The part of a request's lifetime after which it is written again."""
 _REAPING = ("max_attempts", "max_crashes", "lease_grace_secs")
 """The settings that decide what becomes of the jobs of a worker that has died."""
-_PROTECTIVE = ("purge_after_secs", "idempotency_secs", *_REAPING)
+_PROTECTIVE = (*PURGE_SETTINGS, "idempotency_secs", *_REAPING)
 
 _NOW = "(extract(epoch FROM statement_timestamp()) * 1000000)::bigint"
 _STORED = "SELECT name, value FROM {schema}.setting"

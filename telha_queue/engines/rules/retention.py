@@ -6,23 +6,35 @@ from collections.abc import Callable, Iterable, Sequence
 from functools import cache
 from typing import NamedTuple
 
-from telha_queue.config import QueueConfig
+from telha_queue.config import CONTROL_KINDS, QueueConfig
 from telha_queue.engines.interface import Outcomes
 from telha_queue.engines.rules import dependencies, keys, owned_rows, updates
 from telha_queue.engines.rules.store import Store, StoredJob, get
 from telha_queue.errors import CorruptRecord, InvalidTransition, JobAwaited, JobError, JobNotFound
-from telha_queue.job import FINISHED_STATES, JobRecord
+from telha_queue.job import FINISHED_STATES, JobRecord, JobState
 from telha_queue.model.record import RecordFields
 from telha_queue.model.transitions import log_event
 from telha_queue.model.workflow_rows import Place, is_uncollected, place_of
+from telha_queue.ticks import TICK_HEADER
 
 
 class Hold(NamedTuple):
     """A job that retention keeps although it is old enough to purge."""
 
     job: StoredJob
-    reason: bytes | Place
-    """The id of a job that waits for its retry, or its place in a workflow that has not stored its outcome."""
+    reason: bytes | Place | None
+    """The id of a job that waits for its retry, or its place in a workflow that has not stored its outcome.
+
+    None for a completed job that must wait for `purge_after_secs`; see `may_purge_sooner`.
+    """
+
+
+class Cutoffs(NamedTuple):
+    """The latest finish times of the jobs that each setting covers. A negative time matches no job."""
+
+    archive_us: int
+    purge_us: int
+    purge_completed_us: int
 
 
 def archive_many(
@@ -45,10 +57,21 @@ def purge_many(store: Store, scope: bytes | None, references: Sequence[bytes | J
     return outcomes
 
 
-def cutoffs_us(config: QueueConfig, now_us: int) -> tuple[int, int]:
-    """Return the latest finish times of the jobs to archive and to purge. A negative time matches no job."""
-    archive_us, purge_us = (round(secs * 1_000_000) for secs in (config.archive_after_secs, config.purge_after_secs))
-    return now_us - archive_us if archive_us else -1, now_us - purge_us if purge_us else -1
+def cutoffs_at(config: QueueConfig, now_us: int) -> Cutoffs:
+    """Convert the ages in `config` to finish times."""
+    ages_secs = config.archive_after_secs, config.purge_after_secs, config.purge_completed_after_secs
+    ages_us = (round(secs * 1_000_000) for secs in ages_secs)
+    return Cutoffs(*(now_us - age_us if age_us else -1 for age_us in ages_us))
+
+
+def may_purge_sooner(job: RecordFields | JobRecord) -> bool:
+    """Whether `purge_completed_after_secs` applies to a job. ext/ops/archive.hpp has the same rule.
+
+    A tick's key keeps it from running twice, and a restore needs delivered signals. The workers that rely on such jobs
+    consult only `purge_after_secs`, as earlier releases must.
+    """
+    header_names = job.headers[::2] if isinstance(job.headers, tuple) else job.headers or ()
+    return job.state == JobState.COMPLETED and job.kind not in CONTROL_KINDS and TICK_HEADER not in header_names
 
 
 def apply(
@@ -65,20 +88,21 @@ def apply(
     `read_row` returns the workflow rows for `is_uncollected`, if the engine has a faster way than `Store.get_data`.
     """
     archived = purged = 0
-    archive_cutoff_us, purge_cutoff_us = cutoffs_us(config, now_us)
+    cutoffs = cutoffs_at(config, now_us)
     read_step_row = read_row or cache(lambda key: store.get_data(owned_rows.FAMILY_PREFIX + key))
     for job in map(store.find, job_ids):
         if job is None or job.fields.state not in FINISHED_STATES:
             continue
         finished_us = _finished_at_us(job.fields)
-        is_due = finished_us <= purge_cutoff_us
+        is_old_completed = job.fields.state == JobState.COMPLETED and finished_us <= cutoffs.purge_completed_us
+        is_due = finished_us <= cutoffs.purge_us or (is_old_completed and may_purge_sooner(job.fields))
         reason = _reason_to_keep(store, job, read_step_row) if is_due else None
-        if reason is not None:
+        if reason is not None or (is_old_completed and not is_due):
             on_kept(Hold(job, reason))
         if is_due and reason is None:
             _purge(store, job)
             purged += 1
-        elif finished_us <= archive_cutoff_us and not job.is_archived:
+        elif finished_us <= cutoffs.archive_us and not job.is_archived:
             _archive(store, job)
             archived += 1
     return archived, purged

@@ -9,14 +9,14 @@ from collections.abc import Callable, Collection, Mapping
 from contextlib import suppress
 from typing import Any
 
-from telha_queue.config import ENV_PREFIX, QueueConfig
+from telha_queue.config import ENV_PREFIX, PURGE_SETTINGS, SETTING_NAMES, QueueConfig
 from telha_queue.errors import ConfigError, short_repr
 from telha_queue.reports import Finding, FindingKind, FsckReport, Setting
 
 STORABLE = (
     *("archive_after_secs", "purge_after_secs", "idempotency_secs", "max_attempts", "max_crashes"),
     *("backoff_base_secs", "backoff_factor", "backoff_cap_secs", "backoff_base_secs_by_kind"),
-    *("lease_ttl_secs", "lease_grace_secs", "fairness"),
+    *("lease_ttl_secs", "lease_grace_secs", "fairness", "purge_completed_after_secs"),
 )
 """The fields of `QueueConfig` that `Queue.configure` accepts."""
 MAX_VALUE_BYTES = 65_536
@@ -24,7 +24,7 @@ MAX_VALUE_BYTES = 65_536
 REFRESH_SECS = 2.0
 """How long a process that does not own the storage uses the settings before it reads them again."""
 
-_RETENTION = ("archive_after_secs", "purge_after_secs", "idempotency_secs")
+_RETENTION = ("archive_after_secs", *PURGE_SETTINGS, "idempotency_secs")
 _DEFAULTS = QueueConfig()
 
 
@@ -62,7 +62,7 @@ def validate(values: Mapping[str, Any]) -> dict[str, Any]:
     valid = {}
     for name, value in values.items():
         if name not in STORABLE:
-            problem = "applies to one process and cannot be stored" if name in QueueConfig._fields else "is unknown"
+            problem = "applies to one process and cannot be stored" if name in SETTING_NAMES else "is unknown"
             raise ConfigError(f"the setting {short_repr(name)} {problem}; use one of {', '.join(STORABLE)}")
         valid[name] = None if value is None else _plain(getattr(QueueConfig(**{name: value}), name))
         if (size := len(encode(valid[name]))) > MAX_VALUE_BYTES:
@@ -131,7 +131,7 @@ def resolve(
     damaged = _damage(rows)
     for name in STORABLE:
         if name in damaged:  # the lost value may have kept jobs for longer than the process's own
-            value = 0 if name == "purge_after_secs" else settings[name].value
+            value = 0 if name in PURGE_SETTINGS else settings[name].value
             settings[name] = Setting(value, "adjusted", f"{damaged[name]}; using {value!r}")
         elif (stored := rows.get(name.encode())) is not None:
             settings[name] = Setting(decode(name, stored), "stored")
@@ -153,7 +153,7 @@ def _zero_is_unlimited(value: float) -> float:
 
 
 _LENIENCY: dict[str, Callable[[float], float]] = {
-    "purge_after_secs": _zero_is_unlimited,
+    **dict.fromkeys(PURGE_SETTINGS, _zero_is_unlimited),
     "max_crashes": _zero_is_unlimited,
     "max_attempts": float,
     "lease_grace_secs": float,
@@ -184,18 +184,21 @@ def _observe(name: str, requested: list[Any]) -> Setting:
 
 
 def _adjust_retention(settings: dict[str, Setting], idempotency_secs: float) -> None:
-    """Resolve conflicts between values from different sources, always by keeping jobs for longer."""
+    """Resolve conflicts between values from different sources, never by purging a job sooner than a value asks."""
 
     def adjust(name: str, value: float, rule: str) -> None:
         warning = f"{name} is {settings[name].value}, but must {rule}; using {value}; store values that agree"
         settings[name] = Setting(value, "adjusted", warning)
 
     is_purge_stored = settings["purge_after_secs"].source == "stored"
-    if 0 < settings["purge_after_secs"].value < idempotency_secs:
-        adjust("purge_after_secs", idempotency_secs, f"be at least idempotency_secs ({idempotency_secs})")
+    for name in PURGE_SETTINGS:
+        if 0 < settings[name].value < idempotency_secs:
+            adjust(name, idempotency_secs, f"be at least idempotency_secs ({idempotency_secs})")
     archive, purge = settings["archive_after_secs"], settings["purge_after_secs"]
     if 0 < purge.value <= archive.value:
         if is_purge_stored and archive.source != "stored":
             adjust("archive_after_secs", 0, f"be less than purge_after_secs ({purge.value})")
         else:
             adjust("purge_after_secs", 0, f"exceed archive_after_secs ({archive.value})")
+    if 0 < (purge_secs := settings["purge_after_secs"].value) < settings["purge_completed_after_secs"].value:
+        adjust("purge_completed_after_secs", purge_secs, f"be at most purge_after_secs ({purge_secs})")
