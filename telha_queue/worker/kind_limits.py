@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import lru_cache, partial
 
 from telha_queue.engines.long_filter import MAX_CACHED_FILTERS
@@ -15,8 +15,14 @@ from telha_queue.worker.task import AnyTask
 
 @dataclass(slots=True, eq=False)
 class _Limit:
-    free: int
+    label: str
+    """Completes "2 of 2 ..."."""
+    total: int
+    free: int = field(init=False)
     """The remaining number of jobs, running or prefetched."""
+
+    def __post_init__(self) -> None:
+        self.free = self.total
 
 
 class KindLimits:
@@ -31,11 +37,11 @@ class KindLimits:
     @classmethod
     def of(cls, tasks: Sequence[AnyTask], processes: int) -> KindLimits | None:
         """Return the tasks' limits, or None if they have none. All process tasks share one limit."""
-        shared = _Limit(processes)
+        shared = _Limit("processes", processes)
         by_kind: dict[str, list[_Limit]] = {}
         for task in tasks:
             if task.limits.concurrency is not None:
-                by_kind.setdefault(task.kind, []).append(_Limit(task.limits.concurrency))
+                by_kind.setdefault(task.kind, []).append(_Limit(f"for {task.kind}", task.limits.concurrency))
             if task.limits.is_process:
                 by_kind.setdefault(task.kind, []).append(shared)
         return cls(by_kind) if by_kind else None

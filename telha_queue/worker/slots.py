@@ -410,6 +410,19 @@ class Slots:
                 for share in self.shares
             }
 
+    def full_limits(self) -> dict[str, int]:
+        """Return the size of each limit that keeps some kind from the free slots, by a label such as "processes"."""
+        with self._lock:
+            if not any(share.free for share in self.shares):
+                return {}
+            full = {limit.label: limit.total for limit in self._limits.reached} if self._limits else {}
+            general = self._permits.general
+            if not self._permits.available(general):  # otherwise the kinds of a full lane can use these permits
+                full |= {f"in lane {lane.name}": lane.total for lane in self._permits.lanes if not lane.free}
+                if general.total:
+                    full["outside lanes"] = general.total
+            return full
+
     def _suspend_refills_locked(self) -> None:
         if self._refills:
             self._refills = False
