@@ -22,8 +22,17 @@ from telha_queue.job import JobState
 from telha_queue.render import counts, pauses, schedules
 from telha_queue.render.control_jobs import listed_kinds
 from telha_queue.render.internal import without_internal
+from telha_queue.render.run_times import RunTimes, run_times
 from telha_queue.render.text import clipped, duration, printable
-from telha_queue.render.workers import MAX_LEASED_JOBS, LeaseHolder, holders_of, kinds_label, rows_of, scope_label
+from telha_queue.render.workers import (
+    MAX_LEASED_JOBS,
+    LeaseHolder,
+    holders_of,
+    kinds_label,
+    load_label,
+    rows_of,
+    scope_label,
+)
 from telha_queue.worker.monitoring.status_client import WorkerUnreachable, fetch_status
 
 if TYPE_CHECKING:
@@ -31,7 +40,7 @@ if TYPE_CHECKING:
     from rich.table import Table
 
     from telha_queue.queue import Queue
-    from telha_queue.reports import Pause
+    from telha_queue.reports import Pause, WorkerInfo
 
 _Sample = TypeVar("_Sample")
 
@@ -63,7 +72,7 @@ def top(
     if not addresses:
         with open_queue(path, is_brief=as_json or once) as queue:
             if as_json:
-                click.echo(json.dumps(_queue_json(sample_queue(queue))))
+                click.echo(json.dumps(_queue_json(sample_queue(queue, with_times=False))))
             else:
                 _display(lambda: sample_queue(queue), queue_view, every_secs, once)
         return
@@ -97,6 +106,7 @@ class QueueSample(NamedTuple):
     """Ready jobs by kind, or None if the backlog is too large, or the server too old, to count them."""
     report: WorkerReport | None = None
     """None if the server is too old to list workers."""
+    times: RunTimes | None = None
 
     @property
     def total(self) -> dict[JobState, int]:
@@ -104,8 +114,8 @@ class QueueSample(NamedTuple):
         return {state: sum(by_state[state] for by_state in self.kinds.values()) for state in counts.STATES}
 
 
-def sample_queue(queue: Queue) -> QueueSample:
-    """Read the queue's counts, workers, schedules and pauses."""
+def sample_queue(queue: Queue, *, with_times: bool = True) -> QueueSample:
+    """Read the queue's counts, workers, schedules and pauses, and optionally its run times."""
     queue = without_internal(queue)
     now_us, since = queue.now_us(), queue.oldest_ready()
     leased = queue.list(state=JobState.LEASED, limit=MAX_LEASED_JOBS)
@@ -117,7 +127,8 @@ def sample_queue(queue: Queue) -> QueueSample:
     report = None
     with suppress(UnsupportedByEngine):
         report = read_report(queue)
-    return QueueSample(now_us, kinds, wait_us, holders_of(leased), queue.paused(), ready, report)
+    times = run_times(queue, None, report.workers if report else ()) if with_times else None
+    return QueueSample(now_us, kinds, wait_us, holders_of(leased), queue.paused(), ready, report, times)
 
 
 def _queue_json(now: QueueSample) -> dict[str, Any]:
@@ -167,8 +178,17 @@ def queue_view(now: QueueSample, before: QueueSample) -> RenderableType:
     paused = _table("paused")
     for pause in now.paused[:_MAX_ROWS]:
         _add_row(paused, pauses.summary(pause, now.now_us))
-    sections = total, unserved, kinds, _workers_table(now, report), periodic, paused
+    sections = total, unserved, kinds, _times_table(now), _workers_table(now, report), periodic, paused
     return Group(*(table for table in sections if table.rows or table is kinds))
+
+
+def _times_table(now: QueueSample) -> Table:
+    table = _table("run time of", "mean", "share of workers' time")
+    if now.times is not None:
+        table.caption, table.caption_justify = now.times.summary(now.now_us), "left"
+        for row in now.times.kinds[:_MAX_ROWS]:
+            _add_row(table, row.kind, row.mean_label, row.share_label)
+    return table
 
 
 def _workers_table(now: QueueSample, report: WorkerReport) -> Table:
@@ -180,13 +200,18 @@ def _workers_table(now: QueueSample, report: WorkerReport) -> Table:
         if leases is not None:
             kinds = ", ".join(kind for kind, _ in leases.kinds.most_common(3))
             slots = leases.jobs if info is None else max(info.concurrency, info.running or 0)  # the rest is prefetched
-            _add_row(table, worker_id, min(leases.jobs, slots), duration(max(now.now_us - leases.first_us, 0)), kinds)
+            load = _load(info, min(leases.jobs, slots))
+            _add_row(table, worker_id, load, duration(max(now.now_us - leases.first_us, 0)), kinds)
         elif info is not None:
-            running = "idle" if has_all_leases or not info.running else info.running
+            running = "idle" if has_all_leases or not info.running else _load(info, info.running)
             _add_row(table, worker_id, running, "-", clipped(kinds_label(info), _MAX_KINDS_CHARS))
     if len(rows) > _MAX_ROWS:
         _add_row(table, f"and {len(rows) - _MAX_ROWS:,} more", "", "", "")
     return table
+
+
+def _load(info: WorkerInfo | None, running: int) -> str:
+    return load_label(info) if info is not None and info.full_limits else str(running)
 
 
 def _rate(kind: str, now: QueueSample, before: QueueSample) -> str:

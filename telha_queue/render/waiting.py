@@ -59,10 +59,14 @@ def _waits(queue: Source, job: JobRecord, reasons: list[WaitReason] | None, work
             waits.append(wait._replace(text=f"{wait.text}, {which} dead; retry what died, or cancel this job"))
         else:
             waits.append(wait)
-    if all(wait.reason != "expired" for wait in waits) and workers.lacks_worker(queue, job.scope, job.kind):
-        text = f"for a worker, because none is listed for kind {job.kind} in scope {scopes.label(job.scope)}; start one"
-        waits.append(Wait("no_worker", text))
+    if all(wait.reason != "expired" for wait in waits):
+        waits += _missing_worker(queue, job)
     return waits or [Wait("ready", "for its turn: it is ready, and starts after the jobs ahead of it")]
+
+
+def _missing_worker(queue: Source, job: JobRecord) -> list[Wait]:
+    text = f"for a worker, because none is listed for kind {job.kind} in scope {scopes.label(job.scope)}; start one"
+    return [Wait("no_worker", text)] if workers.lacks_worker(queue, job.scope, job.kind) else []
 
 
 def _delay(job: JobRecord, wait: Wait, now_us: int, workflow_wait: str) -> Wait:
@@ -156,7 +160,7 @@ def notes(queue: Source, jobs: Iterable[JobRecord]) -> dict[UUID, str]:
 
 
 def shared_obstacles(queue: Source, jobs: Iterable[JobRecord]) -> list[Wait]:
-    """Return each limit and pause that holds back any of these jobs, from a sample of the dissimilar ones."""
+    """Return each limit, pause and missing worker that holds back any of these jobs, from a sample of them."""
     samples = {(job.kind, job.group, job.cost): job for job in jobs if job.state == JobState.PENDING}
     found: dict[tuple[str, str | None], Wait] = {}
     for job in [*samples.values()][:_SAMPLED_JOBS]:
@@ -164,7 +168,8 @@ def shared_obstacles(queue: Source, jobs: Iterable[JobRecord]) -> list[Wait]:
             if each.limit or each.reason == "pause":
                 wait = Wait(each.reason, explain(each, queue.now_us()), each.limit, each.until, each.jobs)
                 found.setdefault((each.reason, each.limit), wait)
-    return [*found.values()]
+    of_each_kind = [*{job.kind: job for job in samples.values()}.values()][:_SAMPLED_JOBS]
+    return [*found.values(), *(wait for job in of_each_kind for wait in _missing_worker(queue, job))]
 
 
 def _note(reasons: list[WaitReason]) -> str:

@@ -294,15 +294,22 @@ def scope_label(scope: Scope | None) -> str:
 
 def kinds_label(worker: WorkerInfo) -> str:
     """List a worker's kinds, such as "mail, sync:*". An asterisk marks a prefix. A long list is cut short."""
-    patterns = worker.kinds or ("",)
+    patterns = worker.leased_kinds or ("",)
     if len(patterns) > MAX_KINDS:
         return f"{kinds.label(patterns[:_LABELLED_KINDS])} and {len(patterns) - _LABELLED_KINDS} more"
     return kinds.label(patterns)
 
 
 def load_label(worker: WorkerInfo) -> str:
-    """Describe how busy a worker is, such as "2 of 16"."""
-    return f"{'?' if worker.running is None else worker.running} of {worker.concurrency}"
+    """Describe how busy a worker is, such as "2 of 16", "2 of 2 processes" or "5 of 16, 2 of 2 processes".
+
+    The total is omitted if all running jobs are under one full limit.
+    """
+    if worker.running is None:
+        return f"? of {worker.concurrency}"
+    full = worker.full_limits
+    total = [] if worker.running in full.values() else [f"{worker.running} of {worker.concurrency}"]
+    return ", ".join([*total, *(f"{size} of {size} {label}" for label, size in full.items())])
 
 
 def worker_json(worker: WorkerInfo) -> dict[str, Any]:
@@ -310,7 +317,7 @@ def worker_json(worker: WorkerInfo) -> dict[str, Any]:
     return {
         "worker_id": worker.worker_id,
         **scopes.as_json(worker.scope),
-        "kinds": kinds.as_json(worker.kinds),
+        "kinds": kinds.as_json(worker.leased_kinds),
         "concurrency": worker.concurrency,
         "running": worker.running,
         "started_at": worker.started_at,

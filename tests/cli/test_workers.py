@@ -75,3 +75,22 @@ def test_older_owner(telha, path, last_run, monkeypatch):
         assert "mail" in rows(telha("top"))
     assert result.exit_code != 0
     assert "restart it with this version" in result.stderr
+
+
+def test_run_times_and_a_full_limit_are_shown_but_not_in_json(telha, path, open_queue, make_dead_job):
+    with open_queue() as queue:
+        make_dead_job(queue, kind="[bold]mail")
+    with Queue.open(path, FAST_CONFIG) as queue, serving(queue, path):
+        times = telha("top", "--once").stdout.partition("share of workers' time")[2]
+        queue.enqueue(ACME, "parse")
+        queue.lease_next(ACME, worker_id="w1")
+        kinds = [Exact("parse"), Exact("telha.full:1 processes")]
+        queue.announce_worker(ACME, kinds, worker_id="w1", started_at=queue.now_us(), concurrency=16, running=1)
+        listing, screen = rows(telha("workers")), rows(telha("top", "--once"))
+        documents = telha("workers", "--json").stdout + telha("top", "--json").stdout
+    assert "[bold]mail 250 ms 100% Estimated from the leases of the newest jobs: 1 run" in " ".join(times.split())
+    assert listing["w1"].startswith("1 of 1 processes")
+    assert listing["w1"].endswith("acme parse")
+    assert screen["w1"].startswith("1 of 1 processes")
+    assert "processes" not in documents
+    assert "share" not in documents

@@ -62,3 +62,19 @@ def test_tenant_sees_no_other_tenant(client: DashboardClient, queue: Queue, dire
     client.submit_form("/login", "/login", token=Tokens(directory).create("ci", [GLOBEX], [Permission.READ]))
     words = {word for page in ("/", "/workers", "/schedules") for word in client.text_of(page).split()}
     assert words & {"own", "private", "backup", "acme"} == {"own"}
+
+
+def test_run_times_and_full_limits_cover_only_a_tenants_own_jobs(client, queue, clock, directory) -> None:
+    for scope, kind, secs in ((ACME, "<i>parse", 3), (GLOBEX, "mail", 1)):
+        queue.enqueue(scope, kind)
+        lease = queue.lease_next(scope, worker_id="w")
+        clock.advance(secs)
+        queue.complete(lease)
+    kinds = map(Exact, ["<i>parse", "mail", "telha.full:2 for <i>parse"])
+    queue.announce_worker(None, kinds, worker_id="w", started_at=1, concurrency=16, running=2)
+    assert "<i>parse 3 s 75% mail 1 s 25% Estimated from the leases of the newest jobs: 2 runs" in client.text_of("/")
+    assert "w <i>parse, mail all 2 of 2 for <i>parse" in client.text_of("/workers")
+    client.submit_form("/login", "/login", token=Tokens(directory).create("ci", [GLOBEX], [Permission.READ]))
+    text = client.text_of("/")
+    assert "mail 1 s 100%" in text
+    assert "parse" not in text

@@ -143,6 +143,14 @@ def test_page_shows_the_limit_that_blocks_children(client, queue, rule, text):
     assert re.search(f"Children are waiting {text}", client.text_of(f"/jobs/{run.run().job_id}"))
 
 
+def test_page_says_which_children_have_no_worker(client, queue):
+    run = Run(queue, lambda flow: flow.gather("all", [JobSpec("parse"), JobSpec("embed")] * 2))
+    page = f"/jobs/{run.run().job_id}"
+    for worker_kind, lacking in ("flow", ["parse", "embed"]), ("parse", ["embed"]), ("embed", []):
+        queue.announce_worker(ACME, worker_kind, worker_id=worker_kind, started_at=1)
+        assert re.findall(r"Children are waiting for a worker, .*? kind (\w+)", client.text_of(page)) == lacking
+
+
 def test_losers_neither_hide_failures_nor_are_retried(client, queue, clock, make_dead_job, monkeypatch):
     monkeypatch.setattr("telha_queue.server.pages.overview._MAX_DEAD_JOBS", 3)
     make_dead_job("charge", "the card was declined")

@@ -4,10 +4,12 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import AsyncIterator, Callable
+from contextlib import suppress
 
 from starlette.concurrency import run_in_threadpool
 
-from telha_queue.errors import JobError
+from telha_queue.errors import JobError, UnsupportedByEngine
+from telha_queue.job import JobRecord
 from telha_queue.output import last_position
 from telha_queue.render import parse, waiting, workers, workflows
 from telha_queue.server.pages.context import PageContext
@@ -29,8 +31,16 @@ def fingerprint(ctx: PageContext) -> object:
         waits = None
         if (reasons := waiting.reasons_of(ctx.session, job)) is not None:  # `waits_of` would read every dependency
             waits = reasons, ctx.session.paused(), workers.lacks_worker(ctx.session, job.scope, job.kind)
-        return job.key, job.value, waits, related, last_position(ctx.session, job)
+        unserved = _unserved_kinds(ctx, job) if has_related and reasons is not None else None
+        return job.key, job.value, waits, related, unserved, last_position(ctx.session, job)
     return ctx.counts.total, ctx.histories.backlog(ctx.scope)
+
+
+def _unserved_kinds(ctx: PageContext, job: JobRecord) -> set[str]:
+    """Return the kinds without a worker in a job's scope. That is cheaper than reading a workflow's children."""
+    with suppress(UnsupportedByEngine):
+        return {each.kind for each in ctx.session.recent_counts(job.scope).unserved()}
+    return set()
 
 
 async def events(ctx: Callable[[], PageContext]) -> AsyncIterator[str]:

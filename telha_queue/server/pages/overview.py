@@ -1,4 +1,4 @@
-"""The overview page: counts, throughput, wait time, workers, lanes, warnings and failure causes."""
+"""The overview page: counts, throughput, wait time, run times, workers, lanes, warnings and failure causes."""
 
 from __future__ import annotations
 
@@ -16,6 +16,7 @@ from telha_queue.facade.unfinished import is_retrying
 from telha_queue.job import JobRecord, JobState, listed_at
 from telha_queue.render.control_jobs import listed_kinds
 from telha_queue.render.paging import jobs_within_budget
+from telha_queue.render.run_times import run_times
 from telha_queue.scope import Scope
 from telha_queue.search import MAX_SCANNED_JOBS
 from telha_queue.server.pages import plots
@@ -52,6 +53,8 @@ def overview(ctx: PageContext) -> Page:
     deaths_us = [listed_at(job) for job in dead.failed + dead.cancelled if job.kind not in CONTROL_KINDS]
     scopes = _scopes(ctx)
     retrying, is_retrying_sample = _retrying(ctx, scopes, now_us)
+    fleet = fleet_of(ctx)
+    times = run_times(session, scope, (row.info for row in fleet.rows if row.info))
     return Page(
         "overview.html",
         {
@@ -68,7 +71,9 @@ def overview(ctx: PageContext) -> Page:
             "charts": plots.charts_of(buckets, period, now_us, ctx.param("chart_kind")),
             "kinds": page_of(ctx, "kinds_page", kinds, MAX_ROWS),
             "scopes": page_of(ctx, "scopes_page", scopes, MAX_ROWS),
-            "fleet": fleet_of(ctx),
+            "fleet": fleet,
+            "times": times,
+            "time_rows": page_of(ctx, "times_page", times.kinds if times else (), MAX_ROWS),
             "max_rows": MAX_ROWS,
             "lanes": list(fetch_lanes(ctx.workers)) if session.principal.scopes is None and scope is None else [],
             "causes": causes_of(dead.failed, now_us),

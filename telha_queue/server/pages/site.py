@@ -57,7 +57,7 @@ from telha_queue.worker.monitoring.status_client import check_address
 ViewResult = Page | Redirect | Download
 
 GET_VIEWS: dict[str, tuple[Callable[[PageContext], ViewResult], tuple[str, ...]]] = {
-    "/": (overview.overview, ("kinds_page", "scopes_page", "period", "chart_kind")),
+    "/": (overview.overview, ("kinds_page", "scopes_page", "times_page", "period", "chart_kind")),
     "/find": (listing.find, ("q",)),
     "/filter": (filter_form.apply, filter_form.PARAMETERS),
     "/jobs": (listing.job_list, ("state", "status", *FIELDS, "order", "after")),

@@ -69,7 +69,7 @@ def download_value(ctx: PageContext) -> Download:
 
 
 def _child_waits(ctx: PageContext, job: JobRecord, status: WorkflowStatus) -> list[waiting.Wait]:
-    """Return the limits and pauses that block the children of a waiting workflow."""
+    """Return the limits, pauses and missing workers that block the children of a waiting workflow."""
     if (children := status.children) is None or not status.is_suspended:
         return []
     rows, enqueued = children.rows, count_enqueued(ctx.session, job, children.step.number)

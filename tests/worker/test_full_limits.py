@@ -1,0 +1,63 @@
+"""A worker announces the limits that keep jobs from its free slots."""
+
+import threading
+from contextlib import ExitStack
+
+import pytest
+
+from telha_queue import Scope
+from telha_queue.render.workers import kinds_label, load_label, worker_json
+from telha_queue.testing import memory_queue
+from telha_queue.worker import Lane, Worker, task
+from telha_queue.worker.monitoring import announcer
+from tests.worker.worker_tasks import hang_forever
+
+ACME = Scope.named("acme")
+LONG_NAME = "\n" + "é" * 200
+
+
+@pytest.fixture(autouse=True)
+def frequent_heartbeats(monkeypatch):
+    monkeypatch.setattr(announcer, "WORKER_HEARTBEAT_SECS", 0.01)
+
+
+def loads(queue):
+    return [*map(load_label, queue.workers())]
+
+
+@pytest.mark.parametrize(
+    ("jobs", "lanes", "load"),
+    [
+        ("a", [], "1 of 4"),
+        ("aaa", [], "2 of 2 for a"),
+        ("aaab", [], "3 of 4, 2 of 2 for a"),
+        ("aabbb", [], "4 of 4"),
+        ("bbbb", [Lane("fast", ["a"], 1)], "3 of 3 outside lanes"),
+        ("bb", [Lane("slow", ["b"], 1)], "2 of 4"),
+        ("bbb", [Lane("fast", ["a"], 2), Lane("slow", ["b"], 2)], "2 of 2 in lane slow"),
+        ("bbb", [Lane("fast", ["a"], 2, borrow=True), Lane("slow", ["b"], 2)], "3 of 4"),
+        ("bbb", [Lane("fast", ["a"], 2), Lane(LONG_NAME, ["b"], 2)], "2 of 2 in lane \\n" + "é" * 52),
+    ],
+)
+def test_a_full_limit_is_shown_until_it_has_room(wait_until, jobs, lanes, load):
+    finish = threading.Event()
+    tasks = [task("a", concurrency=2)(lambda job: finish.wait()), task("b")(lambda job: finish.wait())]
+    with memory_queue() as queue, ExitStack() as stack:
+        for kind in jobs:
+            queue.enqueue(ACME, kind)
+        stack.enter_context(Worker(queue, tasks=tasks, concurrency=4, lanes=lanes))
+        stack.callback(finish.set)
+        wait_until(lambda: loads(queue) == [load])
+        [info] = queue.workers()
+        assert (kinds_label(info), [each["kind"] for each in worker_json(info)["kinds"]]) == ("a, b", ["a", "b"])
+        finish.set()
+        wait_until(lambda: loads(queue) == ["0 of 4"])
+        assert queue.workers()[0].kinds == ("a", "b")
+
+
+@pytest.mark.matrix
+def test_a_full_process_pool_is_shown(queue, start_worker, wait_until):
+    for _ in range(2):
+        hang_forever.enqueue(queue, ACME)
+    start_worker(hang_forever, processes=1, grace_secs=0)
+    wait_until(lambda: loads(queue) == ["1 of 1 processes"])
