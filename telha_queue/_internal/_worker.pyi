@@ -35,7 +35,7 @@ class JobBase:
     is_completed: bool
     """True after `completing` has committed. The handler's return value or exception then has no effect."""
     _completed: JobRecord | None
-    """The record that `completing` has committed."""
+    """The record that `completing` has written. Unless `is_completed`, its transaction is the application's."""
     _released: JobRecord | None
     """The record that `releasing` has committed."""
     _release_ended: Event | None

@@ -38,6 +38,9 @@ _blocks_loop = ContextVar("blocks_loop", default=False)
 class InlineQueue(Queue):
     """A memory queue that runs an app's jobs itself, one at a time. Its time moves only on request."""
 
+    _ignores_using = True
+    """Read by `Job.completing`."""
+
     def __init__(
         self,
         config: QueueConfig,

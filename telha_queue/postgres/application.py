@@ -26,10 +26,11 @@ AnyConnection = psycopg.Connection[Any] | psycopg.AsyncConnection[Any]
 
 NO_TRANSACTION = (
     "the connection is in autocommit mode and has no open transaction; "
-    "enqueue inside connection.transaction() or Django's atomic(), or omit using()"
+    "write inside connection.transaction() or Django's atomic(), or omit using()"
 )
 _IDENTIFY_SECS = 1.0
 _SETTINGS = f"SELECT {IDENTITY_COLUMNS}, current_setting('transaction_isolation')"
+_TRANSACTION_START = "SELECT timestamptz_send(transaction_timestamp())"
 _ONLY_WRITES = "using() supports enqueue, enqueue_many, enqueue_chained and transaction; use the queue for other calls"
 
 
@@ -58,6 +59,11 @@ class TransactionalQueue(Queue):
         """Use the application's connection: the holder may be uncommitted, and a pooler may have no other."""
         holder: Holder | None = self._engine._run(partial(self._queue._key_holder, scope, key))
         return holder
+
+    def _transaction_start(self) -> bytes:
+        """Check the connection, and return a value that tells its transaction from the earlier and later ones."""
+        [(started_at,)] = self._engine._run(partial(self._engine._engine.database.read, _TRANSACTION_START))
+        return bytes(started_at)
 
     def _unsupported(self, *args: object, **kwargs: object) -> NoReturn:
         raise UnsupportedByEngine(_ONLY_WRITES)
@@ -124,7 +130,8 @@ def wrong_type(connection: object, expected: str) -> InvalidType:
     return InvalidType(
         f"connection must be {expected}, or a SQLAlchemy or Django connection or session that uses one, "
         f"not {type(connection).__module__}.{type(connection).__name__}; blocking connections go with connect, "
-        "and asynchronous ones, also of asyncpg, with connect_async or a task's enqueue_async" + hint
+        "and asynchronous ones, also of asyncpg, with connect_async or a task's enqueue_async, "
+        "or with async with job.completing(...)" + hint
     )
 
 

@@ -21,13 +21,16 @@ from telha_queue._internal.times import to_secs
 from telha_queue.errors import ConfigError, InvalidArgument, JobError, JobNotFound, LeaseConflict, UnsupportedByEngine
 from telha_queue.facade.arguments import progress
 from telha_queue.facade.limit_arguments import reported_cost
+from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.transaction import Transaction
+from telha_queue.worker.completing import Completing, CompletingInTransaction
 
 log = logging.getLogger("telha_queue.worker")
 
 _waiters_lock = threading.Lock()
+_NO_VALUE: Any = object()
 
 
 class Resources(Mapping[str, Any]):
@@ -240,23 +243,66 @@ class Job(JobBase):
         queue: Queue = self._queue
         return queue
 
-    @contextmanager
-    def completing(self, *, result: bytes | None = None) -> Generator[Transaction]:
+    def completing(self, *, result: bytes | None = None, value: object = _NO_VALUE, using: object = None) -> Completing:
         """Open a `Transaction` that completes this job atomically with the other operations in the block.
 
         Data stored with `put` and enqueued jobs exist if and only if the job is completed. This should be the
         handler's last action. If the lease is lost, the end of the block raises LeaseConflict and nothing is written,
         unless the worker's `late` setting accepts the completion. Raises JobError in a task with `process=True`.
+        `value` is stored as the result through the task's codec, and `result` as it is. On an event loop, use
+        `async with`.
 
         The block allows no other operation on this job. Afterwards, the return value is ignored, an exception is only
         logged, and neither middleware nor the rest of a batch can undo the completion.
+
+        `using` is a PostgreSQL connection or session, as for a task's `using`; an async one needs `async with`. The end
+        of the block then writes into its transaction, and the job is completed if and when that commits:
+        - Commit after the block, in the handler or its middleware, and let the block's exceptions roll back. Entering
+          the block begins the transaction if the driver has yet to. Ending it inside the block raises InvalidArgument.
+        - After a rollback, the attempt fails with the handler's exception, or with a retryable error if there is none.
+          The handler may instead repeat the block in a new transaction.
+        - Dependents are released once the handler and its middleware have ended, or by a reaper if the worker dies.
+        - A transaction that is still open then delays only this job's outcome, whether or not the job has timed out
+          or its worker is stopping. A cancellation waits for it too.
+        - After the block, progress, output and costs are dropped. `checkpoint`, `stats`, `releasing` and a block
+          without `using` raise JobError, because they could wait forever for the handler's own lock.
+        - A workflow and its steps cannot use it; gather a task that does. `App.testing` ignores the connection, and
+          completes the job at the end of the block. Any other queue outside PostgreSQL raises UnsupportedByEngine.
         """
-        with self.queue._shared_transaction() as tx:
-            tx.complete(self.record, result=result, late=self._task.limits.late)
-            yield tx
-            self._flush()
-        self._completed = tx.jobs[0]
-        self.is_completed = True
+        queue = self.queue
+        if value is not _NO_VALUE:
+            result = self._encode_result(value, result)
+        add_completion = partial(Transaction.complete, lease=self.record, result=result, late=self._task.limits.late)
+        if using is not None and (self._workflow is not None or self._task.limits.is_workflow):
+            raise JobError("completing(using=...) is not available in a workflow or its steps; call it in a child task")
+        if using is None or getattr(queue, "_ignores_using", False):
+            self._require_no_external_commit("completing() without using")
+            return Completing(queue, add_completion, self._flush, self._note_committed)
+        return CompletingInTransaction(using, queue, add_completion, self._flush, self._note_written)
+
+    def _encode_result(self, value: object, result: bytes | None) -> bytes | None:
+        if result is not None:
+            raise InvalidArgument("completing() takes either value or result, not both")
+        if not self._task.keeps_result:
+            raise ConfigError(f"task {self.kind!r} keeps no result; omit value, or declare it with keeps_result=True")
+        encoded: bytes | None = self._task.encoded(value)
+        return encoded
+
+    def _note_written(self, completed: JobRecord) -> None:
+        self._completed = completed
+        self._report_progress(None)  # also keeps the outcome off the worker's fast path, which would complete the job
+
+    def _note_committed(self, completed: JobRecord) -> None:
+        self._completed, self.is_completed = completed, True
+
+    @property
+    def _has_written_outcome(self) -> bool:
+        """Like `_has_committed`, but also true of a completion in the application's transaction, whatever its fate."""
+        return self._completed is not None or self._has_committed
+
+    def _require_no_external_commit(self, call: str) -> None:
+        if self._completed is not None and not self.is_completed:
+            raise JobError(f"{call} is not available after completing(using=...); call it before that block")
 
     @contextmanager
     def releasing(self, *, delay_secs: float | timedelta = 0) -> Generator[Transaction]:
@@ -268,6 +314,7 @@ class Job(JobBase):
         call it. Raises JobError in a task with `process=True`. The job's slot under a limit is free from the commit,
         even before the handler returns.
         """
+        self._require_no_external_commit("releasing()")
         ended = threading.Event()
         try:
             with self.queue.transaction() as tx:
@@ -296,6 +343,7 @@ class Job(JobBase):
         Counts as progress. Raises LeaseConflict if the lease is lost. A durable checkpoint also makes the output so far
         final, unless it is between the steps of a workflow.
         """
+        self._require_no_external_commit("checkpoint()")
         self.queue.checkpoint(self.record, continuation, durable=durable)
         self._report_progress(None)
 
@@ -322,7 +370,7 @@ class Job(JobBase):
 
     def _on_conflict(self) -> None:
         """Note that the queue has rejected a write under this lease."""
-        if not self.is_completed and self._release_ended is None:
+        if not self._has_written_outcome and self._release_ended is None:
             self._mark_lost()
 
     def _mark_lost(self) -> None:
@@ -336,6 +384,7 @@ class Job(JobBase):
 
     def stats(self, detail: str) -> None:
         """Append a "stats" event to the job's event trail. Raises LeaseConflict if the lease is lost."""
+        self._require_no_external_commit("stats()")
         self.queue.stats(self.record, detail)
 
     def progress(self, fraction: float | None = None, text: str | None = None) -> None:
@@ -351,7 +400,7 @@ class Job(JobBase):
             raise InvalidArgument("progress text requires a fraction, as in job.progress(0.5, text)")
         update = None if fraction is None else (float(fraction), text)
         is_held_back = update is not None and self._workflow is not None and not self._workflow.filter_progress(update)
-        self._report_progress(None if is_held_back else update)
+        self._report_progress(None if is_held_back or self._completed is not None else update)
 
     def report_cost(self, cost: int) -> None:
         """Replace this attempt's `cost` in each `cost_rate` with the actual cost, from 0 to 10^12.
@@ -361,7 +410,9 @@ class Job(JobBase):
 
         A batch task calls this on each of its jobs. If the API returns only a total, divide it among them.
         """
-        self._report_cost(reported_cost(cost))
+        valid_cost = reported_cost(cost)
+        if self._completed is None:
+            self._report_cost(valid_cost)
 
     def _report_cost(self, cost: int) -> None:
         try:

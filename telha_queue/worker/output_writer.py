@@ -111,7 +111,8 @@ class OutputWriter:
 
     def extend(self, items: Sequence[bytes]) -> None:
         """Buffer items. Does not block."""
-        if self._stopped.is_set() or ((workflow := self._job._workflow) is not None and workflow.is_muted):
+        workflow = self._job._workflow
+        if self._stopped.is_set() or self._job._completed is not None or (workflow is not None and workflow.is_muted):
             return
         with self._buffer_lock:
             if workflow is not None and (step := _step.get()) is not None and step.silenced is self:
@@ -226,7 +227,7 @@ class OutputWriter:
     def close(self) -> None:
         """Store the rest, unless the handler has ended its lease."""
         self.stop()
-        if not self._job._has_committed:
+        if not self._job._has_written_outcome:
             try:
                 self.is_closing = True
                 self.flush()

@@ -36,6 +36,7 @@ from telha_queue.worker.execution.stacks import handler_frames, thread_stack
 from telha_queue.worker.execution.thread_pool import ThreadPool
 from telha_queue.worker.hooks import Hooks
 from telha_queue.worker.leasing.cooldowns import Cooldowns
+from telha_queue.worker.leasing.external_commits import unless_committed
 from telha_queue.worker.leasing.lease_monitor import LeaseMonitor
 from telha_queue.worker.leasing.limited_outcomes import LimitedOutcomes
 from telha_queue.worker.leasing.lock_file import LockFile
@@ -379,6 +380,8 @@ class Executor:
         if job._has_committed:
             log_ignored_error(job, outcome)
             outcome = DONE
+        elif job._completed is not None:
+            outcome = unless_committed(outcome)
         elif job.task.output is not None and job.lost:
             outcome = Requeued()  # rejected, whereas a late completion would lack the dropped items
         if not job.claim_outcome():
@@ -491,6 +494,6 @@ def _should_stop_batch(batch: RunningJob, reason: str) -> bool:
     """Whether the running handler has exceeded a time limit, and none of its unfinished jobs still has a lease."""
     if batch.has_outcome or batch.phase is Phase.FINISHING:
         return False
-    reasons = [job.lost.reason for job in batch.jobs if not job._has_committed]
+    reasons = [job.lost.reason for job in batch.jobs if not job._has_written_outcome]
     has_timed_out = reason != "lost" or "stalled" in reasons
     return has_timed_out and all(reasons)

@@ -11,6 +11,7 @@ from contextlib import ExitStack
 from datetime import timedelta
 
 from telha_queue._internal._facade import token
+from telha_queue._internal.skip_locked import skipping_locked
 from telha_queue.config import SCHEDULE_KIND
 from telha_queue.engines.lease_status import status_of
 from telha_queue.errors import ConfigError, JobNotFound, LeaseConflict
@@ -32,6 +33,7 @@ from telha_queue.worker.execution.outcome import (
 )
 from telha_queue.worker.hooks import Lifespan, Middleware, ResourceFactory, validate_hooks
 from telha_queue.worker.job import Job
+from telha_queue.worker.leasing.external_commits import adopt_completion, unless_committed
 from telha_queue.worker.leasing.lease_recovery import LeaseRecovery
 from telha_queue.worker.leasing.outcome_writer import requeue
 from telha_queue.worker.leasing.stop_reports import report_stop
@@ -75,7 +77,8 @@ def run_due(
     once `lost_after` jobs have run.
 
     The other arguments are those of `Worker`. Resources and the event loop stay open until the call ends. A batch takes
-    the jobs that are due, without waiting for more.
+    the jobs that are due, without waiting for more. Raises JobLocked if a handler leaves the transaction of
+    `Job.completing` open.
     """
     if lost_at is not None and lost_at not in CRASH_POINTS:
         raise ConfigError(f"lost_at must be one of {', '.join(CRASH_POINTS)}, not {lost_at!r}")
@@ -100,7 +103,7 @@ def run_due(
 
     def hand_over(record: JobRecord) -> None:
         """Release a tick of another schedule once this run is over, so that the next run finds it due."""
-        results.append(_write_outcome(queue, by_kind[record.kind], record, Requeued()))
+        results.append(_write_outcome(Job(record, queue, by_kind[record.kind]), Requeued()))
 
     with ExitStack() as cleanup:
         if _loop is None:
@@ -131,7 +134,7 @@ def run_due(
                 if (skip := skips[record.job_id]) is HANDOVER:
                     cleanup.callback(hand_over, record)
                     continue
-                result = _settle(queue, task, record, skip) if skip else _settle_handled(invoker, task, *next(handled))
+                result = _settle(Job(record, queue, task), skip) if skip else _settle_handled(invoker, *next(handled))
                 maybe_crash("settled")
                 results.append(result)
     return results
@@ -143,29 +146,35 @@ def _run_handler(invoker: Invoker, loop: InlineLoop, task: AnyTask, jobs: Sequen
     return job_context().run(loop.run, invoker.call_async(task, jobs))
 
 
-def _settle_handled(invoker: Invoker, task: AnyTask, job: Job, outcome: Outcome) -> JobRecord:
+def _settle_handled(invoker: Invoker, job: Job, outcome: Outcome) -> JobRecord:
+    if job._completed is not None and not job.is_completed:
+        outcome = unless_committed(outcome)
+        stored = skipping_locked(_settle, job, with_backoff(outcome, job))  # no other thread would end the transaction
+        invoker.telemetry.end(job, Done() if job.is_completed else outcome)
+        return stored
     if (committed := job._completed or job._released) is None:
-        if task.output is not None and job.lost:  # as in a worker, it must not complete late
+        if job._task.output is not None and job.lost:  # as in a worker, it must not complete late
             outcome = Requeued()
         invoker.telemetry.end(job, limit_result_size(outcome, job.queue.config.max_payload_bytes))
-        return _settle(job.queue, task, job.record, with_backoff(outcome, job))
+        return _settle(job, with_backoff(outcome, job))
     invoker.telemetry.end(job, Done())
     log_ignored_error(job, outcome)
     return committed
 
 
-def _settle(queue: Queue, task: AnyTask, record: JobRecord, outcome: Outcome) -> JobRecord:
+def _settle(job: Job, outcome: Outcome) -> JobRecord:
     try:
-        return _write_outcome(queue, task, record, limit_result_size(outcome, queue.config.max_payload_bytes))
+        return _write_outcome(job, limit_result_size(outcome, job.queue.config.max_payload_bytes))
     except REJECTIONS as error:
-        return _write_outcome(queue, task, record, rejection_failure(outcome, error))
+        return _write_outcome(job, rejection_failure(outcome, error))
 
 
-def _write_outcome(queue: Queue, task: AnyTask, record: JobRecord, outcome: Outcome) -> JobRecord:
+def _write_outcome(job: Job, outcome: Outcome) -> JobRecord:
     """Write the outcome and return the updated record, or the current record if the lease was lost."""
+    queue, record, limits = job.queue, job.record, job._task.limits
     try:
         if isinstance(outcome, Done):
-            return queue.complete(record, result=outcome.result, late=task.limits.late)
+            return queue.complete(record, result=outcome.result, late=limits.late)
         if isinstance(outcome, Failed):
             return queue.fail(
                 record,
@@ -173,13 +182,14 @@ def _write_outcome(queue: Queue, task: AnyTask, record: JobRecord, outcome: Outc
                 retryable=outcome.retryable,
                 delay_secs=outcome.delay_secs,
                 cause=outcome.cause,
-                default_max_attempts=task.limits.default_max_attempts,
+                default_max_attempts=limits.default_max_attempts,
             )
         return requeue(queue, record, outcome)
-    except LeaseConflict:
+    except LeaseConflict as conflict:
+        adopt_completion(job, outcome, conflict)
         stored = queue.get(record.scope, record.job_id)
         if status_of(token(record), stored) == "cancelled":
-            report_stop(queue, record, record.lease_generation, is_workflow=task.limits.is_workflow)
+            report_stop(queue, record, record.lease_generation, is_workflow=limits.is_workflow)
         return stored
     except JobNotFound:  # cancelled and purged, as by a change to a stored schedule
         return record

@@ -220,6 +220,8 @@ class Invoker:
         try:
             result = task.encoded(value)
         except Exception as rejection:  # noqa: BLE001  # the codec and the value are user code
+            if job._completed is not None:  # the value is ignored
+                return DONE
             return failure_of(rejection, retryable=False).prefixed("the return value cannot be stored: ")
         except BaseException as interruption:  # noqa: BLE001  # SystemExit and its like say nothing about the value
             return self._outcome(task, job, error=interruption)

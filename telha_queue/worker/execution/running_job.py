@@ -81,7 +81,7 @@ class RunningJob(RunningJobBase, Job):
             self._throttle.report(*update)
 
     def _flush_progress(self) -> None:
-        if self._throttle is not None:
+        if self._throttle is not None and self._completed is None:
             self._throttle.flush()
 
 

@@ -76,4 +76,4 @@ def _needs_check(job: RunningJob) -> bool:
 
 
 def _unfinished(holder: RunningJob) -> list[RunningJob]:
-    return [job for job in holder.jobs if not job._has_committed and job.phase is not Phase.FINISHING]
+    return [job for job in holder.jobs if not job._has_written_outcome and job.phase is not Phase.FINISHING]

@@ -16,6 +16,7 @@ import math
 import threading
 import time
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from contextvars import copy_context
 from queue import SimpleQueue
 from typing import Any
@@ -40,6 +41,7 @@ from telha_queue.queue import Queue
 from telha_queue.worker.execution.outcome import DONE, REJECTIONS, Done, Failed, Outcome, Requeued, rejection_failure
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.execution.stop_deadline import StopDeadline
+from telha_queue.worker.leasing.external_commits import adopt_completion
 from telha_queue.worker.leasing.refills import Refill
 from telha_queue.worker.leasing.releasing import release_together
 from telha_queue.worker.slots import Slots
@@ -216,11 +218,14 @@ class OutcomeWriter:
         self._write(unwritten, self._finish, self._maybe_applied)
         self._write([job for job in batch if _is_plain_release(job)], self._release_together)
         for job in batch:
-            if job.is_completed and type(job.write_result) is not JobRecord:
-                job.set_outcome(DONE)  # `Job.completing` has committed; ignore any later error or timeout
-                job.write_result = job._completed or self._read_back(job)
-            elif isinstance(job.outcome, Requeued) and job._released is None and job.write_result is None:
+            if isinstance(job.outcome, Requeued) and not job._has_committed and job.write_result is None:
                 self._write([job], self._release)
+            if not job._has_committed:
+                with suppress(JobError):  # the rejection is reported, and a reaper releases the dependents
+                    adopt_completion(job, job.outcome, job.write_result)
+            if job.is_completed and type(job.write_result) is not JobRecord:
+                job.set_outcome(DONE)  # the handler's completion has committed; ignore any later error or timeout
+                job.write_result = job._completed or self._read_back(job)
             if job._release_ended is not None and isinstance(job.write_result, LeaseConflict):
                 job._release_ended.wait()  # a commit of `Job.releasing` that has yet to return may be the cause
             if job._released is not None:

@@ -1,0 +1,44 @@
+"""`Job.completing` outside PostgreSQL. tests/postgres/test_completing.py covers the application's transaction."""
+
+from contextlib import closing
+
+import pytest
+
+from telha_queue import App, Scope, current_job
+from telha_queue.errors import JobFailed
+from telha_queue.facade.operations import Permission
+from telha_queue.server.tokens import Tokens
+from tests.polling import TIMEOUT_SECS
+
+
+def charge() -> set[int]:
+    with current_job().completing(using=object(), value={5}):
+        return set()
+
+
+async def charge_async() -> set[int]:
+    async with current_job().completing(using=object(), value={5}):
+        return set()
+
+
+@pytest.mark.parametrize("function", [charge, charge_async])
+def test_testing_ignores_the_connection(app, function):
+    with app.testing():
+        assert app.task(function).enqueue().result(0) == {5}
+
+
+def test_a_servers_worker_can_store_a_value_but_not_join_a_transaction(served_directory):
+    address = f"unix:{served_directory}/telha.sock"
+    token = Tokens(served_directory).create("worker", [Scope.named("app")], {Permission.LEASE})
+
+    def count() -> int:
+        with current_job().completing(value=5):
+            return 0
+
+    with closing(App(address)) as owner, closing(App(address, token=token)) as app:
+        app.task(charge), app.task(count)
+        refused, stored = owner.enqueue("charge", max_attempts=1), owner.enqueue("count")
+        with app.worker():
+            assert stored.result(TIMEOUT_SECS) == 5
+            with pytest.raises(JobFailed, match="needs a queue in the application's database"):
+                refused.result(TIMEOUT_SECS)
