@@ -55,6 +55,10 @@ MAX_INLINE_BYTES = 4096
 """A larger payload or result is stored outside the record."""
 SCHEDULE_KIND, SIGNAL_KIND, WAKE_KIND = CONTROL_KINDS = "telha.schedule", "telha.signal", "telha.wake"
 """The kinds of the jobs that drive stored schedules and workflows."""
+GUARD_KIND = "telha.guard"
+"""The kind of the jobs that notice crashes for `on_dead`. The engines treat it like an application's kind."""
+INTERNAL_KINDS = (*CONTROL_KINDS, GUARD_KIND)
+"""The kinds whose handlers belong to the queue itself."""
 
 
 @attribute_only(after="fairness")

@@ -13,7 +13,7 @@ from contextlib import suppress
 from typing import Any, NamedTuple
 from uuid import UUID
 
-from telha_queue.config import SIGNAL_KIND, WAKE_KIND
+from telha_queue.config import GUARD_KIND, SIGNAL_KIND, WAKE_KIND
 from telha_queue.data import Data
 from telha_queue.errors import CorruptRecord, JobNotFound, PermissionDenied, UnsupportedByEngine
 from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec, JobState, shown_error
@@ -29,6 +29,7 @@ SUPERSEDED = "their workflows have replaced or given up on them"
 UNCOLLECTED = "their workflows have not collected their outcomes"
 CLEANS_UP = "they clean up after workflows"
 WAKES = "unfinished workflows need them to wake"
+GUARDS = "unfinished jobs need them for on_dead"
 ENQUEUED_AGAIN = "their workflows will enqueue them again"
 ALREADY_ENDED = "they had ended before their workflows were exported"
 
@@ -115,14 +116,14 @@ class Membership:
         return CLEANS_UP if _is_clean_up(job) else self.refuse_cancel_all(job)
 
     def refuse_cancel_all(self, job: JobRecord) -> str | None:
-        """Cancelling a whole scope leaves nothing to run, except what the workflows that go on need."""
+        """Cancelling a whole scope leaves nothing to run, except what the workflows and jobs that go on need."""
+        if job.kind == GUARD_KIND:
+            return GUARDS if any(map(self._goes_on, job.waits_for)) else None
         if job.kind not in (SIGNAL_KIND, WAKE_KIND) and not is_deferred(job):
             return None
         with suppress(*_UNREADABLE):
-            if (workflow_id := workflow_id_of(job)) is not None:
-                workflow = self._find(workflow_id)
-                if workflow.state not in FINISHED_STATES and not self._is_included(workflow):
-                    return CLEANS_UP if _is_clean_up(job) else WAKES
+            if (workflow_id := workflow_id_of(job)) is not None and self._goes_on(workflow_id):
+                return CLEANS_UP if _is_clean_up(job) else WAKES
         return None
 
     def refuse_purge(self, job: JobRecord) -> str | None:
@@ -145,6 +146,13 @@ class Membership:
         # The step of a `start` or `defer` does not count its one job.
         is_known = origin.step and place.position < _integer(origin.step, "enqueued", 1)
         return None if is_known or origin.workflow.state is JobState.COMPLETED else ENQUEUED_AGAIN
+
+    def _goes_on(self, job_id: UUID) -> bool:
+        try:
+            job = self._find(job_id)
+        except _UNREADABLE:
+            return False
+        return job.state not in FINISHED_STATES and not self._is_included(job)
 
     def _stays_dead(self, workflow: JobRecord) -> bool:
         return workflow.state is JobState.DEAD and not self._is_included(workflow)

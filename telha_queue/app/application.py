@@ -20,11 +20,12 @@ from telha_queue.app.handlers import call_directly, task_handler, tolerate_remov
 from telha_queue.app.handles import WorkflowHandle
 from telha_queue.app.inline_queue import InlineQueue
 from telha_queue.app.location import Location
+from telha_queue.app.on_dead import reaction_of
 from telha_queue.app.options import JobOptions, TaskOptions, WorkerOptions, WorkflowOptions
 from telha_queue.app.source import QueueSource
 from telha_queue.app.tasks import AppTask, AsyncAppTask, AsyncWorkflow, BoundTask, Workflow, as_job_id
 from telha_queue.app.undeclared import UndeclaredTask
-from telha_queue.config import CONTROL_KINDS, MAX_KIND_BYTES, WAKE_KIND, QueueConfig
+from telha_queue.config import CONTROL_KINDS, INTERNAL_KINDS, MAX_KIND_BYTES, WAKE_KIND, QueueConfig
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import ConfigError, InvalidArgument, InvalidType, JobError, short_repr
 from telha_queue.facade import arguments as check
@@ -40,6 +41,7 @@ from telha_queue.worker.hooks import Middleware, ResourceFactory, validate_hooks
 from telha_queue.worker.leasing.permissions import may_enqueue, require_feature, scope_for_token
 from telha_queue.worker.logs import current_job as running_record
 from telha_queue.worker.policy import resolve_policy
+from telha_queue.worker.reactions import with_guard
 from telha_queue.worker.retry_classification import ErrorRules
 from telha_queue.worker.scheduling.cron import Recurrence
 from telha_queue.worker.selection import Selection, select_tasks
@@ -238,6 +240,8 @@ class App:
         """
         if not isinstance(retries_before_except, bool):
             raise ConfigError(f"retries_before_except must be True or False, not {short_repr(retries_before_except)}")
+        if "on_dead" in options:
+            raise ConfigError("a workflow has no option on_dead; use flow.defer to clean up after it")
         if unknown := sorted(options.keys() - WorkflowOptions.__optional_keys__):
             raise ConfigError(f"a workflow has no option {unknown[0]}; for a process or a batch, gather a task")
         adapt = partial(workflow_handler, retries_before_except=retries_before_except)
@@ -245,8 +249,9 @@ class App:
 
     @property
     def tasks(self) -> list[AnyTask]:
-        """The tasks for a `Worker`: those declared so far, and the control tasks if there is a workflow."""
-        return [*(each.task for each in self._declared.values()), *(CONTROL_TASKS if self._has_workflows else ())]
+        """The tasks for a `Worker`: those declared so far, and the queue's own that workflows and `on_dead` need."""
+        declared = [each.task for each in self._declared.values()]
+        return with_guard([*declared, *(CONTROL_TASKS if self._has_workflows else ())])
 
     def enqueue(
         self, kind: str, arguments: Mapping[str, Any] | None = None, **options: Unpack[JobOptions]
@@ -368,7 +373,7 @@ class App:
         return self._declared.get(kind) or UndeclaredTask(self._source, kind)
 
     def _task_to_enqueue(self, kind: str, options: JobOptions) -> BoundTask[..., Any, Any]:
-        if check.name("kind", kind, MAX_KIND_BYTES) in CONTROL_KINDS:
+        if check.name("kind", kind, MAX_KIND_BYTES) in INTERNAL_KINDS:
             raise InvalidArgument(f"kind {kind!r} is used by the queue itself; name a task or workflow")
         return self._task_of(kind).options(**options)
 
@@ -420,6 +425,7 @@ class App:
             raise ConfigError(f"a kind must be a string, not {short_repr(kind)}")
         base, factor, cap = [options.pop(f"backoff_{field}", None) for field in ("base_secs", "factor", "cap_secs")]
         backoff = Backoff(to_secs(base), factor, to_secs(cap)) if [base, factor, cap] != [None] * 3 else None
+        on_dead = options.pop("on_dead", None)
         options = {"codec": TYPED, "keeps_result": True, **options}
         if options["codec"] is None:
             raise ConfigError("an App's task needs a codec; for raw payloads, use telha_queue.worker.task")
@@ -430,13 +436,14 @@ class App:
             if chosen is None:
                 raise ConfigError(f"{short_repr(function)} has no name; give it a kind, as in app.{name}('resize')")
             earlier = self._declared.get(chosen)
-            if chosen in CONTROL_KINDS or (earlier and not redefines(function, earlier.__wrapped__)):
+            if chosen in INTERNAL_KINDS or (earlier and not redefines(function, earlier.__wrapped__)):
                 holder = earlier or "the queue itself"
                 raise ConfigError(f"kind {chosen!r} is used by {holder}; choose another with @app.{name}(kind=...)")
             if earlier and has_ambiguous_name(function):
                 log.warning("%s was declared again and is replaced; to keep both, give each its own kind", earlier)
             declared = task(chosen, **options)(handler)
             declared.limits.backoff = backoff
+            declared.limits.on_dead = None if on_dead is None else reaction_of(declared, on_dead, self._source)
             declared.limits.is_workflow = name == "workflow"
             vars(declared.function)["__wrapped__"] = function  # for `task_path`, however many adapters there are
             if adapt is task_handler and declared.limits.batch is None and declared.function is handler:

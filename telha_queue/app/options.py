@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from datetime import datetime, timedelta
 from typing import Any, Literal, TypedDict
 from uuid import UUID
@@ -96,7 +96,30 @@ class WorkflowOptions(HandlerOptions, total=False):
 
 
 class TaskOptions(WorkflowOptions, total=False):
-    """The options of `App.task`: those that `WorkflowOptions` describes, and `process`."""
+    """The options of `App.task`: those that `WorkflowOptions` describes, `on_dead` and `process`."""
+
+    on_dead: Callable[..., Any] | None
+    """A task of the same app that gets one job when an error, a timeout or a crash ends a job of this task.
+
+    That job has the dead job's scope and arguments, and `Job.death` describes the failure. Its task must have the same
+    parameters and codec, and supplies the priority, attempts, cost and default arguments. The group and headers are not
+    inherited. Each death after an operator's retry gets another job. A cancellation, a dead dependency and an expiry
+    while the job is pending do not count; a failure that leaves no time for a retry does, with the reason "expired".
+
+    The job is enqueued in the write of the final failure. To notice a crash, the worker first enqueues a dependent job
+    of kind "telha.guard" with a copy of the payload. It does so before the last attempt, before a retry that precedes
+    it, and for a job that can expire; `max_crashes` counts like `max_attempts`.
+
+    - A guard runs when its job has ended, in any worker of the app, without middleware. It then purges itself. Limits
+      and pauses that cover all kinds apply to it, and a bulk cancellation skips it while its job goes on.
+    - A token needs `enqueue`, for crashes also `read:work_item`, and the permission to write for purging guards.
+    - A full backlog or a missing permission is logged, and delays neither the attempt nor its outcome. A guard retries
+      a refused job. Without a guard, that job is lost.
+    - If retention purges the dead job before its guard has run, the guard reacts with the reason "unknown", even to a
+      cancellation. After any earlier purge, it does nothing. A reaction can repeat only if the first is purged, or its
+      idempotency key expires, before the guard has run.
+    - Workers of release 0.4.0 add no guards and run none. A death there counts only if the job already has one.
+    """
 
     process: bool
     """Run the handler, which cannot be async, in a child process.

@@ -11,6 +11,7 @@ The worker uses only the `Queue` API, so it runs on every engine. `worker.py` de
 """
 
 from telha_queue.worker.codecs import JSON, MSGPACK, BadPayload, Codec
+from telha_queue.worker.deaths import Death
 from telha_queue.worker.job import Job, Lost
 from telha_queue.worker.lanes import Lane
 from telha_queue.worker.periodic import periodic
@@ -25,6 +26,7 @@ __all__ = [
     "BytesBatchTask",
     "BytesTask",
     "Codec",
+    "Death",
     "ErrorRules",
     "JSON",
     "Job",

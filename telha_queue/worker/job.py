@@ -26,6 +26,7 @@ from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.transaction import Transaction
 from telha_queue.worker.completing import Completing, CompletingInTransaction
+from telha_queue.worker.deaths import Death
 
 log = logging.getLogger("telha_queue.worker")
 
@@ -220,6 +221,11 @@ class Job(JobBase):
     def headers(self) -> Mapping[str, str]:
         """Metadata enqueued with the job, such as the trace context."""
         return self.record.headers
+
+    @property
+    def death(self) -> Death | None:
+        """The failure that this job reacts to, if it was enqueued because of `on_dead`. Otherwise None."""
+        return Death._from_headers(self.record.headers)
 
     @property
     def attempt(self) -> int:

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 from difflib import get_close_matches
 from typing import Any
 
-from telha_queue.config import CONTROL_KINDS
+from telha_queue.config import INTERNAL_KINDS
 from telha_queue.errors import ConfigError, short_repr
 from telha_queue.worker.task import AnyTask
 
@@ -19,13 +19,13 @@ def select_tasks(tasks: Sequence[AnyTask], only: Selection, exclude: Selection) 
     """Return the tasks in `only` that are not in `exclude`, and the control tasks. Raises ConfigError."""
     if only is None and exclude is None:
         return [*tasks]
-    known = {task.kind for task in tasks}.difference(CONTROL_KINDS)
+    known = {task.kind for task in tasks}.difference(INTERNAL_KINDS)
     chosen = known if only is None else _kinds(only, known)
     if exclude is not None:
         chosen = chosen - _kinds(exclude, known)
     if not chosen:
         raise ConfigError("the selection leaves the worker no task; change --only (only) or --except (exclude)")
-    return [task for task in tasks if task.kind in chosen or task.kind in CONTROL_KINDS]
+    return [task for task in tasks if task.kind in chosen or task.kind in INTERNAL_KINDS]
 
 
 def _kinds(selection: object, known: set[str]) -> set[str]:

@@ -24,6 +24,7 @@ from telha_queue.worker.policy import Policy
 from telha_queue.worker.processes.cpus import usable_cpus
 from telha_queue.worker.processes.environment import check_green_threads
 from telha_queue.worker.processes.supervisor_link import SupervisorLink
+from telha_queue.worker.reactions import with_guard
 from telha_queue.worker.scheduling.stored_schedules import schedule_task
 from telha_queue.worker.task import AnyTask, BytesTask, Task, unwrap_task
 
@@ -103,7 +104,9 @@ class Settings:
 def resolve_tasks(tasks: Iterable[AnyTask], policy: Policy, stored_schedules: bool) -> list[AnyTask]:
     """Return the tasks under the policy, followed by any internal task. Raises ConfigError."""
     internal = [schedule_task()] if stored_schedules else []
-    return [task if task in internal else policy.apply(task) for task in _validate_tasks([*tasks, *internal])]
+    return [
+        task if task in internal else policy.apply(task) for task in with_guard(_validate_tasks([*tasks, *internal]))
+    ]
 
 
 def resolve_worker_id(chosen: str | None, link: SupervisorLink | None) -> str:

@@ -86,7 +86,8 @@ class Limits:
 
     __slots__ = (
         "backoff", "batch", "batch_wait_secs", "concurrency", "default_max_attempts", "is_async", "is_process",
-        "is_stopping", "is_workflow", "late", "on_cancel", "progress_secs", "retries_timeout", "rules", "timeout_secs",
+        "is_stopping", "is_workflow", "late", "on_cancel", "on_dead", "progress_secs", "retries_timeout", "rules",
+        "timeout_secs",
     )  # fmt: skip
 
     def __init__(
@@ -138,6 +139,8 @@ class Limits:
         """Set when the worker begins to stop."""
         self.backoff: Backoff | None = None
         """Overrides the queue's backoff."""
+        self.on_dead: JobSpec | None = None
+        """The kind and options of the job that follows a death; see reactions.py."""
 
 
 class _Task(Generic[R]):

@@ -6,6 +6,7 @@ whereas leases, timeouts and outcomes belong to each of a holder's `jobs`.
 
 from __future__ import annotations
 
+import asyncio
 import logging
 import random
 import secrets
@@ -45,6 +46,7 @@ from telha_queue.worker.monitoring.telemetry import is_observed
 from telha_queue.worker.periodic import PeriodicScheduler
 from telha_queue.worker.policy import exhausted_outcome
 from telha_queue.worker.processes.process_pool import ProcessPool
+from telha_queue.worker.reactions import add_guards, needs_guard
 from telha_queue.worker.retry_classification import ErrorRules
 from telha_queue.worker.slots import Slots
 from telha_queue.worker.task import AnyTask
@@ -272,8 +274,11 @@ class Executor:
         outcomes: list[Outcome] | None
         if not self._may_be_held and holder.start_if_plain(self._plain_tasks):
             outcomes = self._invoker.call(holder.task, (holder,))
-        elif (outcomes := self._prepare(holder)) is None:
-            outcomes = self._call(holder)
+        else:
+            if holder.task.limits.on_dead is not None:  # before the timers start
+                add_guards(holder.jobs)
+            if (outcomes := self._prepare(holder)) is None:
+                outcomes = self._call(holder)
         self._finish(holder, outcomes)
 
     def _call(self, holder: RunningJob) -> list[Outcome]:
@@ -297,6 +302,8 @@ class Executor:
         if holder.has_outcome or holder.is_interrupted:  # the job has ended while the loop was blocked
             return None
         if holder.task not in self._plain_tasks:
+            if holder.task.limits.on_dead is not None and (unguarded := [*filter(needs_guard, holder.jobs)]):
+                await asyncio.to_thread(add_guards, unguarded)
             self._on_handler_start(holder)
             if holder.task.limits.on_cancel == "interrupt":
                 handler = self._invoker.call_async(holder.task, holder.jobs)
@@ -463,7 +470,7 @@ class Executor:
 def _is_plain(task: AnyTask) -> bool:
     """Whether a job without headers, which cannot be a periodic tick, can go straight to the `Invoker`."""
     limits = task.limits
-    settings = (limits.timeout_secs, limits.progress_secs, limits.default_max_attempts, limits.batch)
+    settings = (limits.timeout_secs, limits.progress_secs, limits.default_max_attempts, limits.batch, limits.on_dead)
     return not limits.is_process and limits.on_cancel == "notify" and all(setting is None for setting in settings)
 
 

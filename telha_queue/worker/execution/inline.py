@@ -35,10 +35,11 @@ from telha_queue.worker.hooks import Lifespan, Middleware, ResourceFactory, vali
 from telha_queue.worker.job import Job
 from telha_queue.worker.leasing.external_commits import adopt_completion, unless_committed
 from telha_queue.worker.leasing.lease_recovery import LeaseRecovery
-from telha_queue.worker.leasing.outcome_writer import requeue
+from telha_queue.worker.leasing.outcome_writer import requeue, to_failure
 from telha_queue.worker.leasing.stop_reports import report_stop
 from telha_queue.worker.periodic import HANDOVER, PeriodicScheduler
 from telha_queue.worker.policy import exhausted_outcome, resolve_policy
+from telha_queue.worker.reactions import add_guards, store_failure, with_guard
 from telha_queue.worker.retry_classification import ErrorRules
 from telha_queue.worker.scheduling.stored_schedules import schedule_task
 from telha_queue.worker.task import AnyTask
@@ -85,7 +86,7 @@ def run_due(
     policy = resolve_policy(
         preset, rules=rules, applies_max_attempts=applies_max_attempts, lease_grace_secs=lease_grace_secs, late=late
     )
-    by_kind = {task.kind: policy.apply(task) for task in tasks}
+    by_kind = {task.kind: policy.apply(task) for task in with_guard([*tasks])}
     if stored_schedules:
         by_kind[SCHEDULE_KIND] = schedule_task()
     loop = _loop or InlineLoop()
@@ -125,6 +126,8 @@ def run_due(
                     records.append(record)
                 else:
                     queue.release(record)
+            if task.limits.on_dead is not None:
+                add_guards(Job(record, queue, task) for record in records)
             maybe_crash("leased")
             skips = {record.job_id: scheduler.prepare(record) or exhausted_outcome(task, record) for record in records}
             jobs = [Job(each, queue, task) for each in records if not skips[each.job_id]]
@@ -176,14 +179,7 @@ def _write_outcome(job: Job, outcome: Outcome) -> JobRecord:
         if isinstance(outcome, Done):
             return queue.complete(record, result=outcome.result, late=limits.late)
         if isinstance(outcome, Failed):
-            return queue.fail(
-                record,
-                outcome.error,
-                retryable=outcome.retryable,
-                delay_secs=outcome.delay_secs,
-                cause=outcome.cause,
-                default_max_attempts=limits.default_max_attempts,
-            )
+            return store_failure(queue, limits.on_dead, to_failure(job, outcome))
         return requeue(queue, record, outcome)
     except LeaseConflict as conflict:
         adopt_completion(job, outcome, conflict)

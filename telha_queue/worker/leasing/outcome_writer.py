@@ -41,9 +41,11 @@ from telha_queue.queue import Queue
 from telha_queue.worker.execution.outcome import DONE, REJECTIONS, Done, Failed, Outcome, Requeued, rejection_failure
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.execution.stop_deadline import StopDeadline
+from telha_queue.worker.job import Job
 from telha_queue.worker.leasing.external_commits import adopt_completion
 from telha_queue.worker.leasing.refills import Refill
 from telha_queue.worker.leasing.releasing import release_together
+from telha_queue.worker.reactions import store_failure
 from telha_queue.worker.slots import Slots
 
 log = logging.getLogger("telha_queue.worker")
@@ -215,7 +217,7 @@ class OutcomeWriter:
             for job in batch
             if job.write_result is None and type(job.outcome) is not Requeued and not job._has_committed
         ]
-        self._write(unwritten, self._finish, self._maybe_applied)
+        self._write_endings(unwritten, self._maybe_applied)
         self._write([job for job in batch if _is_plain_release(job)], self._release_together)
         for job in batch:
             if isinstance(job.outcome, Requeued) and not job._has_committed and job.write_result is None:
@@ -233,8 +235,13 @@ class OutcomeWriter:
                 job.write_result = job._released
             if isinstance(job.write_result, REJECTIONS):
                 job.set_outcome(rejection_failure(job.outcome, job.write_result))
-                self._write([job], self._finish)
+                self._write_endings([job])
         self._conclude(self._set_locked_aside(batch))
+
+    def _write_endings(self, jobs: Sequence[RunningJob], maybe_applied: bool = False) -> None:
+        self._write([job for job in jobs if not _may_react(job)], self._finish, maybe_applied)
+        for job in filter(_may_react, jobs):
+            self._write([job], self._fail_alone)
 
     def _set_locked_aside(self, batch: Sequence[RunningJob]) -> Sequence[RunningJob]:
         """Move the locked jobs to `_locked`, and return the others."""
@@ -261,13 +268,21 @@ class OutcomeWriter:
     def _finish(self, jobs: Sequence[RunningJob], **lease: Any) -> Sequence[JobRecord]:
         """Store the completions and failures among the jobs in one write. Returns the jobs that it has leased."""
         done, records, results, others = split_completions(jobs, Done)
-        failed = [job for job in others if type(job.outcome) is Failed]
-        failures = [_to_failure(job) for job in failed]
+        failed = [job for job in others if type(job.outcome) is Failed and not _may_react(job)]
+        failures = [to_failure(job, job.outcome) for job in failed]
         written, leased = self._queue.finish_many(records, results, failures, late=self._late, **lease)
         if any(type(each) is not JobLocked for each in written):
             self._on_answer()
         set_write_results(done + failed, written)
         return leased
+
+    def _fail_alone(self, jobs: Sequence[RunningJob]) -> None:
+        [job] = jobs
+        try:
+            job.write_result = store_failure(self._queue, job.task.limits.on_dead, to_failure(job, job.outcome))
+        except LeaseConflict as conflict:  # as a result, so that `_write` can tell whether an earlier try has applied
+            job.write_result = conflict
+        self._on_answer()
 
     def _release(self, jobs: Sequence[RunningJob]) -> None:
         [job] = jobs
@@ -380,8 +395,13 @@ def _may_have_applied(error: BaseException) -> bool:
     return getattr(error, "outcome", "none") == "unknown"
 
 
-def _to_failure(job: RunningJob) -> Failure:
-    outcome = job.outcome
+def _may_react(job: RunningJob) -> bool:
+    """Whether the outcome needs a write of its own, which may also enqueue the job of `on_dead`."""
+    return type(job.outcome) is Failed and job.task.limits.on_dead is not None
+
+
+def to_failure(job: Job, outcome: Outcome) -> Failure:
+    """Return the arguments of `Queue.fail` for an outcome that is `Failed`."""
     assert isinstance(outcome, Failed)
-    limit = job.task.limits.default_max_attempts
+    limit = job._task.limits.default_max_attempts
     return Failure(job.record, outcome.error, outcome.retryable, outcome.delay_secs, outcome.cause, limit)

@@ -1,0 +1,33 @@
+"""What the job of an `on_dead` task knows about the job that died. It is in headers, so it outlives that job."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import NamedTuple
+from uuid import UUID
+
+_HEADERS = "telha-dead-job", "telha-dead-reason", "telha-dead-error"
+_MAX_ERROR_BYTES = 800
+
+
+class Death(NamedTuple):
+    """The final failure of a job; see `Job.death`."""
+
+    job_id: UUID
+    reason: str
+    """Its `dead_reason`, or "unknown" if it crashed and was retried or purged before a worker could read that."""
+    error: str
+    """The first line of its last error, shortened to 800 bytes. The dead job's trail has the traceback."""
+
+    def _to_headers(self) -> dict[str, str]:
+        line = "".join(char if char.isprintable() else " " for char in self.error.partition("\n")[0])
+        error = line.encode()[:_MAX_ERROR_BYTES].decode(errors="ignore")
+        return dict(zip(_HEADERS, (str(self.job_id), self.reason, error), strict=True))
+
+    @classmethod
+    def _from_headers(cls, headers: Mapping[str, str]) -> Death | None:
+        try:
+            job_id, reason, error = (headers[name] for name in _HEADERS)
+            return cls(UUID(job_id), reason, error)
+        except (KeyError, ValueError):
+            return None

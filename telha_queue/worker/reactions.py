@@ -1,0 +1,192 @@
+"""`on_dead`: enqueues a *reaction* when a failed attempt ends a job.
+
+A worker that stores the final failure enqueues the reaction in the same transaction. A crashed worker stores nothing,
+so a job that a crash could end first gets a *guard*: a dependent job, which runs once the job has ended and enqueues
+the reaction if that is due. Both use one idempotency key per death. docs/internals/format.md specifies these jobs.
+"""
+
+from __future__ import annotations
+
+import json
+import logging
+from collections.abc import Iterable, Sequence
+from contextlib import suppress
+from typing import Any
+from uuid import UUID
+
+from telha_queue._internal._codec import decode_record
+from telha_queue.config import GUARD_KIND
+from telha_queue.errors import BacklogFull, CorruptionError, IdempotencyConflict, JobError, JobNotFound
+from telha_queue.facade.arguments import failure_info
+from telha_queue.job import Failure, JobRecord, JobSpec, JobState, Unique, explained_error
+from telha_queue.model.transitions import Rejection, policy_for, step
+from telha_queue.queue import Queue
+from telha_queue.worker.deaths import Death
+from telha_queue.worker.execution.outcome import REJECTIONS, summarize
+from telha_queue.worker.job import Job
+from telha_queue.worker.retry_classification import Permanent, Retry
+from telha_queue.worker.task import AnyTask, task
+
+log = logging.getLogger("telha_queue.worker")
+
+_REACTION_HEADER = "telha-reaction"
+_LEASE_HEADER = "telha-lease"
+_GUARD_ATTEMPTS = 100
+_UNKNOWN = "unknown"
+_REFUSALS = (*REJECTIONS, BacklogFull, CorruptionError, IdempotencyConflict, JobNotFound)
+"""Errors that may concern only the reaction, and that repeating the write would not overcome."""
+
+
+def store_failure(queue: Queue, reaction: JobSpec | None, failure: Failure) -> JobRecord:
+    """Like `Queue.fail`, and enqueue the reaction if the job dies. A refused reaction is only logged."""
+    record = failure.lease
+    assert isinstance(record, JobRecord)
+    if reaction is None or (reason := _predict_dead_reason(queue, record, failure)) is None:
+        stored = queue.fail(record, failure.error, **_options_of(failure))
+        if reaction is not None and stored.dead_reason is not None:  # the settings or the time have changed
+            try:
+                death = Death(record.job_id, stored.dead_reason, failure.error)
+                queue.enqueue(record.scope, **_job_for(reaction, death, record)._asdict())
+            except JobError as error:
+                _log_refusal(record, error)
+        return stored
+    try:
+        return _fail_with(queue, failure, _job_for(reaction, Death(record.job_id, reason, failure.error), record))
+    except _REFUSALS as error:
+        stored = queue.fail(record, failure.error, **_options_of(failure))
+        _log_refusal(record, error)
+        return stored
+
+
+def _predict_dead_reason(queue: Queue, record: JobRecord, failure: Failure) -> str | None:
+    fields = decode_record(record.value)
+    command = failure_info(*failure[1:]).command()
+    command = command._replace(worker_id=fields.worker_id or "", lease_generation=fields.lease_generation)
+    failed = step(fields, command, queue.now_us(), policy_for(queue.config, record.kind))
+    return None if isinstance(failed, Rejection) else failed.dead_reason
+
+
+def _fail_with(queue: Queue, failure: Failure, reaction: JobSpec) -> JobRecord:
+    """If the job survives after all, the dependency holds the reaction back until it is cancelled."""
+    scope, job_id = failure.lease.scope, failure.lease.job_id
+    with queue.transaction() as tx:
+        tx.fail(failure.lease, failure.error, **_options_of(failure))
+        tx.enqueue_many(scope, [reaction._replace(depends_on=[job_id], dependency_policy="proceed")])
+    stored, enqueued = tx.jobs
+    if stored.state is not JobState.DEAD:
+        try:
+            queue.cancel(scope, enqueued.job_id, "the failed job will be retried")
+        except JobError as error:
+            log.error("job %s did not die, but its on_dead job %s remains: %s", job_id, enqueued.job_id, error)
+    return stored
+
+
+def _options_of(failure: Failure) -> dict[str, Any]:
+    return dict(zip(Failure._fields[2:], failure[2:], strict=True))
+
+
+def _job_for(reaction: JobSpec, death: Death, source: JobRecord, lease_generation: int | None = None) -> JobSpec:
+    """Describe the reaction to a death. `source` has the payload: it is the dead job's lease, or its guard."""
+    key = f"death of {death.job_id} lease {lease_generation or source.lease_generation}"
+    return reaction._replace(payload=source.payload, idempotency_key=key, headers=death._to_headers())
+
+
+def _log_refusal(record: JobRecord, error: JobError) -> None:
+    log.error("job %s (%s): could not enqueue its on_dead job: %s", record.job_id, record.kind, error)
+
+
+def add_guards(jobs: Iterable[Job]) -> None:
+    """Enqueue or update the guards that jobs of a task with `on_dead` need. Blocks, and only logs an error."""
+    for job in filter(needs_guard, jobs):
+        try:
+            job.queue.enqueue(job.scope, **_guard_of(job.record, job._task.limits.on_dead)._asdict())
+        except JobError as error:
+            log.error("job %s (%s): on_dead will not follow a crash of this attempt: %s", job.job_id, job.kind, error)
+
+
+def needs_guard(job: Job) -> bool:
+    """Whether a crash could end the job in this attempt or, if it has failed before, in the next.
+
+    That next attempt may crash before its handler starts, or run in a release that adds no guard.
+    """
+    record, config = job.record, job.queue.config
+    crashes_left = (record.max_attempts or config.max_attempts) - record.attempts
+    if config.max_crashes:
+        crashes_left = min(crashes_left, config.max_crashes - record.crashes)
+    return crashes_left <= (2 if record.attempts else 1) or record.expires_at is not None
+
+
+def _guard_of(record: JobRecord, reaction: JobSpec) -> JobSpec:
+    """A job has one guard per operator's retry, because an earlier guard may be due and no longer waits for it."""
+    retried_at = max((event.at for event in record.events if event.transition == "retried"), default=0)
+    options = {name: getattr(reaction, name) for name in ("kind", "priority", "max_attempts", "cost")}
+    return JobSpec(
+        GUARD_KIND,
+        record.payload,
+        priority=0,
+        max_attempts=_GUARD_ATTEMPTS,
+        headers={
+            _REACTION_HEADER: json.dumps(options, ensure_ascii=False),
+            _LEASE_HEADER: f"{record.lease_generation}",
+        },
+        unique=Unique(f"guard {retried_at} of {record.job_id}", "leased", "coalesce"),
+        depends_on=[record.job_id],
+        dependency_policy="proceed",
+    )
+
+
+@task(GUARD_KIND, priority=0, max_attempts=_GUARD_ATTEMPTS)
+def guard(job: Job) -> None:
+    """Enqueue the reaction if the guarded job has died of a failed attempt, and then remove this job."""
+    try:
+        reaction, first_lease = JobSpec(**json.loads(job.headers[_REACTION_HEADER])), int(job.headers[_LEASE_HEADER])
+    except (KeyError, ValueError, TypeError):
+        raise Permanent(f"jobs of kind {GUARD_KIND} are enqueued only by workers, for on_dead") from None
+    try:
+        deaths = [found for job_id in job.record.depends_on if (found := _find_death(job, job_id, first_lease))]
+        with job.completing() as tx:
+            for death, lease_generation in deaths:
+                tx.enqueue_many(job.scope, [_job_for(reaction, death, job.record, lease_generation)])
+    except JobError as error:  # the backlog may shrink, and another worker may have the permission
+        raise Retry(summarize(error)) from None
+    with suppress(JobError):  # without the permission to write, it is left to retention
+        job.queue.purge(job.scope, [job.job_id])
+
+
+def _find_death(guard_job: Job, job_id: UUID, first_lease: int) -> tuple[Death, int] | None:
+    """Return a job's first death since a lease, and the generation of the lease that ended in it."""
+    settled = next((event for event in reversed(guard_job.record.events) if event.transition == "settled"), None)
+    if settled is not None and (settled.detail or "").endswith(" completed"):
+        return None
+    queue = guard_job.queue
+    try:
+        return _death_in_trail(queue.get(guard_job.scope, job_id), first_lease)
+    except JobNotFound:
+        # A job that was purged before retention could do so was discarded on purpose, typically after a cancellation.
+        retention_us = queue.config.purge_after_secs * 1_000_000
+        if settled is None or not 0 < retention_us <= queue.now_us() - settled.at:
+            return None
+        return Death(job_id, _UNKNOWN, "the job was purged before its error was read"), first_lease
+
+
+def _death_in_trail(job: JobRecord, first_lease: int) -> tuple[Death, int] | None:
+    found, generation = None, job.lease_generation
+    for event in reversed(job.events):
+        if generation < first_lease:
+            break
+        is_latest = generation == job.lease_generation
+        if event.transition == "leased":
+            generation -= 1
+        elif event.transition != "dead" or event.detail is None:  # a snooze past the expiry has no error
+            continue
+        elif is_latest and job.state is JobState.DEAD and event.at == job.ended_at:
+            found = Death(job.job_id, job.dead_reason or _UNKNOWN, explained_error(job) or event.detail), generation
+        elif not (is_latest and job.state is JobState.COMPLETED):  # retried since, rather than completed late
+            found = Death(job.job_id, _UNKNOWN, event.detail), generation
+    return found
+
+
+def with_guard(tasks: Sequence[AnyTask]) -> list[AnyTask]:
+    """Return the tasks, followed by `guard` if one of them needs it."""
+    is_needed = any(each.limits.on_dead for each in tasks) and all(each.kind != GUARD_KIND for each in tasks)
+    return [*tasks, guard] if is_needed else [*tasks]
