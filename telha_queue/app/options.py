@@ -113,8 +113,8 @@ class TaskOptions(WorkflowOptions, total=False):
     - A guard runs when its job has ended, in any worker of the app, without middleware. It then purges itself. Limits
       and pauses that cover all kinds apply to it, and a bulk cancellation skips it while its job goes on.
     - A token needs `enqueue`, for crashes also `read:work_item`, and the permission to write for purging guards.
-    - A full backlog or a missing permission is logged, and delays neither the attempt nor its outcome. A guard retries
-      a refused job. Without a guard, that job is lost.
+    - A full backlog or a missing permission is logged, and delays neither the attempt nor its outcome. A guard tries
+      five times to enqueue a refused job, and is then dead until an operator retries it. Without one, that job is lost.
     - If retention purges the dead job before its guard has run, the guard reacts with the reason "unknown", even to a
       cancellation. After any earlier purge, it does nothing. A reaction can repeat only if the first is purged, or its
       idempotency key expires, before the guard has run.

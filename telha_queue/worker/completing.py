@@ -9,7 +9,6 @@ from contextlib import ContextDecorator
 from functools import partial
 from typing import Any
 
-from telha_queue.engines.interface import TransactionResult
 from telha_queue.errors import InvalidArgument
 from telha_queue.facade.caller_transaction import CallerTransaction
 from telha_queue.facade.connecting import load_run_using
@@ -96,14 +95,13 @@ class CompletingInTransaction(Completing):
         self._view = view
         self._write()
 
-    def _commit(self, work: WriteSet) -> TransactionResult:
+    def _commit(self, work: WriteSet) -> Any:
         if self._view._transaction_start() != self._transaction_start:
             raise InvalidArgument(
                 "the connection's transaction ended inside the block of completing(), so the job cannot commit with "
                 "its rows; commit or roll back after the block"
             )
-        result: TransactionResult = self._view._commit(work, False)
-        return result
+        return self._view._commit(work, False)
 
     async def _lend(self, work: Callable[[Queue], None]) -> None:
         # A shared pool could queue the call behind others that wait for its locks. The second thread cancels the first.

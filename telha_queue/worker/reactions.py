@@ -31,7 +31,8 @@ log = logging.getLogger("telha_queue.worker")
 
 _REACTION_HEADER = "telha-reaction"
 _LEASE_HEADER = "telha-lease"
-_GUARD_ATTEMPTS = 100
+_GUARD_ATTEMPTS = 5
+"""Few, because under an ordered limit a retrying guard holds back the jobs that would make room in a full backlog."""
 _UNKNOWN = "unknown"
 _REFUSALS = (*REJECTIONS, BacklogFull, CorruptionError, IdempotencyConflict, JobNotFound)
 """Errors that may concern only the reaction, and that repeating the write would not overcome."""
