@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import shlex
 import signal
 import socket
 import sys
@@ -40,6 +41,7 @@ from telha_queue.shared.settings import (
     from_resolved,
     require_known,
     stated_settings,
+    storing_command,
     to_config,
     to_settings,
     without_overridden,
@@ -242,10 +244,13 @@ class Launcher:
 
     def _check(self, settings: Settings) -> None:
         if text := conflicts(self._stated, settings):
+            if command := storing_command(self._stated, settings):
+                remedy = f"store yours for all of them with `{command} --path {shlex.quote(str(self.directory.path))}`"
+            else:
+                remedy = "close the queue in every process first, and give a server yours as TELHA_JOBS_* variables"
             raise ConfigError(
                 f"{self.directory.path} is already open with {text}; processes that share a queue need the same "
-                "settings: use those, adopt them by omitting config and the TELHA_JOBS_* variables, "
-                "or close the queue in every process first"
+                f"settings: use those, adopt them by omitting config and the TELHA_JOBS_* variables, or {remedy}"
             )
 
     def _accept(self, channel: Channel, poller: Poller) -> Channel:

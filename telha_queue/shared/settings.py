@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import os
+import shlex
 from collections.abc import Container, Iterable, Mapping
 from typing import Any
 
 from telha_queue.config import ENV_PREFIX, SETTING_NAMES, QueueConfig
-from telha_queue.engines.rules.settings import STORABLE
+from telha_queue.engines.rules.settings import STORABLE, encode
 from telha_queue.errors import UnsupportedByEngine, short_repr
 from telha_queue.reports import Setting
 
@@ -50,6 +51,15 @@ def require_known(names: Iterable[str], known: Container[str]) -> None:
             f"the queue's owner is too old to support {', '.join(unknown)}; "
             "upgrade it and restart the processes that use the queue"
         )
+
+
+def storing_command(stated: Settings, current: Settings) -> str:
+    """Return the command that resolves all conflicts by storing the stated values, or "" if one cannot be stored."""
+    differing = {name: value for name, value in stated.items() if current.get(name, value) != value}
+    if not differing.keys() <= set(STORABLE):
+        return ""
+    texts = {name: value if isinstance(value, str) else encode(value).decode() for name, value in differing.items()}
+    return shlex.join(["telha", "config", "set", *(f"{name}={text}" for name, text in texts.items())])
 
 
 def conflicts(stated: Settings, current: Settings) -> str:

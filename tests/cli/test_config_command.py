@@ -1,11 +1,14 @@
 """`telha config`."""
 
 import json
+import shlex
 
 import pytest
 
 from telha_queue import Queue, QueueConfig, Scope, connect
 from telha_queue.cli import worker as worker_command
+from telha_queue.errors import ConfigError
+from telha_queue.server import Server, ServerSettings
 from telha_queue.worker import Worker
 from tests.polling import wait_until
 
@@ -59,6 +62,18 @@ def test_retention_of_completed_jobs_beside_copy_export_and_import(telha, path, 
         assert telha("jobs", "enqueue", "--jsonl", "-", stdin=export.stdout.encode()).exit_code == 0
     with Queue.open(path, shared=True) as queue:
         assert queue.lease_next(Scope.SYSTEM, worker_id="w").kind == second.kind
+
+
+def test_a_conflict_with_a_server_names_the_command_that_resolves_it(telha, path):
+    config = QueueConfig(fairness="fair", backoff_base_secs_by_kind={"a b": 1}, purge_completed_after_secs=0.5)
+    with Queue.open(path) as served, Server(served, path, ServerSettings(http=None)):
+        with pytest.raises(ConfigError, match="give a server yours as TELHA_JOBS_"):
+            Queue.open(path, config.replace(durability="os"), shared=True)
+        with pytest.raises(ConfigError) as caught:
+            Queue.open(path, config, shared=True)
+        assert telha(*shlex.split(str(caught.value).split("`")[1])[1:]).exit_code == 0
+        with Queue.open(path, config, shared=True) as queue:
+            assert queue.config == config
 
 
 def test_a_postgres_url_names_the_queue(telha, postgres_url):
