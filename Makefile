@@ -120,7 +120,7 @@ test-django: ## Test the Django backend with Django 6 (needs micromamba, or DJAN
 EXAMPLE := docs/examples/pdf_search
 build/example/.installed: pyproject.toml $(EXAMPLE)/requirements.txt .venv/.made
 	@$(PY) -m venv $(@D)
-	@TELHA_COMPILE=0 $(@D)/bin/pip --disable-pip-version-check -qq install --editable ".[postgres,server]" \
+	@TELHA_COMPILE=0 $(@D)/bin/pip --disable-pip-version-check -qq install --editable ".[cli,metrics,postgres,server]" \
 		-r $(EXAMPLE)/requirements.txt
 	@touch $@
 

@@ -35,6 +35,7 @@ spec:
           ports:
             - {name: health, containerPort: 9400}
           env:
+            - {name: HOME, value: /var/lib/telha}
             - name: TELHA_SERVER
               valueFrom:
                 secretKeyRef: {name: telha-database, key: url}
@@ -42,6 +43,8 @@ spec:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities: {drop: [ALL]}
+          # Each process that uses a model loads its own copy. Add the model's size to --max-memory, or the process is
+          # recycled again and again, and add it here once for each such process.
           resources:
             requests: {cpu: "1", memory: 1536Mi}
             limits: {memory: 1536Mi}
@@ -58,5 +61,7 @@ spec:
             timeoutSeconds: 5
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
+            - {name: home, mountPath: /var/lib/telha}
       volumes:
         - {name: tmp, emptyDir: {}} # keeps the workers' lock files when the container restarts
+        - {name: home, emptyDir: {}} # for caches, such as downloaded models; it is lost with the pod

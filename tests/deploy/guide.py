@@ -130,8 +130,8 @@ class Machine:
     def _start(self, name):
         unit, environment = self._unit(name), {key: self.variables[key] for key in self.base_variables}
         for file in unit["EnvironmentFile"]:
-            if not file.startswith("-"):
-                environment.update(word.split("=", 1) for word in shlex.split(Path(file).read_text(), comments=True))
+            if (path := Path(file.removeprefix("-"))).exists() or not file.startswith("-"):
+                environment.update(word.split("=", 1) for word in shlex.split(path.read_text(), comments=True))
         (self.root / "var/lib" / unit["StateDirectory"][0]).mkdir(parents=True, exist_ok=True)
         command = re.sub(r"\$(\w+)", lambda match: environment[match[1]], *unit["ExecStart"]).split()
         process = subprocess.Popen(command, cwd=unit.get("WorkingDirectory", ["/"])[0], env=environment)

@@ -46,6 +46,13 @@ def test_manifests_agree():
     assert applied == {path.name for path in KUBERNETES.iterdir()}
 
 
+def test_worker_can_write_to_the_home_of_the_image():
+    home = re.search(r"--home-dir (\S+)", (KUBERNETES.parent / "docker/Dockerfile").read_text())[1]
+    assert {"name": "HOME", "value": home} in container("worker")["env"]
+    [name] = (mount["name"] for mount in container("worker")["volumeMounts"] if mount["mountPath"] == home)
+    assert {"name": name, "emptyDir": {}} in pod("worker")["volumes"]
+
+
 def test_connections_fit_a_default_postgresql():
     workers = documents("autoscaling")[0]["spec"]["maxReplicaCount"] * int(option("worker", "--processes"))
     servers = documents("server")[0]["spec"]["replicas"]

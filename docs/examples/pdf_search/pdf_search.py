@@ -1,8 +1,26 @@
 """Semantic search over each tenant's PDFs. See docs/guides/fastapi.md for the commands.
 
-PDF_QUEUE   the queue: a directory or a PostgreSQL URL
-PDF_DATA    the folder for uploads and the index, which the web server and the parsing workers share
-PDF_MODEL   a model on the Hugging Face Hub, or a folder with tokenizer.json and onnx/model.onnx
+TELHA_SERVER      a PostgreSQL URL
+TELHA_QUEUE_PATH  the queue's directory, if there is no URL
+PDF_DATA          the folder for uploads and the index, which the web server and the parsing workers share
+PDF_MODEL         a model on the Hugging Face Hub, or a folder with tokenizer.json and onnx/model.onnx
+
+To deploy it, follow docs/guides/deployment.md with this folder as APP. With systemd, start these workers in place of
+`telha-worker@tasks`, and give `uvicorn pdf_search:app` a unit with the same user and environment:
+
+    echo 'WORKER_OPTIONS="--processes 2 --concurrency 16 --except embed"' > /etc/telha/worker-pdf_search.env
+    echo 'WORKER_OPTIONS="--only embed"' > /etc/telha/worker-pdf_embed.env
+    systemctl enable --now telha.target telha-server telha-worker@pdf_search telha-worker@pdf_embed
+
+On Kubernetes, apply worker.yaml twice under different names, with one of these lines in place of `tasks`. Mount one
+volume as PDF_DATA in the first and in the web server. The index is in SQLite, so those pods must share a node.
+
+    --except=embed pdf_search
+    --only=embed pdf_search
+
+Either way, store the settings once. Tenants then take turns, and the many completed jobs go long before dead ones:
+
+    telha config set fairness=fair purge_completed_after_secs=1h purge_after_secs=30d
 
 There is no authentication. In production, take the tenant from the caller's credentials instead of the URL.
 """
@@ -25,14 +43,15 @@ from fastapi.responses import JSONResponse
 from pypdf import PdfReader
 from pypdf.errors import PyPdfError
 
-from telha_queue import App, Flow, JobState, QueueConfig, current_job, errors
+from telha_queue import App, Flow, JobState, current_job, errors
 from telha_queue.causes import cause_of
-from telha_queue.worker import ErrorRules
+from telha_queue.worker import ErrorRules, Permanent
 
-DATA = Path(os.environ.get("PDF_DATA", "pdf-data")).resolve()
+DATA = Path(os.environ.get("PDF_DATA", "~/.local/share/pdf-search")).expanduser().resolve()  # the code may be read-only
 MODEL = os.environ.get("PDF_MODEL", "Xenova/all-MiniLM-L6-v2")
 MAX_UPLOAD_BYTES = 50 * 2**20
-PAGES_PER_JOB = 10  # keeps each result well below the queue's max_payload_bytes
+PAGES_PER_PART = 10  # keeps each result well below the queue's max_payload_bytes
+PARTS_PER_STEP = 10  # progress is reported after each step
 CHUNK_WORDS = 120
 SEARCH_TIMEOUT = timedelta(seconds=30)
 
@@ -51,22 +70,37 @@ class Index:
     def __init__(self, connection: sqlite3.Connection) -> None:
         self._connection = connection
         self._lock = Lock()
-        connection.execute(
-            "CREATE TABLE IF NOT EXISTS chunks "
-            "(tenant, digest, name, page, start, text, vector, PRIMARY KEY (tenant, digest, page, start))"
-        )
+        connection.executescript("""
+            CREATE TABLE IF NOT EXISTS chunks (upload, page, start, text, vector, PRIMARY KEY (upload, page, start));
+            CREATE TABLE IF NOT EXISTS documents (tenant, digest, name, upload UNIQUE, PRIMARY KEY (tenant, digest));
+        """)
 
-    def add(self, tenant: str, digest: str, name: str, chunks: list[Chunk], vectors: list[list[float]]) -> None:
-        """Store chunks. Idempotent, because a step can run twice."""
+    def add(self, upload: str, chunks: list[Chunk], vectors: list[list[float]]) -> None:
+        """Store chunks, which searches do not find yet. Like every write, it is idempotent: a step can run twice."""
         pairs = zip(chunks, np.array(vectors, np.float32), strict=True)
-        rows = [(tenant, digest, name, *chunk, vector.tobytes()) for chunk, vector in pairs]
+        rows = [(upload, *chunk, vector.tobytes()) for chunk, vector in pairs]
         with self._lock, self._connection:
-            self._connection.executemany("REPLACE INTO chunks VALUES (?, ?, ?, ?, ?, ?, ?)", rows)
+            self._connection.executemany("REPLACE INTO chunks VALUES (?, ?, ?, ?, ?)", rows)
+
+    def publish(self, upload: str, tenant: str, digest: str, name: str) -> None:
+        """Make an upload searchable, unless the tenant already has that file."""
+        with self._lock, self._connection:
+            row = tenant, digest, name, upload
+            self._connection.execute("INSERT OR IGNORE INTO documents VALUES (?, ?, ?, ?)", row)
+
+    def discard(self, upload: str) -> None:
+        """Delete the chunks of an upload that was not published."""
+        with self._lock, self._connection:
+            self._connection.execute(
+                "DELETE FROM chunks WHERE upload = ? AND upload NOT IN (SELECT upload FROM documents)", [upload]
+            )
 
     def nearest(self, tenant: str, query: list[float]) -> list[dict[str, Any]]:
         """Return the tenant's five most similar chunks."""
         with self._lock:
-            rows = self._connection.execute("SELECT name, page, text, vector FROM chunks WHERE tenant = ?", [tenant])
+            rows = self._connection.execute(
+                "SELECT name, page, text, vector FROM documents JOIN chunks USING (upload) WHERE tenant = ?", [tenant]
+            )
             hits = [
                 {"name": name, "page": page, "text": text, "score": float(np.frombuffer(vector, np.float32) @ query)}
                 for name, page, text, vector in rows
@@ -106,10 +140,10 @@ def load_model() -> Callable[[list[str]], list[list[float]]]:
     return encode
 
 
+# It has no `config`, which a server that opens the directory first would have to match. Settings are stored instead.
 jobs = App(
-    os.environ.get("PDF_QUEUE", "pdf-jobs"),
+    os.environ.get("TELHA_SERVER") or os.environ.get("TELHA_QUEUE_PATH", "pdf-jobs"),
     scope=None,  # every job must name its tenant
-    config=QueueConfig(fairness="fair"),  # tenants take turns
     lifespan={"index": open_index},
     rules=ErrorRules(permanent=(PyPdfError,)),
 )
@@ -125,7 +159,7 @@ def count_pages(digest: str) -> int:
 def parse(digest: str, first: int) -> list[Chunk]:
     """Split the text of some pages into chunks."""
     chunks = []
-    for number, page in enumerate(PdfReader(DATA / digest).pages[first : first + PAGES_PER_JOB], first + 1):
+    for number, page in enumerate(PdfReader(DATA / digest).pages[first : first + PAGES_PER_PART], first + 1):
         words = page.extract_text().split()
         for start in range(0, len(words), CHUNK_WORDS):
             chunks.append(Chunk(number, start, " ".join(words[start : start + CHUNK_WORDS])))
@@ -138,22 +172,38 @@ def embed(text: list[str]) -> list[list[float]]:
     return load_model()(text)
 
 
-def store(digest: str, name: str, chunks: list[Chunk], vectors: list[list[float]]) -> None:
-    """Make chunks searchable by the job's tenant."""
-    job = current_job()
-    job.resources["index"].add(job.scope.name, digest, name, chunks, vectors)
+@jobs.task
+def discard(upload: str) -> None:
+    """Remove what a cancelled, failed or repeated upload has stored."""
+    current_job().resources["index"].discard(upload)
+
+
+@jobs.workflow
+def index_part(flow: Flow, upload: str, digest: str, first: int) -> int:
+    """Index some pages, and return their number of chunks.
+
+    As steps of `ingest`, the chunks and vectors of all earlier parts would be decoded again at each resumption.
+    """
+    [chunks] = flow.gather("parse", [parse.spec(digest, first)])
+    vectors = flow.gather("embed", [embed.spec(chunk.text) for chunk in chunks])
+    flow.step("store", flow.job.resources["index"].add, upload, chunks, vectors)
+    return len(chunks)
 
 
 @jobs.workflow
 def ingest(flow: Flow, digest: str, name: str) -> int:
     """Index an uploaded PDF, and return its number of chunks."""
+    upload, chunks = str(flow.job.job_id), 0
     [pages] = flow.gather("count", [count_pages.spec(digest)])
-    parts = flow.gather("parse", [parse.spec(digest, first) for first in range(0, pages, PAGES_PER_JOB)])
-    for number, chunks in enumerate(parts, 1):
-        vectors = flow.gather("embed", [embed.spec(chunk.text) for chunk in chunks])
-        flow.step("store", store, digest, name, chunks, vectors)
-        flow.job.progress(number / len(parts))
-    return sum(map(len, parts))
+    flow.defer("discard", discard.spec(upload))  # retry a later failure with from_step="discard"
+    parts = [index_part.spec(upload, digest, first) for first in range(0, pages, PAGES_PER_PART)]
+    for start in range(0, len(parts), PARTS_PER_STEP):
+        chunks += sum(flow.gather("parts", parts[start : start + PARTS_PER_STEP]))
+        flow.job.progress(min((start + PARTS_PER_STEP) / len(parts), 1))
+    if not chunks:
+        raise Permanent("the PDF has no text; if it is a scan, run OCR on it and upload it again")
+    flow.step("publish", flow.job.resources["index"].publish, upload, flow.job.scope.name, digest, name)
+    return chunks
 
 
 app = FastAPI(title="PDF search")
@@ -184,12 +234,21 @@ def upload(tenant: str, file: UploadFile, request: Request) -> dict[str, str]:
 
 @app.get("/{tenant}/documents/{job_id}")
 def status(tenant: str, job_id: UUID) -> dict[str, Any]:
-    """Report the progress of an upload."""
+    """Report the progress of an upload, until its job is purged."""
     run = ingest.options(scope=tenant).handle(job_id)
     record = run.record()
     chunks = run.result(0) if record.state is JobState.COMPLETED else None
     error = cause_of(record) if record.state is JobState.DEAD else None  # without paths or a traceback
     return {"state": str(record.state), "progress": record.progress, "chunks": chunks, "error": error}
+
+
+@app.delete("/{tenant}/documents/{job_id}", status_code=204)
+def cancel(tenant: str, job_id: UUID) -> None:
+    """Stop indexing an upload. Its chunks are removed once its running parts have stopped."""
+    try:
+        ingest.options(scope=tenant).handle(job_id).cancel()
+    except errors.InvalidTransition:
+        raise HTTPException(409, "the upload has already ended") from None
 
 
 @app.get("/{tenant}/search")
