@@ -115,9 +115,8 @@ class TaskOptions(WorkflowOptions, total=False):
     - A token needs `enqueue`, for crashes also `read:work_item`, and the permission to write for purging guards.
     - A full backlog or a missing permission is logged, and delays neither the attempt nor its outcome. A guard tries
       five times to enqueue a refused job, and is then dead until an operator retries it. Without one, that job is lost.
-    - If retention purges the dead job before its guard has run, the guard reacts with the reason "unknown", even to a
-      cancellation. After any earlier purge, it does nothing. A reaction can repeat only if the first is purged, or its
-      idempotency key expires, before the guard has run.
+    - If a job is purged before its guard has run, a crash cannot be told from a cancellation, and is only logged. A
+      reaction can repeat only if the first is purged, or its idempotency key expires, before the guard has run.
     - Workers of release 0.4.0 add no guards and run none. A death there counts only if the job already has one.
     """
 

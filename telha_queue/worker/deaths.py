@@ -15,7 +15,7 @@ class Death(NamedTuple):
 
     job_id: UUID
     reason: str
-    """Its `dead_reason`, or "unknown" if it crashed and was retried or purged before a worker could read that."""
+    """Its `dead_reason`, or "unknown" if it crashed and was retried before a worker could read that."""
     error: str
     """The first line of its last error, shortened to 800 bytes. The dead job's trail has the traceback."""
 

@@ -159,15 +159,11 @@ def _find_death(guard_job: Job, job_id: UUID, first_lease: int) -> tuple[Death, 
     settled = next((event for event in reversed(guard_job.record.events) if event.transition == "settled"), None)
     if settled is not None and (settled.detail or "").endswith(" completed"):
         return None
-    queue = guard_job.queue
     try:
-        return _death_in_trail(queue.get(guard_job.scope, job_id), first_lease)
-    except JobNotFound:
-        # A job that was purged before retention could do so was discarded on purpose, typically after a cancellation.
-        retention_us = queue.config.purge_after_secs * 1_000_000
-        if settled is None or not 0 < retention_us <= queue.now_us() - settled.at:
-            return None
-        return Death(job_id, _UNKNOWN, "the job was purged before its error was read"), first_lease
+        return _death_in_trail(guard_job.queue.get(guard_job.scope, job_id), first_lease)
+    except JobNotFound:  # nothing is left to tell a crash from a cancellation or an expiry
+        log.warning("job %s was purged before its guard ran; if it crashed, it gets no on_dead job", job_id)
+        return None
 
 
 def _death_in_trail(job: JobRecord, first_lease: int) -> tuple[Death, int] | None:

@@ -156,16 +156,17 @@ def test_other_endings_do_not_count(app, ending):
         assert (seen, queue.list(kinds=GUARD_KIND)) == ([], [])
 
 
-def test_retention_purges_the_dead_job_first(app):
+def test_cancellation_does_not_count_after_retention_has_purged_the_job(app, caplog):
     task, seen = declare(app, max_attempts=1)
     with app.testing(config=QueueConfig(purge_after_secs=60)) as queue:
-        task.enqueue("bad")
+        handle = task.enqueue("bad")
         crash(app, queue)
-        reclaim(queue)
+        handle.cancel()
         queue.clock.advance(61)
         assert queue.reap_expired().purged == 1
         queue.run_due()
-    assert [(each[0], each[3]) for each in seen] == [("bad", "unknown")]
+        assert (seen, queue.list(kinds=GUARD_KIND)) == ([], [])
+    assert f"job {handle.job_id} was purged before" in caplog.text
 
 
 @pytest.mark.parametrize(("changed_limit", "expected"), [(1, ["attempts"]), (3, [])])

@@ -17,6 +17,7 @@ from sqlalchemy import text
 from telha_queue import App, Flow, JobState, QueueConfig, current_job, current_jobs, errors
 from telha_queue.bulk import JobFilter
 from telha_queue.cli.app import telha
+from telha_queue.config import GUARD_KIND
 from telha_queue.testing import run_due
 from tests.compat.released_code import ROOT, build_release
 from tests.polling import TIMEOUT_SECS, wait_until
@@ -202,6 +203,28 @@ def test_open_transaction_delays_only_its_job(app, connect, ledger, receipt, how
         error = {"return": "did not commit", "raise": "AssertionError", "timeout": "timeout"}[ending]
         assert error in first.record().last_error
     assert ledger.amounts() == ([1] if how == "commit" else [])
+
+
+@pytest.mark.matrix
+@pytest.mark.parametrize("how", ["commit", "rollback"])
+def test_on_dead_follows_an_open_transaction(app, connect, receipt, how):
+    connection = connect()
+
+    @app.task
+    def refund() -> None: ...
+
+    @app.task(max_attempts=1, on_dead=refund)
+    def charge() -> None:
+        with current_job().completing(using=connection):
+            pass
+
+    charge.enqueue()
+    with app.worker(concurrency=1, **NO_REAPER) as worker:
+        wait_until(lambda: worker._writer._locked)
+        receipt.enqueue().result(TIMEOUT_SECS)
+        getattr(connection, how)()
+        wait_until(lambda: not app.queue.list(kinds=GUARD_KIND))
+    assert len(app.queue.list(kinds="refund")) == (how == "rollback")
 
 
 @pytest.mark.parametrize("loss", ["cancel", "reclaim"])
