@@ -57,8 +57,8 @@ SCHEDULE_KIND, SIGNAL_KIND, WAKE_KIND = CONTROL_KINDS = "telha.schedule", "telha
 """The kinds of the jobs that drive stored schedules and workflows."""
 GUARD_KIND = "telha.guard"
 """The kind of the jobs that notice crashes for `on_dead`. The engines treat it like an application's kind."""
-INTERNAL_KINDS = (*CONTROL_KINDS, GUARD_KIND)
-"""The kinds whose handlers belong to the queue itself."""
+REACTION_HEADER = "telha-reaction"
+"""Marks a guard. An application that does not use `on_dead` may have jobs of its own with that kind."""
 
 
 @attribute_only(after="fairness")

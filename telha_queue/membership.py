@@ -13,7 +13,7 @@ from contextlib import suppress
 from typing import Any, NamedTuple
 from uuid import UUID
 
-from telha_queue.config import GUARD_KIND, SIGNAL_KIND, WAKE_KIND
+from telha_queue.config import GUARD_KIND, REACTION_HEADER, SIGNAL_KIND, WAKE_KIND
 from telha_queue.data import Data
 from telha_queue.errors import CorruptRecord, JobNotFound, PermissionDenied, UnsupportedByEngine
 from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec, JobState, shown_error
@@ -117,7 +117,7 @@ class Membership:
 
     def refuse_cancel_all(self, job: JobRecord) -> str | None:
         """Cancelling a whole scope leaves nothing to run, except what the workflows and jobs that go on need."""
-        if job.kind == GUARD_KIND:
+        if job.kind == GUARD_KIND and REACTION_HEADER in job.headers:
             return GUARDS if any(map(self._goes_on, job.waits_for)) else None
         if job.kind not in (SIGNAL_KIND, WAKE_KIND) and not is_deferred(job):
             return None

@@ -25,7 +25,7 @@ from telha_queue.app.options import JobOptions, TaskOptions, WorkerOptions, Work
 from telha_queue.app.source import QueueSource
 from telha_queue.app.tasks import AppTask, AsyncAppTask, AsyncWorkflow, BoundTask, Workflow, as_job_id
 from telha_queue.app.undeclared import UndeclaredTask
-from telha_queue.config import CONTROL_KINDS, INTERNAL_KINDS, MAX_KIND_BYTES, WAKE_KIND, QueueConfig
+from telha_queue.config import CONTROL_KINDS, MAX_KIND_BYTES, WAKE_KIND, QueueConfig
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import ConfigError, InvalidArgument, InvalidType, JobError, short_repr
 from telha_queue.facade import arguments as check
@@ -373,7 +373,7 @@ class App:
         return self._declared.get(kind) or UndeclaredTask(self._source, kind)
 
     def _task_to_enqueue(self, kind: str, options: JobOptions) -> BoundTask[..., Any, Any]:
-        if check.name("kind", kind, MAX_KIND_BYTES) in INTERNAL_KINDS:
+        if check.name("kind", kind, MAX_KIND_BYTES) in CONTROL_KINDS:
             raise InvalidArgument(f"kind {kind!r} is used by the queue itself; name a task or workflow")
         return self._task_of(kind).options(**options)
 
@@ -436,7 +436,7 @@ class App:
             if chosen is None:
                 raise ConfigError(f"{short_repr(function)} has no name; give it a kind, as in app.{name}('resize')")
             earlier = self._declared.get(chosen)
-            if chosen in INTERNAL_KINDS or (earlier and not redefines(function, earlier.__wrapped__)):
+            if chosen in CONTROL_KINDS or (earlier and not redefines(function, earlier.__wrapped__)):
                 holder = earlier or "the queue itself"
                 raise ConfigError(f"kind {chosen!r} is used by {holder}; choose another with @app.{name}(kind=...)")
             if earlier and has_ambiguous_name(function):

@@ -15,8 +15,8 @@ from typing import Any
 from uuid import UUID
 
 from telha_queue._internal._codec import decode_record
-from telha_queue.config import GUARD_KIND
-from telha_queue.errors import BacklogFull, CorruptionError, IdempotencyConflict, JobError, JobNotFound
+from telha_queue.config import GUARD_KIND, REACTION_HEADER
+from telha_queue.errors import BacklogFull, ConfigError, CorruptionError, IdempotencyConflict, JobError, JobNotFound
 from telha_queue.facade.arguments import failure_info
 from telha_queue.job import Failure, JobRecord, JobSpec, JobState, Unique, explained_error
 from telha_queue.model.transitions import Rejection, policy_for, step
@@ -29,7 +29,6 @@ from telha_queue.worker.task import AnyTask, task
 
 log = logging.getLogger("telha_queue.worker")
 
-_REACTION_HEADER = "telha-reaction"
 _LEASE_HEADER = "telha-lease"
 _GUARD_ATTEMPTS = 5
 """Few, because under an ordered limit a retrying guard holds back the jobs that would make room in a full backlog."""
@@ -127,7 +126,7 @@ def _guard_of(record: JobRecord, reaction: JobSpec) -> JobSpec:
         priority=0,
         max_attempts=_GUARD_ATTEMPTS,
         headers={
-            _REACTION_HEADER: json.dumps(options, ensure_ascii=False),
+            REACTION_HEADER: json.dumps(options, ensure_ascii=False),
             _LEASE_HEADER: f"{record.lease_generation}",
         },
         unique=Unique(f"guard {retried_at} of {record.job_id}", "leased", "coalesce"),
@@ -140,7 +139,7 @@ def _guard_of(record: JobRecord, reaction: JobSpec) -> JobSpec:
 def guard(job: Job) -> None:
     """Enqueue the reaction if the guarded job has died of a failed attempt, and then remove this job."""
     try:
-        reaction, first_lease = JobSpec(**json.loads(job.headers[_REACTION_HEADER])), int(job.headers[_LEASE_HEADER])
+        reaction, first_lease = JobSpec(**json.loads(job.headers[REACTION_HEADER])), int(job.headers[_LEASE_HEADER])
     except (KeyError, ValueError, TypeError):
         raise Permanent(f"jobs of kind {GUARD_KIND} are enqueued only by workers, for on_dead") from None
     try:
@@ -152,6 +151,9 @@ def guard(job: Job) -> None:
         raise Retry(summarize(error)) from None
     with suppress(JobError):  # without the permission to write, it is left to retention
         job.queue.purge(job.scope, [job.job_id])
+
+
+guard.limits.is_guard = True
 
 
 def _find_death(guard_job: Job, job_id: UUID, first_lease: int) -> tuple[Death, int] | None:
@@ -184,6 +186,9 @@ def _death_in_trail(job: JobRecord, first_lease: int) -> tuple[Death, int] | Non
 
 
 def with_guard(tasks: Sequence[AnyTask]) -> list[AnyTask]:
-    """Return the tasks, followed by `guard` if one of them needs it."""
-    is_needed = any(each.limits.on_dead for each in tasks) and all(each.kind != GUARD_KIND for each in tasks)
-    return [*tasks, guard] if is_needed else [*tasks]
+    """Return the tasks, followed by `guard` if one of them needs it. Raises ConfigError if its kind is taken."""
+    if not any(each.limits.on_dead for each in tasks) or any(each.limits.is_guard for each in tasks):
+        return [*tasks]
+    if any(each.kind == GUARD_KIND for each in tasks):
+        raise ConfigError(f"on_dead needs the kind {GUARD_KIND!r}, which a task has; give that task another kind")
+    return [*tasks, guard]

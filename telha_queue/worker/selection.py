@@ -6,7 +6,6 @@ from collections.abc import Iterable, Sequence
 from difflib import get_close_matches
 from typing import Any
 
-from telha_queue.config import INTERNAL_KINDS
 from telha_queue.errors import ConfigError, short_repr
 from telha_queue.worker.task import AnyTask
 
@@ -16,16 +15,16 @@ _LISTED_KINDS = 10
 
 
 def select_tasks(tasks: Sequence[AnyTask], only: Selection, exclude: Selection) -> list[AnyTask]:
-    """Return the tasks in `only` that are not in `exclude`, and the control tasks. Raises ConfigError."""
+    """Return the tasks in `only` that are not in `exclude`, and the queue's own. Raises ConfigError."""
     if only is None and exclude is None:
         return [*tasks]
-    known = {task.kind for task in tasks}.difference(INTERNAL_KINDS)
+    known = {task.kind for task in tasks if not task._is_internal}
     chosen = known if only is None else _kinds(only, known)
     if exclude is not None:
         chosen = chosen - _kinds(exclude, known)
     if not chosen:
         raise ConfigError("the selection leaves the worker no task; change --only (only) or --except (exclude)")
-    return [task for task in tasks if task.kind in chosen or task.kind in INTERNAL_KINDS]
+    return [task for task in tasks if task.kind in chosen or task._is_internal]
 
 
 def _kinds(selection: object, known: set[str]) -> set[str]:

@@ -36,7 +36,7 @@ from uuid import UUID
 
 from telha_queue._internal._worker import Binder
 from telha_queue._internal.times import secs_text, to_epoch_us, to_secs
-from telha_queue.config import MAX_BATCH_JOBS, MAX_KIND_BYTES
+from telha_queue.config import CONTROL_KINDS, MAX_BATCH_JOBS, MAX_KIND_BYTES
 from telha_queue.errors import ConfigError, InvalidArgument
 from telha_queue.facade import arguments as check
 from telha_queue.job import JobRecord, JobSpec, Unique
@@ -85,9 +85,9 @@ class Limits:
     """A task's timeouts, concurrency limit and execution mode. A worker uses a copy that includes its `Policy`."""
 
     __slots__ = (
-        "backoff", "batch", "batch_wait_secs", "concurrency", "default_max_attempts", "is_async", "is_process",
-        "is_stopping", "is_workflow", "late", "on_cancel", "on_dead", "progress_secs", "retries_timeout", "rules",
-        "timeout_secs",
+        "backoff", "batch", "batch_wait_secs", "concurrency", "default_max_attempts", "is_async", "is_guard",
+        "is_process", "is_stopping", "is_workflow", "late", "on_cancel", "on_dead", "progress_secs", "retries_timeout",
+        "rules", "timeout_secs",
     )  # fmt: skip
 
     def __init__(
@@ -129,6 +129,7 @@ class Limits:
         self.is_async = is_async
         self.is_process = is_process
         self.is_workflow = False
+        self.is_guard = False
         self.batch = batch
         self.batch_wait_secs = batch_wait_secs
         self.default_max_attempts: int | None = None
@@ -208,6 +209,11 @@ class _Task(Generic[R]):
         copy.__dict__.update(self.__dict__)
         copy.defaults = {**self.defaults, **{name: value for name, value in overrides.items() if value is not _UNSET}}
         return copy
+
+    @property
+    def _is_internal(self) -> bool:
+        """Whether the handler belongs to the queue itself."""
+        return self.kind in CONTROL_KINDS or self.limits.is_guard
 
     def _arguments(self, job: Job) -> dict[str, Any]:
         """Decode the handler's arguments from the payload."""

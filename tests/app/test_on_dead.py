@@ -17,9 +17,11 @@ from telha_queue.config import GUARD_KIND
 from telha_queue.errors import ConfigError
 from telha_queue.facade.operations import Permission
 from telha_queue.membership import GUARDS
+from telha_queue.schedules import set_schedule
 from telha_queue.server.tokens import Tokens
 from telha_queue.testing import WorkerLost, run_due
 from telha_queue.worker import JSON, Permanent, Released
+from telha_queue.worker.selection import select_tasks
 from tests.compat.released_code import ROOT, build_release
 from tests.owners import end_owners
 from tests.polling import TIMEOUT_SECS, wait_until
@@ -231,8 +233,27 @@ def test_invalid_declarations(app, tmp_path):
         app.task("same", on_dead=same)(parse)
     with pytest.raises(ConfigError, match=r"flow\.defer"):
         app.workflow(on_dead=same)(flow)
-    with pytest.raises(ConfigError, match="used by the queue itself"):
-        app.task(GUARD_KIND)(parse)
+
+
+def test_guards_kind_is_reserved_only_beside_on_dead(app):
+    wrapped = []
+
+    @contextmanager
+    def note(job):
+        wrapped.append(job.kind)
+        yield
+
+    own, other = app.task(GUARD_KIND)(parse), app.task("other")(parse)
+    assert [task.kind for task in select_tasks(app.tasks, "other", None)] == ["other"]
+    with app.testing(middleware=[note]) as queue:
+        app.enqueue(GUARD_KIND, {"name": "ok"}).result(0)
+        assert wrapped == [GUARD_KIND]
+        set_schedule(queue, app.scope, "nightly", own.spec("ok"), cron="0 0 * * *")
+        own.options(depends_on=[other.enqueue("ok")]).enqueue("ok")
+        assert queue.bulk("cancel", JobFilter(kinds=[GUARD_KIND]), actor="test").done == 1
+        declare(app)
+        with pytest.raises(ConfigError, match="on_dead needs the kind"):
+            app.worker()
 
 
 @pytest.mark.matrix(keep=["directory-parse_async", "postgresql-parse"])

@@ -18,7 +18,7 @@ from contextvars import Context, copy_context
 from types import AsyncGeneratorType, CoroutineType, GeneratorType
 from typing import Any, TypeVar
 
-from telha_queue.config import HARD_PAYLOAD_BYTES, INTERNAL_KINDS
+from telha_queue.config import HARD_PAYLOAD_BYTES
 from telha_queue.worker.execution.batch_call import Attempt, fail_remaining, retry_if_shared, run_batch_handler
 from telha_queue.worker.execution.event_loop import LoopThread
 from telha_queue.worker.execution.forks import ForkBoundary
@@ -102,7 +102,7 @@ class Invoker:
     def _layers(self, task: AnyTask) -> tuple[Middleware, ...]:
         """Return the factories of a job's stack, outermost first."""
         # Control jobs bypass the middleware, whose error could end a schedule or lose a signal.
-        middleware = () if task.kind in INTERNAL_KINDS else self._middleware
+        middleware = () if task._is_internal else self._middleware
         return (self.telemetry.attempt, *middleware) if is_observed() else middleware
 
     def _run_in_stack(self, task: AnyTask, job: Job, layers: Sequence[Middleware], values: list[object]) -> None:
@@ -137,7 +137,7 @@ class Invoker:
 
     def _skip_lost(self, task: AnyTask) -> None:
         """Keep a lost job from its handler if it has passed through middleware, which may have waited for long."""
-        if self._middleware and task.kind not in INTERNAL_KINDS:
+        if self._middleware and not task._is_internal:
             raise Released(_LOST_BEFORE_START)
 
     def _blocking(self, manager: AbstractAsyncContextManager[object]) -> AbstractContextManager[object]:

@@ -18,7 +18,6 @@ from typing import NamedTuple
 from uuid import UUID
 
 from telha_queue._internal.platform import after_fork
-from telha_queue.config import INTERNAL_KINDS
 from telha_queue.errors import JobError, UnsupportedByEngine
 from telha_queue.facade.throttling import is_metered, record_limit_key
 from telha_queue.job import JobRecord
@@ -178,7 +177,7 @@ class Suspects:
 
     def _is_suspect(self, record: JobRecord) -> bool:
         task = self._tasks[record.kind]
-        if task.limits.is_process or record.kind in INTERNAL_KINDS:  # these run no user code in this process
+        if task.limits.is_process or task._is_internal:  # these run no user code in this process
             return False
         return record.crashes >= (1 if would_die_of_crash(task, record, self._queue.config) else 2)
 

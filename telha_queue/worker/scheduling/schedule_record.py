@@ -15,7 +15,7 @@ from uuid import UUID
 from telha_queue._internal._facade import new_job
 from telha_queue._internal.named_tuples import field_values
 from telha_queue._internal.times import to_secs
-from telha_queue.config import HARD_PAYLOAD_BYTES, INTERNAL_KINDS, MAX_ATTEMPTS, MAX_US, SCHEDULE_KIND, TRACE_HEADERS
+from telha_queue.config import CONTROL_KINDS, HARD_PAYLOAD_BYTES, MAX_ATTEMPTS, MAX_US, SCHEDULE_KIND, TRACE_HEADERS
 from telha_queue.errors import ConfigError, InvalidArgument, InvalidType, short_repr
 from telha_queue.facade import arguments as check
 from telha_queue.job import UNTIL_DONE, JobRecord, JobSpec, Unique
@@ -184,7 +184,7 @@ def _validated_job(job: JobSpec, skips_overlap: bool) -> JobSpec:
             raise InvalidArgument(f"{option} applies to a single job, so a schedule's job cannot have it; remove it")
     job = JobSpec(job.kind, job.payload, **{option: getattr(job, option) for option in _OPTIONS})
     new_job(*field_values(job), HARD_PAYLOAD_BYTES, 0)
-    if job.kind in INTERNAL_KINDS:
+    if job.kind in CONTROL_KINDS:
         raise InvalidArgument(f"the kind {job.kind!r} is internal and cannot be scheduled; use the kind of a task")
     if job.unique is not None:
         # The worker enqueues with its own permissions, which may exceed those of the schedule's author.
