@@ -43,8 +43,8 @@ spec:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities: {drop: [ALL]}
-          # Each process that uses a model loads its own copy. Add the model's size to --max-memory, or the process is
-          # recycled again and again, and add it here once for each such process.
+          # Each process that uses a model loads its own copy. Add its size to --max-memory, or the process is
+          # recycled repeatedly. Also add it here, once for each such process.
           resources:
             requests: {cpu: "1", memory: 1536Mi}
             limits: {memory: 1536Mi}

@@ -5,20 +5,21 @@ TELHA_QUEUE_PATH  the queue's directory, if there is no URL
 PDF_DATA          the folder for uploads and the index, which the web server and the parsing workers share
 PDF_MODEL         a model on the Hugging Face Hub, or a folder with tokenizer.json and onnx/model.onnx
 
-To deploy it, follow docs/guides/deployment.md with this folder as APP. With systemd, start these workers in place of
-`telha-worker@tasks`, and give `uvicorn pdf_search:app` a unit with the same user and environment:
+To deploy it, follow docs/guides/deployment.md with this folder as APP. With systemd, run these commands in place of its
+`systemctl enable`, and give `uvicorn pdf_search:app` a unit with the same user and environment:
 
     echo 'WORKER_OPTIONS="--processes 2 --concurrency 16 --except embed"' > /etc/telha/worker-pdf_search.env
     echo 'WORKER_OPTIONS="--only embed"' > /etc/telha/worker-pdf_embed.env
-    systemctl enable --now telha.target telha-server telha-worker@pdf_search telha-worker@pdf_embed
+    systemctl enable --now telha.target telha-server telha-worker@pdf_search telha-worker@pdf_embed telha-backup.timer
 
-On Kubernetes, apply worker.yaml twice under different names, with one of these lines in place of `tasks`. Mount one
-volume as PDF_DATA in the first and in the web server. The index is in SQLite, so those pods must share a node.
+On Kubernetes, apply two copies of worker.yaml with different names and selectors. In each, replace the argument `tasks`
+with the two arguments of one of these lines. Mount one volume as PDF_DATA in the first and in the web server. The index
+is in SQLite, so those pods must share a node.
 
     --except=embed pdf_search
     --only=embed pdf_search
 
-Either way, store the settings once. Tenants then take turns, and the many completed jobs go long before dead ones:
+Either way, store the settings once. Tenants then take turns, and completed jobs are purged long before dead ones:
 
     telha config set fairness=fair purge_completed_after_secs=1h purge_after_secs=30d
 
@@ -51,7 +52,7 @@ DATA = Path(os.environ.get("PDF_DATA", "~/.local/share/pdf-search")).expanduser(
 MODEL = os.environ.get("PDF_MODEL", "Xenova/all-MiniLM-L6-v2")
 MAX_UPLOAD_BYTES = 50 * 2**20
 PAGES_PER_PART = 10  # keeps each result well below the queue's max_payload_bytes
-PARTS_PER_STEP = 10  # progress is reported after each step
+PARTS_PER_STEP = 10  # parts that run in parallel; progress is reported between steps
 CHUNK_WORDS = 120
 SEARCH_TIMEOUT = timedelta(seconds=30)
 
@@ -174,7 +175,7 @@ def embed(text: list[str]) -> list[list[float]]:
 
 @jobs.task
 def discard(upload: str) -> None:
-    """Remove what a cancelled, failed or repeated upload has stored."""
+    """Remove the chunks of a cancelled, failed or repeated upload. Its file stays, since uploads can share one."""
     current_job().resources["index"].discard(upload)
 
 
@@ -182,7 +183,7 @@ def discard(upload: str) -> None:
 def index_part(flow: Flow, upload: str, digest: str, first: int) -> int:
     """Index some pages, and return their number of chunks.
 
-    As steps of `ingest`, the chunks and vectors of all earlier parts would be decoded again at each resumption.
+    If these were steps of `ingest`, each resumption would decode the chunks and vectors of all earlier parts again.
     """
     [chunks] = flow.gather("parse", [parse.spec(digest, first)])
     vectors = flow.gather("embed", [embed.spec(chunk.text) for chunk in chunks])
@@ -193,17 +194,19 @@ def index_part(flow: Flow, upload: str, digest: str, first: int) -> int:
 @jobs.workflow
 def ingest(flow: Flow, digest: str, name: str) -> int:
     """Index an uploaded PDF, and return its number of chunks."""
-    upload, chunks = str(flow.job.job_id), 0
+    upload = str(flow.job.job_id)
     [pages] = flow.gather("count", [count_pages.spec(digest)])
-    flow.defer("discard", discard.spec(upload))  # retry a later failure with from_step="discard"
+    # A later failure discards the chunks, so retry it with from_step="discard", which stores them again.
+    flow.defer("discard", discard.spec(upload))
     parts = [index_part.spec(upload, digest, first) for first in range(0, pages, PAGES_PER_PART)]
+    chunk_count = 0
     for start in range(0, len(parts), PARTS_PER_STEP):
-        chunks += sum(flow.gather("parts", parts[start : start + PARTS_PER_STEP]))
+        chunk_count += sum(flow.gather("parts", parts[start : start + PARTS_PER_STEP]))
         flow.job.progress(min((start + PARTS_PER_STEP) / len(parts), 1))
-    if not chunks:
+    if not chunk_count:
         raise Permanent("the PDF has no text; if it is a scan, run OCR on it and upload it again")
     flow.step("publish", flow.job.resources["index"].publish, upload, flow.job.scope.name, digest, name)
-    return chunks
+    return chunk_count
 
 
 app = FastAPI(title="PDF search")
@@ -217,7 +220,7 @@ def not_found(request: Request, error: Exception) -> JSONResponse:
 
 
 @app.post("/{tenant}/documents", status_code=202)
-def upload(tenant: str, file: UploadFile, request: Request) -> dict[str, str]:
+def add_document(tenant: str, file: UploadFile, request: Request) -> dict[str, str]:
     """Save a PDF and start indexing it. Jobs carry its digest instead of its content."""
     workflow = ingest.options(scope=tenant)
     content = file.file.read(MAX_UPLOAD_BYTES + 1)
