@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-import re
 from bisect import bisect_right
 from enum import StrEnum
-from itertools import filterfalse
 from pathlib import Path
 from typing import Any, NamedTuple
 from uuid import UUID
@@ -241,29 +239,23 @@ class WorkerSchedule(NamedTuple):
 
 DRAINING_KIND = "telha.draining"
 """The only kind of a worker that has stopped leasing. An empty list cannot be announced, and None means all kinds."""
-FULL_LIMIT_PREFIX = "telha.full:"
-"""Starts a kind, such as "telha.full:2 processes", by which a worker reports a limit that it has reached.
-
-Owners and servers of earlier releases would reject or drop a new field, but they pass on a kind.
-"""
-_FULL_LIMIT = re.compile(rf"{re.escape(FULL_LIMIT_PREFIX)}([0-9]+) (.+)")
 
 
+@attribute_only(after="schedules")
 class WorkerInfo(NamedTuple):
     """A live worker, as of its last announcement. `worker_id` and `started_at` together identify it.
 
     A `Worker` announces itself from a thread of its own, and a failed announcement does not affect jobs. Towards the
     limits of `Queue.announce_worker`, it counts once for every 256 tasks, and a periodic task counts as four.
+
+    `full_limits` is only an attribute: unpacking and indexing omit it.
     """
 
     worker_id: str
     scope: Scope | None
     """The scope that it leases from, or None for all scopes."""
     kinds: tuple[str, ...] | None
-    """Sorted `Exact` kinds and prefixes, or None for all kinds. Only "telha.draining" once it has stopped leasing.
-
-    It also has an entry for each of `full_limits`, which `leased_kinds` omits.
-    """
+    """Sorted `Exact` kinds and prefixes, or None for all kinds. Only "telha.draining" once it has stopped leasing."""
     concurrency: int
     """The number of jobs that it can run at once."""
     running: int | None
@@ -273,19 +265,12 @@ class WorkerInfo(NamedTuple):
     seen_at: int
     """The time of the announcement."""
     schedules: tuple[WorkerSchedule, ...] = ()
+    full_limits: tuple[tuple[str, int], ...] = ()
+    """The label and size of up to three limits that keep jobs from the worker's free slots, largest first.
 
-    @property
-    def leased_kinds(self) -> tuple[str, ...] | None:
-        """`kinds`, without the entries that report `full_limits`."""
-        return self.kinds and (tuple(filterfalse(_FULL_LIMIT.fullmatch, self.kinds)) or self.kinds)
-
-    @property
-    def full_limits(self) -> dict[str, int]:
-        """The sizes of up to three limits that keep jobs from the worker's free slots.
-
-        The keys are "processes", "for KIND" (a task's own `concurrency`), "in lane NAME" and "outside lanes".
-        """
-        return {match[2]: int(match[1]) for match in map(_FULL_LIMIT.fullmatch, self.kinds or ()) if match}
+    The labels are "processes", "for KIND" (a task's own `concurrency`), "in lane NAME" and "outside lanes". It is empty
+    if `running` is None.
+    """
 
     def serves(self, kind: str) -> bool:
         """Return whether the worker leases jobs of this kind, regardless of scope."""

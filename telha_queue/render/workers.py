@@ -11,6 +11,7 @@ from telha_queue.config import MAX_FILTER_KINDS, MAX_KINDS
 from telha_queue.engines.rules.limits import matches_kind
 from telha_queue.errors import UnsupportedByEngine
 from telha_queue.facade.arguments import kind_filter
+from telha_queue.facade.full_limits import limit_labels
 from telha_queue.job import Exact, JobRecord, JobState
 from telha_queue.limits import Limit
 from telha_queue.render import kinds, scopes
@@ -294,7 +295,7 @@ def scope_label(scope: Scope | None) -> str:
 
 def kinds_label(worker: WorkerInfo) -> str:
     """List a worker's kinds, such as "mail, sync:*". An asterisk marks a prefix. A long list is cut short."""
-    patterns = worker.leased_kinds or ("",)
+    patterns = worker.kinds or ("",)
     if len(patterns) > MAX_KINDS:
         return f"{kinds.label(patterns[:_LABELLED_KINDS])} and {len(patterns) - _LABELLED_KINDS} more"
     return kinds.label(patterns)
@@ -307,9 +308,9 @@ def load_label(worker: WorkerInfo) -> str:
     """
     if worker.running is None:
         return f"? of {worker.concurrency}"
-    full = worker.full_limits
-    total = [] if worker.running in full.values() else [f"{worker.running} of {worker.concurrency}"]
-    return ", ".join([*total, *(f"{size} of {size} {label}" for label, size in full.items())])
+    is_explained = any(size == worker.running for _, size in worker.full_limits)
+    total = [] if is_explained else [f"{worker.running} of {worker.concurrency}"]
+    return ", ".join([*total, *limit_labels(worker.full_limits)])
 
 
 def worker_json(worker: WorkerInfo) -> dict[str, Any]:
@@ -317,7 +318,7 @@ def worker_json(worker: WorkerInfo) -> dict[str, Any]:
     return {
         "worker_id": worker.worker_id,
         **scopes.as_json(worker.scope),
-        "kinds": kinds.as_json(worker.leased_kinds),
+        "kinds": kinds.as_json(worker.kinds),
         "concurrency": worker.concurrency,
         "running": worker.running,
         "started_at": worker.started_at,

@@ -423,7 +423,7 @@ class Session(Operations):
         """Return the workers that can lease from a scope. None requires all scopes.
 
         A worker of all scopes also describes other tenants. A restricted caller therefore sees only those of its kinds
-        that have jobs in `scope`, and no running count. If no kind remains, the worker is omitted.
+        that have jobs in `scope`, and no running count or full limits. If no kind remains, the worker is omitted.
         """
         self.principal.require_scope(scope)
         workers = self._target.workers(scope)
@@ -436,7 +436,7 @@ class Session(Operations):
             if each.scope is not None:
                 visible.append(each._replace(schedules=schedules))
             elif (kinds := _served_kinds(each, own_kinds)) != ():
-                visible.append(each._replace(kinds=kinds, running=None, schedules=schedules))
+                visible.append(each._replace(kinds=kinds, running=None, schedules=schedules, full_limits=()))
         return visible
 
     def scopes(self) -> Scopes:

@@ -6,6 +6,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from telha_queue.engines.interface import kind_pairs
+from telha_queue.facade.full_limits import limits_as_kinds
 from telha_queue.reports import WorkerInfo, WorkerSchedule
 from telha_queue.wire import messages
 from telha_queue.wire.values import kinds_message, kinds_of, scope_message, scope_of
@@ -13,10 +14,12 @@ from telha_queue.wire.values import kinds_message, kinds_of, scope_message, scop
 
 def worker_message(worker: WorkerInfo) -> Any:
     """Encode a worker."""
-    kinds = kinds_message(kind_pairs(worker.kinds))
+    fields = worker._asdict()
+    limits = limits_as_kinds(fields.pop("full_limits"))
+    kinds = kinds_message(kind_pairs(worker.kinds and worker.kinds + limits))
     schedules = [each._asdict() | {"scope": scope_message(each.scope)} for each in worker.schedules]
     scope = None if worker.scope is None else scope_message(worker.scope)
-    return messages.Worker(**worker._asdict() | {"scope": scope, "kinds": kinds, "schedules": schedules})
+    return messages.Worker(**fields | {"scope": scope, "kinds": kinds, "schedules": schedules})
 
 
 def worker_of(message: Any) -> WorkerInfo:

@@ -12,13 +12,13 @@ from telha_queue._internal import _wire
 from telha_queue._internal._facade import NewJob
 from telha_queue._internal.named_tuples import field_names
 from telha_queue.limits import Limit, LimitUsage
-from telha_queue.reports import Pause
+from telha_queue.reports import Pause, WorkerInfo
 from telha_queue.shared.values import from_fields, to_fields
 from telha_queue.workflows.children import TaskSpec
 from tests.compat.public_api import released_facts
 
 RELEASED_LENGTHS = dict(fact.split(" has length ") for fact in released_facts() if " has length " in fact)
-GROWN = {JobSpec: 14, TaskSpec: 14, Unique: 3, Limit: 8, LimitUsage: 4, Pause: 4}
+GROWN = {JobSpec: 14, TaskSpec: 14, Unique: 3, Limit: 8, LimitUsage: 4, Pause: 4, WorkerInfo: 8}
 
 
 @pytest.fixture(params=GROWN, ids=lambda cls: cls.__name__)

@@ -1,10 +1,11 @@
 """Workers through a server: tokens, tenants, older servers, HTTP and metrics."""
 
+import asyncio
 import threading
 
 import pytest
 
-from telha_queue import Exact, connect
+from telha_queue import Exact, connect, connect_async
 from telha_queue.errors import PermissionDenied, UnsupportedByEngine
 from telha_queue.render.schedules import schedules
 from telha_queue.render.workers import unserved_kinds
@@ -13,6 +14,7 @@ from telha_queue.server.access import Permission
 from telha_queue.server.grpc import dispatcher
 from telha_queue.server.http import workers as routes
 from telha_queue.server.http.schedules import Schedules
+from telha_queue.shared.values import to_fields
 from telha_queue.testing import run_due
 from telha_queue.worker import Permanent, Worker, periodic, task
 from tests.conftest import TIMEOUT_SECS
@@ -52,6 +54,23 @@ def test_token_controls_only_its_own_workers(jobs, client):
             with pytest.raises(PermissionDenied):
                 bob.announce_worker(scope, worker_id="w", started_at=1, schedules=periodic_tasks)
     assert jobs.workers() == []
+
+
+def test_full_limits_are_no_kinds_and_those_of_a_shared_worker_are_private(jobs, serve, make_token):
+    async def listed_async():
+        async with await connect_async(address, token=token) as queue:
+            return await queue.workers()
+
+    address, token = serve(http=None).listeners[0].address, make_token("operator")
+    jobs.enqueue(ACME, "mail")
+    kinds = map(Exact, ["mail", "zip", "telha.full:2 for zip", "telha.full:10 processes"])
+    jobs.announce_worker(None, kinds, worker_id="w", started_at=0)
+    with connect(address, token=token) as operator, connect(address, token=make_token("acme", ACME)) as tenant:
+        for [worker] in jobs.workers(), operator.workers(), asyncio.run(listed_async()):
+            assert (worker.kinds, worker.full_limits) == (("mail", "zip"), (("processes", 10), ("for zip", 2)))
+        [worker] = tenant.workers(ACME)
+    assert (worker.kinds, worker.full_limits) == (("mail",), ())
+    assert to_fields(worker) == ("WorkerInfo", *worker)  # the form that an earlier client of an owner decodes
 
 
 def test_tenant_learns_nothing_about_other_tenants(jobs, clock, client):

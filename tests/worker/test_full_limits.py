@@ -1,15 +1,17 @@
 """A worker announces the limits that keep jobs from its free slots."""
 
+import sys
 import threading
 from contextlib import ExitStack
 
 import pytest
 
 from telha_queue import Scope
-from telha_queue.render.workers import kinds_label, load_label, worker_json
+from telha_queue.render.workers import load_label
 from telha_queue.testing import memory_queue
 from telha_queue.worker import Lane, Worker, task
-from telha_queue.worker.monitoring import announcer
+from telha_queue.worker.monitoring import announcer, status
+from tests.polling import TIMEOUT_SECS
 from tests.worker.worker_tasks import hang_forever
 
 ACME = Scope.named("acme")
@@ -48,11 +50,20 @@ def test_a_full_limit_is_shown_until_it_has_room(wait_until, jobs, lanes, load):
         stack.enter_context(Worker(queue, tasks=tasks, concurrency=4, lanes=lanes))
         stack.callback(finish.set)
         wait_until(lambda: loads(queue) == [load])
-        [info] = queue.workers()
-        assert (kinds_label(info), [each["kind"] for each in worker_json(info)["kinds"]]) == ("a, b", ["a", "b"])
+        assert queue.workers()[0].kinds == ("a", "b")
         finish.set()
         wait_until(lambda: loads(queue) == ["0 of 4"])
-        assert queue.workers()[0].kinds == ("a", "b")
+
+
+def test_the_status_line_names_a_full_limit(monkeypatch):
+    is_shown = threading.Event()
+    monkeypatch.setattr(sys.stderr, "isatty", lambda: True)
+    monkeypatch.setattr(status, "_STATUS_SECS", 0)
+    monkeypatch.setattr(status, "_write", lambda text: "1/16 running (1 of 1 for a), 0" in text and is_shown.set())
+    with memory_queue() as queue:
+        queue.enqueue(ACME, "a")
+        Worker(queue, tasks=[task("a", concurrency=1)(lambda job: is_shown.wait(TIMEOUT_SECS))]).run(until_idle=True)
+    assert is_shown.is_set()
 
 
 @pytest.mark.matrix

@@ -47,7 +47,7 @@ class RunLoop:
         self.has_begun = True
         with (
             ShutdownSignals(worker.hurry) as signals,
-            closing(StatusLine(worker)) as status_line,
+            closing(StatusLine(worker, self.slots.full_limits)) as status_line,
             selectors.DefaultSelector() as selector,
         ):
             if link is not None and not link.announce(

@@ -7,12 +7,12 @@ import threading
 from collections.abc import Callable
 from contextlib import suppress
 
-from telha_queue._internal.text import printable
-from telha_queue.config import MAX_FILTER_KINDS, MAX_KIND_BYTES
+from telha_queue.config import MAX_FILTER_KINDS
 from telha_queue.errors import JobError, StorageError, UnsupportedByEngine
+from telha_queue.facade.full_limits import limits_as_kinds
 from telha_queue.job import Exact
 from telha_queue.queue import Queue
-from telha_queue.reports import DRAINING_KIND, FULL_LIMIT_PREFIX, WORKER_HEARTBEAT_SECS
+from telha_queue.reports import DRAINING_KIND, WORKER_HEARTBEAT_SECS
 from telha_queue.scope import Scope
 from telha_queue.worker.execution.stop_deadline import StopDeadline
 from telha_queue.worker.periodic import PeriodicScheduler
@@ -21,7 +21,6 @@ from telha_queue.worker.slots import Slots
 log = logging.getLogger("telha_queue.worker")
 
 _WITHDRAW_TIMEOUT_SECS = 1.0
-_MAX_FULL_LIMITS = 3
 
 
 class Announcer:
@@ -89,11 +88,7 @@ class Announcer:
             self._queue.withdraw_worker(self._worker_id, self._started_at)
 
     def _kinds_and_full_limits(self) -> tuple[Exact, ...]:
-        """Append the largest of the full limits. Whatever their names, the result is a valid filter."""
-        largest = sorted(self._slots.full_limits().items(), key=lambda limit: (-limit[1], limit[0]))[:_MAX_FULL_LIMITS]
-        texts = (printable(f"{FULL_LIMIT_PREFIX}{size} {label}") for label, size in largest)
-        entries = (Exact(text.encode()[:MAX_KIND_BYTES].decode(errors="ignore")) for text in texts)
-        return (*self._kinds, *entries)[:MAX_FILTER_KINDS]
+        return (*self._kinds, *limits_as_kinds(self._slots.full_limits().items()))[:MAX_FILTER_KINDS]
 
     def _announce(self) -> None:
         try:

@@ -5,12 +5,14 @@ from __future__ import annotations
 import sys
 import time
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from typing import Any, Protocol
 
 from telha_queue._internal._worker import Histogram
+from telha_queue._internal.text import printable
 from telha_queue.errors import JobError, StorageError
+from telha_queue.facade.full_limits import largest_limits, limit_labels
 from telha_queue.queue import Queue
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.monitoring.counters import Counters
@@ -54,8 +56,9 @@ class StatusLine:
 
     is_enabled = True
 
-    def __init__(self, worker: WorkerView) -> None:
+    def __init__(self, worker: WorkerView, full_limits: Callable[[], dict[str, int]] = dict) -> None:
         self._worker = worker
+        self._full_limits = full_limits
         self._text = ""
         self._due = time.monotonic() + _STATUS_SECS
         try:
@@ -68,7 +71,10 @@ class StatusLine:
             return
         counters, load = self._worker.counters, self._worker.load().values()
         used, permits = sum(share.used for share in load), sum(share.permits for share in load)
-        text = f"{used}/{permits} running, {counters.total('completed'):,} completed"
+        text = f"{used}/{permits} running"
+        if full := largest_limits(self._full_limits().items()):
+            text += f" ({printable(', '.join(limit_labels(full)))})"
+        text += f", {counters.total('completed'):,} completed"
         for ending in ("failed", "dead", "throttled", "lost"):
             if count := counters.total(ending):
                 text += f", {count:,} {ending}"
