@@ -18,7 +18,7 @@ import pytest
 
 from telha_queue import JobSpec, JobState, Queue, Scope, Unique, connect
 from telha_queue.cli import exits, job_lines
-from telha_queue.config import MAX_BATCH_BYTES
+from telha_queue.config import GUARD_KIND, MAX_BATCH_BYTES
 from telha_queue.errors import CorruptRecord, JobNotFound, ServerUnreachable, StorageFull
 from telha_queue.server import Server, ServerSettings
 from telha_queue.server.access import Permission
@@ -530,3 +530,15 @@ def test_id_map_must_come_from_an_import(load, queue, tmp_path):
         (tmp_path / "ids").write_bytes(contents)
         result = load(numbered(1), "--id-map", tmp_path / "ids")
         assert ("is not the id map of an interrupted import" in result.stderr, pending(queue)) == (True, 0)
+
+
+def test_only_a_whole_export_has_guards(telha, queue):
+    def kinds(*options):
+        return {json.loads(line)["kind"] for line in telha("jobs", "export", *options).stdout.splitlines()}
+
+    queue.enqueue(ACME, "parse")
+    running = queue.lease_next(ACME, worker_id="w")
+    queue.enqueue(ACME, GUARD_KIND, priority=0, depends_on=[running.job_id], dependency_policy="proceed")
+    queue.enqueue(ACME, "mail")
+    assert kinds("--scope", "acme") == {"parse", "mail", GUARD_KIND}
+    assert kinds("--state", "pending") == kinds("--limit", 1) == {"mail"}
