@@ -311,9 +311,9 @@ def reap(path: str | None, as_json: bool) -> None:
 
     Reclaims expired leases, marks expired jobs dead, and archives and purges old jobs.
 
-    Settings are not stored in the queue. If no other process has it open, set TELHA_JOBS_LEASE_GRACE_SECS,
-    TELHA_JOBS_MAX_ATTEMPTS and TELHA_JOBS_BACKOFF_* to the values that your workers use. A job's own --max-attempts
-    takes precedence.
+    The pass uses the stored settings (see telha config), then those of a running server or owner. Without one, set
+    TELHA_JOBS_LEASE_GRACE_SECS, TELHA_JOBS_MAX_ATTEMPTS and TELHA_JOBS_BACKOFF_* to the values that your workers use,
+    unless they are stored. A job's own --max-attempts takes precedence.
     """
     with open_queue(path) as queue:
         report = queue.reap_expired()
