@@ -16,7 +16,7 @@ import click
 from telha_queue._internal.platform import IS_WINDOWS
 from telha_queue.cli.app_setting import Target
 from telha_queue.cli.exits import before_exit
-from telha_queue.config import CONTROL_KINDS
+from telha_queue.config import INTERNAL_KINDS
 from telha_queue.errors import InvalidTransition, JobError, JobNotFound, UniqueConflict
 from telha_queue.job import JobRecord, JobState
 from telha_queue.render import describe
@@ -68,7 +68,7 @@ def run_worker(target: Target, path: str | None, create: bool, link: Connection,
             tasks=tasks, worker_id=f"{run_id}-{os.getpid()}", grace_secs=_GRACE_SECS, lease_ttl_secs=_LEASE_TTL_SECS
         )
         worker._outcome_reporter.on_outcome = print_outcome
-        kinds = ", ".join(kind for kind in worker.counters.kinds if kind not in CONTROL_KINDS)
+        kinds = ", ".join(kind for kind in worker.counters.kinds if kind not in INTERNAL_KINDS)
         say(f"ready to run {clipped(kinds, 200)}")
         try:
             if count := retry_failed(queue, JobFilter(worker._worker_settings.scope, worker=run_id)):
@@ -119,7 +119,7 @@ def print_outcome(job: JobRecord, stack: str) -> None:
         error = "\n".join(map(printable, (job.last_error or "").splitlines() + stack.splitlines()))
         state = "dead," if job.state is JobState.DEAD else "retry"
         say(f"{name} failed in {took} (attempt {job.attempts}; {state} {note}): {error}", "red")
-    elif job.kind in CONTROL_KINDS:
+    elif job.kind in INTERNAL_KINDS:
         return
     elif job.state is JobState.COMPLETED:
         result = describe.as_text(job.result or b"", _RESULT_CHARS)

@@ -14,7 +14,7 @@ from telha_queue.cli import arguments, exits, filters, tables
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.options import limit_option, queue_options
 from telha_queue.cli.tables import now_us
-from telha_queue.config import CONTROL_KINDS
+from telha_queue.config import INTERNAL_KINDS
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.facade import framework_tasks
 from telha_queue.job import Exact, JobRecord, JobState
@@ -120,7 +120,7 @@ def drain(page: list[JobRecord]) -> Iterator[JobRecord]:
 
 def _omitted_jobs(queue: Queue, which: JobFilter) -> IsOmitted | None:
     """Return the test for the jobs that the table omits, or None if there are none."""
-    if is_default_list(which) and queue.counts(which.scope, [*map(Exact, CONTROL_KINDS)])[JobState.COMPLETED]:
+    if is_default_list(which) and queue.counts(which.scope, [*map(Exact, INTERNAL_KINDS)])[JobState.COMPLETED]:
         return is_completed_control
     return None
 

@@ -1,10 +1,13 @@
-"""Which control jobs the tables for people omit. A workflow completes many, which would bury the application's jobs."""
+"""Which control jobs the tables for people omit. A workflow completes many, which would bury the application's jobs.
+
+The views treat the guards of `on_dead` as control jobs too.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 
-from telha_queue.config import CONTROL_KINDS
+from telha_queue.config import INTERNAL_KINDS
 from telha_queue.job import JobRecord, JobState
 from telha_queue.search import JobFilter
 
@@ -20,7 +23,7 @@ def is_default_list(which: JobFilter) -> bool:
 
 def is_completed_control(job: JobRecord) -> bool:
     """Whether a default list omits this job."""
-    return job.state is JobState.COMPLETED and job.kind in CONTROL_KINDS
+    return job.state is JobState.COMPLETED and job.kind in INTERNAL_KINDS
 
 
 def listed_kinds(by_kind: Mapping[str, dict[JobState, int]]) -> list[tuple[str, dict[JobState, int]]]:
@@ -28,5 +31,5 @@ def listed_kinds(by_kind: Mapping[str, dict[JobState, int]]) -> list[tuple[str, 
     return [
         (kind, counts)
         for kind, counts in by_kind.items()
-        if kind not in CONTROL_KINDS or sum(counts.values()) > counts[JobState.COMPLETED]
+        if kind not in INTERNAL_KINDS or sum(counts.values()) > counts[JobState.COMPLETED]
     ]

@@ -12,7 +12,7 @@ from heapq import heappop, heappush
 from math import inf
 from typing import NamedTuple
 
-from telha_queue.config import CONTROL_KINDS
+from telha_queue.config import INTERNAL_KINDS
 from telha_queue.errors import UnsupportedByEngine
 from telha_queue.job import FINISHED_STATES, JobRecord, JobState, listed_at
 from telha_queue.render.source import Source
@@ -85,7 +85,7 @@ def run_times(queue: Source, scope: Scope | None, workers: Iterable[WorkerInfo])
     except UnsupportedByEngine:
         return None
     now_us = queue.now_us()
-    jobs = {job.job_id: job for page in pages.values() for job in page.jobs if job.kind not in CONTROL_KINDS}
+    jobs = {job.job_id: job for page in pages.values() for job in page.jobs if job.kind not in INTERNAL_KINDS}
     if not (leases := [run for job in jobs.values() for run in _leases(job, now_us)]):
         return None
     since_us = max(

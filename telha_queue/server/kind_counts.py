@@ -6,7 +6,7 @@ import threading
 from collections.abc import Callable, Hashable
 from typing import Any, TypeVar, cast
 
-from telha_queue.config import CONTROL_KINDS
+from telha_queue.config import INTERNAL_KINDS
 from telha_queue.job import Exact, JobState
 from telha_queue.queue import Queue
 from telha_queue.render.counts import sum_of
@@ -30,8 +30,8 @@ class KindCounts:
         self._scope = scope
         self.by_kind = self._source.counts_by_kind(scope)
         self.total = sum_of(self.by_kind.values())
-        self._control_kinds = [Exact(kind) for kind in CONTROL_KINDS if kind in self.by_kind]
-        self.control = sum_of([self.by_kind[kind] for kind in CONTROL_KINDS if kind in self.by_kind])
+        self._control_kinds = [Exact(kind) for kind in INTERNAL_KINDS if kind in self.by_kind]
+        self.control = sum_of([self.by_kind[kind] for kind in INTERNAL_KINDS if kind in self.by_kind])
         self.headline = {state: count - self.control[state] for state, count in self.total.items()}
         """The total without control jobs."""
         self.is_reusable = len(self.by_kind) > MAX_FRESH_KINDS

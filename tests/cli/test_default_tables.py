@@ -50,3 +50,10 @@ def test_a_cancelled_job_is_labelled_but_still_matches_as_dead(telha, open_queue
         assert re.search(f"{job.job_id} +cancelled", telha("jobs", *args).stdout)
     assert re.search(f"{failed.job_id} +dead", telha("jobs", "list").stdout)
     assert json.loads(telha("jobs", "list", "--kind", "mail", "--json").stdout)["state"] == "dead"
+
+
+def test_completed_guards_are_omitted_like_control_jobs(telha, open_queue, clock):
+    with open_queue() as queue:
+        ids = bury_jobs(queue, clock, [2], "telha.guard")
+    assert ids_in(telha("jobs", "list")) == ids
+    assert "telha.guard" not in telha("top", "--once").stdout

@@ -42,3 +42,11 @@ def test_cancellations_are_labelled_but_still_match_as_dead(client, queue):
     assert "Dead:" not in client.text_of(f"/jobs/{job.job_id}")
     assert client.get("/dead").text.count('class="state cancelled"') == 1
     assert client.get(f"/v1/work-items/{job.job_id}").json()["state"] == "dead"
+
+
+def test_guards_count_as_control_jobs(client, queue, clock):
+    ids = bury_jobs(queue, clock, [2], "telha.guard")
+    assert client.job_ids("/jobs") == ids
+    text = client.text_of("/")
+    assert "Not counted: 2 control jobs" in text
+    assert "telha.guard" not in text

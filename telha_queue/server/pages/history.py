@@ -12,7 +12,7 @@ from contextlib import contextmanager, suppress
 from heapq import nlargest
 from typing import NamedTuple
 
-from telha_queue.config import CONTROL_KINDS
+from telha_queue.config import INTERNAL_KINDS
 from telha_queue.data import MAX_SCAN
 from telha_queue.errors import InvalidScope, JobError, StoreClosed
 from telha_queue.job import Exact, JobState
@@ -196,7 +196,7 @@ class Histories:
         with self._lock:
             recent = [sample[key] for sample in self._recent if key in sample]
         completed = sum(
-            row.completed for each in recent for kind, row in each.kinds.items() if kind not in CONTROL_KINDS
+            row.completed for each in recent for kind, row in each.kinds.items() if kind not in INTERNAL_KINDS
         )
         return completed * 1e6 / sum(each.end_us - each.start_us for each in recent) if recent else 0
 
@@ -212,7 +212,7 @@ class Histories:
         if (ready_at_us := session.oldest_ready(scope)) is not None:
             is_small = session.recent_counts(scope).total[JobState.PENDING] <= counts.MAX_READY_SCAN_JOBS
             by_kind = session.ready_counts_by_kind(scope) if is_small else {}
-            ready = sum(count for kind, count in by_kind.items() if kind not in CONTROL_KINDS) if is_small else None
+            ready = sum(count for kind, count in by_kind.items() if kind not in INTERNAL_KINDS) if is_small else None
             backlog = Backlog(backlog.at_us, max(backlog.at_us - ready_at_us, 0), ready)
         with self._lock:
             self._backlogs[scope] = start + _pause_secs(_BACKLOG_SECS, start), backlog

@@ -9,7 +9,7 @@ from typing import NamedTuple
 from uuid import UUID
 
 from telha_queue.causes import cause_of
-from telha_queue.config import CONTROL_KINDS
+from telha_queue.config import INTERNAL_KINDS
 from telha_queue.doctor.checks import CHECKS
 from telha_queue.errors import InvalidArgument, short_repr
 from telha_queue.facade.unfinished import is_retrying
@@ -50,7 +50,7 @@ def overview(ctx: PageContext) -> Page:
     now_us = session.now_us()
     buckets = ctx.histories.buckets(scope, period, now_us)
     dead = _newest_dead(ctx, now_us - _DAY_US) if counts[JobState.DEAD] else _Dead([], [])
-    deaths_us = [listed_at(job) for job in dead.failed + dead.cancelled if job.kind not in CONTROL_KINDS]
+    deaths_us = [listed_at(job) for job in dead.failed + dead.cancelled if job.kind not in INTERNAL_KINDS]
     scopes = _scopes(ctx)
     retrying, is_retrying_sample = _retrying(ctx, scopes, now_us)
     fleet = fleet_of(ctx)
