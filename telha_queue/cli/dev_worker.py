@@ -16,10 +16,10 @@ import click
 from telha_queue._internal.platform import IS_WINDOWS
 from telha_queue.cli.app_setting import Target
 from telha_queue.cli.exits import before_exit
-from telha_queue.config import INTERNAL_KINDS
 from telha_queue.errors import InvalidTransition, JobError, JobNotFound, UniqueConflict
 from telha_queue.job import JobRecord, JobState
 from telha_queue.render import describe
+from telha_queue.render.control_jobs import INTERNAL_KINDS
 from telha_queue.render.text import clipped, duration, plural, printable
 from telha_queue.render.workers import leased_at
 from telha_queue.search import JobFilter

@@ -14,12 +14,11 @@ from telha_queue.cli import arguments, exits, filters, tables
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.options import limit_option, queue_options
 from telha_queue.cli.tables import now_us
-from telha_queue.config import INTERNAL_KINDS
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.facade import framework_tasks
 from telha_queue.job import Exact, JobRecord, JobState
 from telha_queue.render import describe, scopes, waiting, workflows
-from telha_queue.render.control_jobs import CONTROL_PREFIX, is_completed_control, is_default_list
+from telha_queue.render.control_jobs import CONTROL_PREFIX, INTERNAL_KINDS, is_completed_control, is_default_list
 from telha_queue.render.internal import without_internal
 from telha_queue.render.paging import IsOmitted, JobPage, queue_page, search_without
 from telha_queue.render.text import age

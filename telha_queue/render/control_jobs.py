@@ -1,16 +1,15 @@
-"""Which control jobs the tables for people omit. A workflow completes many, which would bury the application's jobs.
-
-The views treat the guards of `on_dead` as control jobs too.
-"""
+"""Which control jobs the tables for people omit. A workflow completes many, which would bury the application's jobs."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 
-from telha_queue.config import INTERNAL_KINDS
+from telha_queue.config import CONTROL_KINDS, GUARD_KIND
 from telha_queue.job import JobRecord, JobState
 from telha_queue.search import JobFilter
 
+INTERNAL_KINDS = (*CONTROL_KINDS, GUARD_KIND)
+"""The kinds that views treat as control jobs. They go by kind alone, because counts have no headers."""
 CONTROL_PREFIX = "telha."
 """The kind filter that lists them."""
 

@@ -12,9 +12,9 @@ from heapq import heappop, heappush
 from math import inf
 from typing import NamedTuple
 
-from telha_queue.config import INTERNAL_KINDS
 from telha_queue.errors import UnsupportedByEngine
 from telha_queue.job import FINISHED_STATES, JobRecord, JobState, listed_at
+from telha_queue.render.control_jobs import INTERNAL_KINDS
 from telha_queue.render.source import Source
 from telha_queue.render.text import duration, plural
 from telha_queue.render.workers import leased_at

@@ -6,9 +6,9 @@ import threading
 from collections.abc import Callable, Hashable
 from typing import Any, TypeVar, cast
 
-from telha_queue.config import INTERNAL_KINDS
 from telha_queue.job import Exact, JobState
 from telha_queue.queue import Queue
+from telha_queue.render.control_jobs import INTERNAL_KINDS
 from telha_queue.render.counts import sum_of
 from telha_queue.render.internal import without_internal
 from telha_queue.render.source import Source

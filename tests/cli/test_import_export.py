@@ -18,7 +18,7 @@ import pytest
 
 from telha_queue import JobSpec, JobState, Queue, Scope, Unique, connect
 from telha_queue.cli import exits, job_lines
-from telha_queue.config import GUARD_KIND, MAX_BATCH_BYTES
+from telha_queue.config import GUARD_KIND, MAX_BATCH_BYTES, REACTION_HEADER
 from telha_queue.errors import CorruptRecord, JobNotFound, ServerUnreachable, StorageFull
 from telha_queue.server import Server, ServerSettings
 from telha_queue.server.access import Permission
@@ -538,7 +538,9 @@ def test_only_a_whole_export_has_guards(telha, queue):
 
     queue.enqueue(ACME, "parse")
     running = queue.lease_next(ACME, worker_id="w")
-    queue.enqueue(ACME, GUARD_KIND, priority=0, depends_on=[running.job_id], dependency_policy="proceed")
+    queue.enqueue(ACME, GUARD_KIND, priority=0, depends_on=[running.job_id], headers={REACTION_HEADER: "{}"})
     queue.enqueue(ACME, "mail")
     assert kinds("--scope", "acme") == {"parse", "mail", GUARD_KIND}
     assert kinds("--state", "pending") == kinds("--limit", 1) == {"mail"}
+    queue.enqueue(ACME, GUARD_KIND)  # the application's own
+    assert kinds("--state", "pending") == {"mail", GUARD_KIND}

@@ -12,11 +12,11 @@ from contextlib import contextmanager, suppress
 from heapq import nlargest
 from typing import NamedTuple
 
-from telha_queue.config import INTERNAL_KINDS
 from telha_queue.data import MAX_SCAN
 from telha_queue.errors import InvalidScope, JobError, StoreClosed
 from telha_queue.job import Exact, JobState
 from telha_queue.render import counts
+from telha_queue.render.control_jobs import INTERNAL_KINDS
 from telha_queue.render.internal import internal_scopes, without_internal
 from telha_queue.scope import SCOPE_BYTES, Scope
 from telha_queue.server.kind_counts import KindCounts

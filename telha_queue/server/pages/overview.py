@@ -9,12 +9,11 @@ from typing import NamedTuple
 from uuid import UUID
 
 from telha_queue.causes import cause_of
-from telha_queue.config import INTERNAL_KINDS
 from telha_queue.doctor.checks import CHECKS
 from telha_queue.errors import InvalidArgument, short_repr
 from telha_queue.facade.unfinished import is_retrying
 from telha_queue.job import JobRecord, JobState, listed_at
-from telha_queue.render.control_jobs import listed_kinds
+from telha_queue.render.control_jobs import INTERNAL_KINDS, listed_kinds
 from telha_queue.render.paging import jobs_within_budget
 from telha_queue.render.run_times import run_times
 from telha_queue.scope import Scope
