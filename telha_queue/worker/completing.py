@@ -71,8 +71,15 @@ class CompletingInTransaction(Completing):
     The methods that take a view run while the connection is lent to the queue; see `Queue.using`.
     """
 
-    def __init__(self, connection: object, queue: Queue, *callbacks: Any) -> None:
-        super().__init__(queue, *callbacks)
+    def __init__(
+        self,
+        connection: object,
+        queue: Queue,
+        add_completion: Callable[[Transaction], None],
+        flush: Callable[[], None],
+        on_written: Callable[[JobRecord], None],
+    ) -> None:
+        super().__init__(queue, add_completion, flush, on_written)
         self._connection = connection
         self._view: Any = queue.using(connection)  # raises unless the queue is in PostgreSQL
 
@@ -107,8 +114,8 @@ class CompletingInTransaction(Completing):
         # A shared pool could queue the call behind others that wait for its locks. The second thread cancels the first.
         threads = ThreadPoolExecutor(2, "telha-completing")
         in_thread = partial(asyncio.get_running_loop().run_in_executor, threads)
-        caller = CallerTransaction(self._connection)
+        caller, run_using = CallerTransaction(self._connection), load_run_using()
         try:
-            await load_run_using()(lambda: self._queue, caller, False, lambda: work, in_thread)
+            await run_using(lambda: self._queue, caller, False, lambda: work, in_thread)
         finally:
             threads.shutdown(wait=False)

@@ -46,12 +46,13 @@ def store_failure(queue: Queue, reaction: JobSpec | None, failure: Failure) -> J
         if reaction is not None and stored.dead_reason is not None:  # the settings or the time have changed
             try:
                 death = Death(record.job_id, stored.dead_reason, failure.error)
-                queue.enqueue(record.scope, **_job_for(reaction, death, record)._asdict())
+                queue.enqueue(record.scope, **_job_for(reaction, death, record, record.lease_generation)._asdict())
             except JobError as error:
                 _log_refusal(record, error)
         return stored
+    death = Death(record.job_id, reason, failure.error)
     try:
-        return _fail_with(queue, failure, _job_for(reaction, Death(record.job_id, reason, failure.error), record))
+        return _fail_with(queue, failure, _job_for(reaction, death, record, record.lease_generation))
     except _REFUSALS as error:
         stored = queue.fail(record, failure.error, **_options_of(failure))
         _log_refusal(record, error)
@@ -85,9 +86,9 @@ def _options_of(failure: Failure) -> dict[str, Any]:
     return dict(zip(Failure._fields[2:], failure[2:], strict=True))
 
 
-def _job_for(reaction: JobSpec, death: Death, source: JobRecord, lease_generation: int | None = None) -> JobSpec:
+def _job_for(reaction: JobSpec, death: Death, source: JobRecord, lease_generation: int) -> JobSpec:
     """Describe the reaction to a death. `source` has the payload: it is the dead job's lease, or its guard."""
-    key = f"death of {death.job_id} lease {lease_generation or source.lease_generation}"
+    key = f"death of {death.job_id} lease {lease_generation}"
     return reaction._replace(payload=source.payload, idempotency_key=key, headers=death._to_headers())
 
 
@@ -113,7 +114,8 @@ def needs_guard(job: Job) -> bool:
     crashes_left = (record.max_attempts or config.max_attempts) - record.attempts
     if config.max_crashes:
         crashes_left = min(crashes_left, config.max_crashes - record.crashes)
-    return crashes_left <= (2 if record.attempts else 1) or record.expires_at is not None
+    attempts_to_cover = 2 if record.attempts else 1
+    return crashes_left <= attempts_to_cover or record.expires_at is not None
 
 
 def _guard_of(record: JobRecord, reaction: JobSpec) -> JobSpec:
