@@ -48,7 +48,11 @@ DISTRIBUTIONS = {
 
 
 def distributions_imported_by(path):
-    for node in ast.walk(ast.parse(path.read_text())):
+    # Type checkers bring their own copy of typing_extensions.
+    source = path.read_text().replace(
+        "if TYPE_CHECKING:\n    from typing_extensions ", "if TYPE_CHECKING:\n    from typing "
+    )
+    for node in ast.walk(ast.parse(source)):
         if isinstance(node, (ast.Import, ast.ImportFrom)):
             for module in [node.module] if isinstance(node, ast.ImportFrom) else [each.name for each in node.names]:
                 package = ".".join(module.split(".")[: 2 if module.startswith("google.") else 1])

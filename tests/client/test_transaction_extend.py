@@ -24,6 +24,7 @@ def test_older_version_rejects_the_transaction(served, connect, monkeypatch, tra
         lease = client.lease_next(ACME, worker_id="w")
         monkeypatch.setattr(dispatcher, "FEATURES", [])
         monkeypatch.setattr(Session, "transaction", reject_unknown_verb)
+        monkeypatch.setattr(values, "_OTHER_COMMAND_DEFAULTS", None)  # avoids the compiled path, which is newer too
         monkeypatch.setattr(validation, "_FENCED", (Operation.COMPLETE,))
         monkeypatch.setitem(values._TYPES, "Operation", [*Operation][: Operation.RESET].__getitem__)
         with pytest.raises(UnsupportedByEngine, match=r"support Transaction\.extend"), client.transaction() as tx:  # noqa: PT012

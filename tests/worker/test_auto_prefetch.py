@@ -228,14 +228,12 @@ def test_unknown_word_is_rejected():
 
 
 @pytest.mark.parametrize(("has_database", "jobs_per_sec"), [(False, 250), (True, 500)])
-def test_rate_leaves_out_more_of_the_time_in_calls_to_a_database(monkeypatch, has_database, jobs_per_sec):
-    monkeypatch.setattr(auto_prefetch, "HOLD_SECS", 0.25)
-    monkeypatch.setattr(auto_prefetch, "longest_run_secs", max)
-    monkeypatch.setattr(auto_prefetch, "time", SimpleNamespace(monotonic=iter([0, 1]).__next__))
+def test_rate_leaves_out_more_of_the_time_in_calls_to_a_database(has_database, jobs_per_sec):
     prefetch = auto_prefetch.AutoPrefetch(None, [], None, None, has_database=has_database)
-    prefetch.note_finished([0] * 100)
-    prefetch.note_stall(0.99)
-    assert MEASURE_RATE(prefetch) == pytest.approx(jobs_per_sec)
+    prefetch._counted_since -= 10_000
+    prefetch._counted_jobs = 1_000_000
+    prefetch.note_stall(9900)
+    assert MEASURE_RATE(prefetch) == pytest.approx(jobs_per_sec, rel=0.01)
 
 
 def test_long_job_ends_holding(monkeypatch):

@@ -31,9 +31,11 @@ def worker_process(code, directory, hash_seed):
 
 def finish(run, *workers):
     """Change workers at each resumption until the program completes. Returns its result, effects and output."""
-    turns = count()
+    turns, changes = count(), run.resumptions
     while not run.has_ended and next(turns) < MAX_TURNS:
-        workers[run.resumptions % len(workers)](run)
+        resumptions = run.resumptions
+        workers[changes % len(workers)](run)
+        changes += run.resumptions > resumptions  # a turn that outlasts a backoff resumes twice
     assert run.result is not None, f"{run.error or 'it never ends'}\n{run.source}"
     for view in run.views:
         assert view == run.result[: len(view)], f"a run saw {view}, but the last saw {run.result}\n{run.source}"
