@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from functools import partial
 from typing import Any, cast
 
@@ -26,7 +27,7 @@ from telha_queue.engines.interface import (
     Results,
     TransactionResult,
 )
-from telha_queue.errors import JobError
+from telha_queue.errors import InvalidArgument, JobError
 from telha_queue.facade.tickets import pack_ticket
 from telha_queue.job import JobRecord
 from telha_queue.model.transitions import Command, Operation
@@ -110,9 +111,10 @@ class LocalEngine(ServerEngine):
         is_fenced = changes and all(change.command.worker_id for change in changes)
         has_names = any(scope in self._unsent_names for scope, _ in groups)
         if is_fenced and not has_names and FENCE_FEATURE in self.transport.greeting.features:
-            result: TransactionResult = self._call(*transact_call(changes, groups, puts, 0))
-            if result is not NOT_SENT:
-                return result
+            with suppress(InvalidArgument):  # nothing was written, and an older server may have replaced this one
+                result: TransactionResult = self._call(*transact_call(changes, groups, puts, 0))
+                if result is not NOT_SENT:
+                    return result
         return super().transact(changes, groups, puts, now_us)
 
     def lease_next(
