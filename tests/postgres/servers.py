@@ -35,6 +35,8 @@ FAST_SETTINGS = {
     "dynamic_shared_memory_type": "mmap",  # kept in the data directory, so a killed server leaks none
 }
 """Commits still survive a killed server, but not a power cut."""
+DEFAULT_SETTINGS = FAST_SETTINGS | {"telha.search_time": "3s"}
+"""A busy machine must not split a small lease call into several claims, which can lease other jobs than one would."""
 EMPTYING_STATEMENTS = """
 SELECT format('DELETE FROM %%s;', c.oid::regclass)
     || CASE WHEN a.attname IS NULL THEN '' ELSE format('INSERT INTO %%s DEFAULT VALUES;', c.oid::regclass) END
@@ -206,7 +208,7 @@ class Server(Endpoint):
 
     def __init__(
         self,
-        settings: Mapping[str, str] = FAST_SETTINGS,
+        settings: Mapping[str, str] = DEFAULT_SETTINGS,
         *,
         parent: Path | None = None,
         standby_of: Server | None = None,

@@ -85,10 +85,10 @@ def test_sets_of_any_size_match_the_memory_engine(postgres, postgres_url, worklo
         assert not queue.fsck().found
 
 
-def test_a_call_that_holds_jobs_stops_searching(postgres, postgres_url):
+def test_a_call_that_holds_jobs_stops_searching(postgres_url, monkeypatch):
+    monkeypatch.setenv("PGOPTIONS", "-c telha.search_time=-1s")  # each claim ends after one correction
     with open_queue(postgres_url) as queue:
         fill_groups(queue, "running")
-        set_constants(postgres, queue, v_max_time="'-1s'")  # each claim ends after one correction
         first, last = queue.enqueue_many(ACME, [JobSpec("mail", priority=0), JobSpec("mail", group="free")])
         with patch.object(queue._engine, "_send", wraps=queue._engine._send) as send:
             assert ids_of(lease(queue)) == ids_of([first])

@@ -415,7 +415,9 @@ CREATE OR REPLACE FUNCTION {schema}.schedule_v2(
 ) RETURNS SETOF {schema}.claimed_v1 LANGUAGE plpgsql SET enable_incremental_sort = off AS $$
 DECLARE
     v_max_jobs CONSTANT integer := {schema}.max_scheduled_v1();
-    v_max_time CONSTANT interval := '250ms';
+    -- The next claim knows nothing of this one's refusals, so a call that yields leases as two calls would. Tests that
+    -- predict a call's jobs therefore set a longer time.
+    v_max_time CONSTANT interval := coalesce(nullif(current_setting('telha.search_time', true), ''), '250ms');
     s {schema}.search_v1 := (p_now, clock_timestamp() + v_max_time, NULL, p_has_pauses, '{}'::bytea[], '{}'::bytea[]);
     l {schema}.job_limit;
     v_epoch CONSTANT bigint := {schema}.lane_epoch_v1();
