@@ -1,7 +1,7 @@
 """Describe the public Python API, the command line and the HTTP API as a set of one-line facts.
 
 `python -m tests.compat.public_api` adds the current facts to `public_api.txt`. Run it for each release. Never remove a
-line: the file is the API of 0.4.0, 0.3.0 and 0.2.0, and of both releases of 0.1.0 (77ce2e4 and 99142fb).
+line: the file is the API of 0.2.0 to 0.5.0, and of both releases of 0.1.0 (77ce2e4 and 99142fb).
 """
 
 import enum
