@@ -343,6 +343,7 @@ if __name__ == "__main__":
 
 
 @pytest.mark.matrix
+@pytest.mark.timeout(600)  # it may compile release 0.4.0
 @pytest.mark.parametrize("case", ["process", "early reclaim", "0.4.0 reaper", "0.4.0 worker"])
 def test_real_crashes(postgres_url, tmp_path, case):
     def work(mode, source=ROOT):

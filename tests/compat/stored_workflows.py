@@ -101,16 +101,16 @@ def record_interrupted(queue):
             run_due(queue, [doubling.task], lost_at=lost_at)
 
 
-def write_schema(target):
+def write_schema(target, *recorders):
     target.mkdir()
     with Server() as server:
         with connect(server.url(schema=PLACEHOLDER), config=CONFIG, clock=ManualClock(START_US)) as queue:
-            record(queue)
-            record_interrupted(queue)
+            for recorder in recorders:
+                recorder(queue)
         (target / "queue.sql").write_text(dump(server, PLACEHOLDER))
 
 
 if __name__ == "__main__":
     write_recording(STORED / "format_1_workflows", record)
     write_recording(STORED / "format_1_interrupted", record_interrupted)
-    write_schema(STORED / "postgres_3_workflows")
+    write_schema(STORED / "postgres_3_workflows", record, record_interrupted)

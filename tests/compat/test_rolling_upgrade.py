@@ -36,11 +36,12 @@ with telha_queue.connect(sys.argv[1]) as queue:
         queue.release(job)
     assert not queue.fsck().findings
 """
+RELEASES = {"0.1.0": "99142fb", "0.3.0": "edc7009c", "0.4.0": "144b3ad6"}
 
 
-@pytest.fixture(scope="module", params=["99142fb", "edc7009c"], ids=["0.1.0", "0.3.0"])
+@pytest.fixture(scope="module", params=RELEASES)
 def old(request):
-    return build_release(request.param)
+    return build_release(RELEASES[request.param])
 
 
 class Process:
@@ -112,6 +113,7 @@ def test_releases_work_side_by_side(request, old, postgres, postgres_schema, tmp
     assert_fully_upgraded(postgres, postgres_schema)
 
 
+@pytest.mark.parametrize("old", ["0.1.0", "0.3.0"], indirect=True)
 def test_jobs_that_an_earlier_release_wrote_are_not_prefetched(old, postgres_url):
     with connect(postgres_url) as queue:
         for kind in "single", "bulk", *["released", "untouched"] * 2:

@@ -1,4 +1,4 @@
-"""Workers of this release and of 0.2.0 or 0.3.0 run the same workflows on a shared directory."""
+"""Workers of this release and of an earlier one run the same workflows on a shared directory."""
 
 from itertools import count
 from random import Random
@@ -108,16 +108,16 @@ def test_the_old_release_refuses_a_workflow_that_it_would_replay_differently(wor
     assert later_effects == effects
 
 
-@pytest.fixture(scope="module")
-def workers_0_3(tmp_path_factory):
+@pytest.fixture(scope="module", params=["edc7009c", "144b3ad6"], ids=["0.3.0", "0.4.0"])
+def recent_workers(request, tmp_path_factory):
     directory = tmp_path_factory.mktemp("rolling")
-    with worker_process(build_release("edc7009c"), directory, 1) as old, worker_process(ROOT, directory, 2) as new:
+    with worker_process(build_release(request.param), directory, 1) as old, worker_process(ROOT, directory, 2) as new:
         yield old, new
 
 
 @pytest.mark.parametrize("name", [*SHARED_WITH_0_3, "caught errors", "gathers"])
-def test_a_workflow_passes_between_0_3_and_this_release(workers_0_3, make_run, name):
-    old, new = workers_0_3
+def test_a_workflow_passes_between_a_recent_release_and_this_one(recent_workers, make_run, name):
+    old, new = recent_workers
     expected = finish(make_run(emits=True), old)
     for order in (old, new), (new, old):
         run = make_run(emits=True, interrupts=True)

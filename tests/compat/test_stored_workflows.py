@@ -13,7 +13,14 @@ from telha_queue.errors import IdempotencyConflict
 from telha_queue.testing import START_US, ManualClock, run_due
 from telha_queue.worker.leasing.stop_reports import report_stop
 from telha_queue.workflows import send_signal
-from tests.compat import stored_checkpoints, stored_clean_up, stored_export, stored_output
+from tests.compat import (
+    stored_checkpoints,
+    stored_clean_up,
+    stored_deaths,
+    stored_documents,
+    stored_export,
+    stored_output,
+)
 from tests.compat.stored_postgres import load
 from tests.compat.stored_queue import ACME, CONFIG, STORED
 from tests.compat.stored_workflows import declare, declare_interrupted
@@ -82,6 +89,29 @@ def test_step_continues_from_its_stored_checkpoint(app, fields_set, caplog):
     run_due(app.queue, app.tasks)
     assert (loading.result(0), effects) == (fields_set, [2, 3, "close"])
     assert not caplog.records  # a digest that no longer matched would be logged
+
+
+@pytest.mark.matrix(keep=["format_*"])
+@pytest.mark.parametrize("app", ["format_1_documents", "postgres_4_documents", "format_1_checksums"], indirect=True)
+def test_gather_continues_under_a_limit_after_steps_with_long_arguments(app, caplog):
+    indexing = stored_documents.declare(app, effects := [])
+    [job] = app.queue.list(ACME, kinds="indexing")
+    run_due(app.queue, app.tasks)
+    assert indexing.handle(job.job_id).result(0) == [90_000, 90_001, 0, 1, 4, 9]
+    assert effects == [2, 3, "close"]
+    assert not caplog.records
+
+
+@pytest.mark.parametrize("app", ["format_1_deaths"], indirect=True)
+def test_stored_deaths_are_reported(app):
+    survey, _ = stored_deaths.declare(app, effects := [])
+    assert app.queue.settings()["purge_completed_after_secs"].value == stored_deaths.KEPT_SECS
+    handle = survey.handle(app.queue.list(ACME, kinds="survey")[0].job_id)
+    handle.signal("end", True)
+    app.queue.reap_expired()
+    run_due(app.queue, app.tasks)
+    assert "the worker died (signal SIGSEGV)" in handle.result(0)
+    assert sorted(effects) == [("crashed", "lease of test expired"), ("failed", "ValueError: failed")]
 
 
 def test_clean_up_waits_only_for_the_stored_handler_that_has_not_stopped(tmp_path):

@@ -9,7 +9,7 @@ import subprocess
 import sys
 import threading
 import time
-from contextlib import ExitStack, suppress
+from contextlib import ExitStack, closing, suppress
 from pathlib import Path
 from unittest.mock import Mock
 
@@ -22,6 +22,8 @@ from telha_queue.worker import Worker, task
 from telha_queue.worker.leasing import lock_file, reclaimer
 from telha_queue.worker.leasing.lock_file import DIRECTORY_VARIABLE, LockDirectory
 from tests.app.conftest import served_directory as served_directory
+from tests.compat.released_code import build_release
+from tests.compat.test_rolling_upgrade import environment
 from tests.conftest import FAST_CONFIG
 from tests.owners import end_owners
 from tests.polling import TIMEOUT_SECS, wait_until
@@ -134,6 +136,24 @@ def test_only_the_end_of_the_worker_and_its_task_processes_is_proof(request, tmp
             queue.extend(lease)
         late = unlisted_lease(queue, lease.worker_id)  # the worker's last call commits only now
         wait_until(lambda: queue.check_leases([late]) == ["lost"])
+
+
+@pytest.mark.matrix
+@pytest.mark.timeout(600)  # it may compile that release
+def test_lock_file_of_release_0_4_is_proof(request, tmpfs_path):
+    """A lock file names its own inode and boot, so the tests cannot keep a stored one."""
+    request.addfinalizer(lambda: end_owners(tmpfs_path))
+    env = environment(build_release("144b3ad6"))
+    command = [sys.executable, Path(__file__).with_name("doomed_worker.py"), tmpfs_path / "jobs"]
+    with closing(App(tmpfs_path / "jobs")) as app, subprocess.Popen(command, stdout=subprocess.PIPE, env=env) as old:
+        try:
+            app.queue.enqueue(ACME, "fork")
+            kill(int(old.stdout.readline()))
+            assert leased_after_search(app.queue) == 1
+        finally:
+            old.kill()
+        old.wait()
+        assert leased_after_search(app.queue) == 0
 
 
 def test_other_holders_with_the_same_worker_id_and_process_id_keep_their_leases(queue, busy_worker):
