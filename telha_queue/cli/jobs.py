@@ -87,7 +87,7 @@ _not_before_option = click.option(
     "--unique-until",
     metavar="LIFETIME",
     type=arguments.unique_until,
-    help="How long the unique key is held: done (default), leased (default for debounce), or a number of seconds.",
+    help="How long the unique key lasts: done (default), leased (default for debounce), or a number of seconds.",
 )
 @click.option(
     "--on-conflict",

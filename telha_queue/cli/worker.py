@@ -165,7 +165,7 @@ def _worker_arguments(options: Mapping[str, Any], module_name: str) -> dict[str,
 @click.option(
     "--batch",
     is_flag=True,
-    help="Exit when no job is running or due, leaving those that are delayed, in backoff, paused or held back by a "
+    help="Exit when no job is running or due, leaving those that are delayed, in backoff, paused or blocked by a "
     "limit. Failed jobs do not change the exit code. Not with --processes.",
 )
 @click.option("--wait-for-limits", is_flag=True, help="With --batch, also wait for jobs that limits hold back.")
