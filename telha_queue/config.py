@@ -144,7 +144,7 @@ class QueueConfig(_Settings):
             """Validate in `_make` and `_replace` too, which would otherwise bypass `__new__`."""
             if isinstance(iterable, _Settings):
                 return cls(*field_values(iterable))
-            if len(values := tuple(iterable)) > len(cls._fields):
+            if len(values := _without_added_defaults(tuple(iterable))) > len(cls._fields):
                 raise ConfigError(f"a QueueConfig has {len(cls._fields)} positions, not {len(values)}; use keywords")
             return cls(*values)
 
@@ -154,8 +154,9 @@ class QueueConfig(_Settings):
         __replace__ = _replace
 
     def __reduce__(self) -> tuple[Any, ...]:
+        values = _without_added_defaults(field_values(self))  # so that release 0.4.0 can load it
         # A MappingProxyType cannot be pickled or copied.
-        return type(self), tuple(dict(value) if isinstance(value, Mapping) else value for value in field_values(self))
+        return type(self), tuple(dict(value) if isinstance(value, Mapping) else value for value in values)
 
     @classmethod
     def from_env(cls, environ: Mapping[str, str] | None = None) -> QueueConfig:
@@ -180,6 +181,12 @@ class QueueConfig(_Settings):
 
 SETTING_NAMES = field_names(QueueConfig)
 """The names of all settings. `QueueConfig._fields` has only those with a position."""
+
+
+def _without_added_defaults(values: tuple[Any, ...]) -> tuple[Any, ...]:
+    """Drop the values of the settings that have no position, if all are the defaults."""
+    positions = len(_Settings._fields)
+    return values[:positions] if values[positions:] == field_values(_Settings())[positions:] else values
 
 
 def _parse(variable: str, field: str, text: str) -> float | str:

@@ -88,6 +88,18 @@ def test_completed_age_has_no_position_but_survives_copies():
         config._replace(purge_completed_after_secs=-1)
 
 
+def test_make_accepts_the_values_of_asdict():
+    config = QueueConfig(max_attempts=3)
+    assert QueueConfig._make(config._asdict().values()) == config
+
+
+def test_pickle_has_only_the_released_settings_unless_another_is_set():
+    _, arguments = QueueConfig(max_attempts=3).__reduce__()
+    assert len(arguments) == 19
+    config = QueueConfig(purge_completed_after_secs=60)
+    assert pickle.loads(pickle.dumps(config)) == config
+
+
 def test_config_error_truncates_long_value():
     with pytest.raises(ConfigError) as caught:
         QueueConfig.from_env({"TELHA_JOBS_MAX_ATTEMPTS": "x" * 10_000})
