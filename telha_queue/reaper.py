@@ -5,6 +5,7 @@ from __future__ import annotations
 import logging
 import threading
 from collections.abc import Callable
+from contextvars import ContextVar
 from typing import Protocol
 
 from telha_queue._internal.locks import Condition
@@ -18,6 +19,8 @@ _BACKLOG_PAUSE_SECS = 0.001  # lets another caller of `reap_expired` take the en
 _BUSY_PAUSE_SECS = 1.0  # after a scan that changed BUSY_JOBS jobs; frequent short scans keep throughput level
 # `idle_secs` can be a second early. After one more, a busy queue has BUSY_JOBS due jobs, which keeps scans frequent.
 _DUE_MARGIN_SECS = 2.0
+_in_reaper_thread = ContextVar("telha_in_reaper_thread", default=False)
+"""Whether a `Reaper` makes the current call, so that an engine may leave rare work to a later pass."""
 
 
 class Reapable(Protocol):
@@ -103,6 +106,7 @@ class Reaper:
                 self._thread.join(timeout_secs)
 
     def _run(self) -> None:
+        _in_reaper_thread.set(True)
         try:
             self._run_passes()
         finally:

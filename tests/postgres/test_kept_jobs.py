@@ -178,6 +178,38 @@ def test_job_that_commits_late_is_found_when_all_are_read_again(queue, clock, po
     assert queue.reap_expired().purged == 1
 
 
+def commit_behind_kept_jobs(queue, clock, postgres):
+    """Commit a job's death after a pass has scanned beyond its time, with 40 kept jobs on either side."""
+    awaited_jobs(queue, 40)
+    queue.enqueue(ACME, "plain")
+    lease = queue.lease_next(ACME, "plain", worker_id="w", lease_ttl_secs=1000)
+    with postgres.connect(autocommit=False) as connection:
+        with queue.using(connection).transaction() as tx:
+            tx.fail(lease, "down", retryable=False)
+        clock.advance(1)
+        awaited_jobs(queue, 40)
+        clock.advance(101)
+        assert queue.reap_expired().purged == 0
+
+
+def test_explicit_pass_purges_a_job_that_commits_late(queue, clock, postgres, monkeypatch):
+    commit_behind_kept_jobs(queue, clock, postgres)
+    monkeypatch.setattr(reaping, "SCAN_JOBS", 16)
+    monkeypatch.setattr(kept_jobs.KeptJobs, "add", lambda *_: pytest.fail("a kept job was read again"))
+    assert (queue.reap_expired().purged, queue.counts(ACME)[JobState.DEAD]) == (1, 80)
+
+
+def test_background_pass_leaves_a_late_commit_until_all_are_read_again(queue, clock, postgres, monkeypatch):
+    commit_behind_kept_jobs(queue, clock, postgres)
+    reaper = queue.start_reaper()
+    assert reaper.wait_pass(0, 30)
+    assert queue.counts(ACME)[JobState.DEAD] == 81
+    for name in "MIN_REREAD_SECS", "REREAD_SECS_PER_JOB":
+        monkeypatch.setattr(kept_jobs, name, 0)
+    assert reaper.wait_pass(reaper.run_now(), 30)
+    assert queue.counts(ACME)[JobState.DEAD] == 80
+
+
 @pytest.mark.usefixtures("remembers_few")
 def test_job_that_is_released_under_a_longer_age_is_purged_when_due(queue, clock):
     join, _ = awaited_jobs(queue, 1), awaited_jobs(queue, 1)

@@ -36,6 +36,7 @@ from telha_queue.engines.rules import owned_rows
 from telha_queue.engines.rules import settings as setting_rules
 from telha_queue.errors import UnsupportedByEngine
 from telha_queue.job import ID_BYTES, JobRecord, ReapReport
+from telha_queue.reaper import _in_reaper_thread
 from telha_queue.reports import FsckReport, Setting
 
 
@@ -83,7 +84,8 @@ class PostgresEngine(Skipping, Reads, LeaseChecks, LimitsAndPauses, Monitoring, 
         return leased
 
     def reap_expired(self, now_us: int) -> ReapReport:
-        return skipping_locked(ReaperPass(self, self._settings, self._kept_jobs, now_us).run)
+        is_explicit = not _in_reaper_thread.get()
+        return skipping_locked(ReaperPass(self, self._settings, self._kept_jobs, now_us, is_explicit=is_explicit).run)
 
     def fsck(self, repair: bool) -> FsckReport:
         self._settings.reload_if_stale()

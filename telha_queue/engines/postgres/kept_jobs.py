@@ -94,6 +94,10 @@ class KeptJobs:
             self._groups.setdefault(key, group).job_ids.extend(fields.job_id)
             self._job_count += 1
 
+    def grouped_ids(self) -> set[bytes]:
+        """Return the ids of the jobs that `refresh` watches."""
+        return {job_id for group in self._groups.values() for job_id in unpack_ids(bytes(group.job_ids))}
+
     def refresh(self, cutoffs: Cutoffs) -> None:
         """Move the jobs that may no longer be needed to `to_revisit`, or make the scans start over."""
         reread_at = self._started_at + max(MIN_REREAD_SECS, self._job_count * REREAD_SECS_PER_JOB)

@@ -54,13 +54,16 @@ class _Retired(NamedTuple):
 
 
 class ReaperPass:
-    """One call of `Engine.reap_expired`."""
+    """One call of `Engine.reap_expired`. It `is_explicit` unless a `Reaper` of this process makes it."""
 
-    def __init__(self, engine: Operations, settings: SettingsCache, kept: KeptJobs, now_us: int) -> None:
+    def __init__(
+        self, engine: Operations, settings: SettingsCache, kept: KeptJobs, now_us: int, *, is_explicit: bool = False
+    ) -> None:
         self._engine = engine
         self._settings = settings
         self._kept = kept
         self._now_us = now_us
+        self._is_explicit = is_explicit
         self._archived = self._purged = 0
 
     def run(self) -> ReapReport:
@@ -102,6 +105,8 @@ class ReaperPass:
     def _retire_all(self) -> None:
         cutoffs = retention.cutoffs_at(self._settings.config, self._now_us)
         self._kept.refresh(cutoffs)
+        if self._is_explicit:
+            self._find_skipped()
         self._revisit()
         if cutoffs.purge_us >= 0:
             for section in product((False, True), FINISHED_STATES):
@@ -112,6 +117,19 @@ class ReaperPass:
         if cutoffs.archive_us >= 0:
             for state in FINISHED_STATES:
                 self._retire_section((False, state), cutoffs.archive_us, {})
+
+    def _find_skipped(self) -> None:
+        """Revisit the jobs that the scans for `purge_after_secs` skip but no group has, as after a late commit.
+
+        This reads the id of every kept job, so background passes wait for `MIN_REREAD_SECS` instead.
+        """
+        read, known = self._engine.database.read, self._kept.grouped_ids()
+        for (is_archived, state), last in self._kept.resume_after.items():
+            after: Position = (0, b"")
+            while after < last and (page := read(_FINISHED, (is_archived, int(state), *after, last[0], SCAN_JOBS))):
+                for after in page:
+                    if after <= last and after[1] not in known:
+                        self._kept.to_revisit[after[1]] = None
 
     def _revisit(self) -> None:
         job_ids, most_purged = [*self._kept.to_revisit], self._purged + SCAN_JOBS
