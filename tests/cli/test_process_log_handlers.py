@@ -129,3 +129,53 @@ def test_long_records_from_the_forks_of_a_task_arrive_whole(path, tmp_path, filt
     (tmp_path / "tasks.py").write_text(FORKING_SCRIPT.replace("PATH", repr(str(path))).replace("FILTERS", filters))
     subprocess.run([sys.executable, "tasks.py"], cwd=tmp_path, check=True, timeout=120)
     assert (tmp_path / "shop.log").stat().st_size == 4 * 20 * 100_001
+
+
+ROOT_SCRIPT = """
+import logging, multiprocessing
+from logging.handlers import RotatingFileHandler
+from telha_queue import App
+
+class Redacting(RotatingFileHandler):
+    def handle(self, record):
+        record.msg = record.msg.replace("secret", "***")
+        return super().handle(record)
+
+def mark(record):
+    record.msg += "!"
+    return True
+
+app, handler = App(PATH), HANDLER
+handler.addFilter(mark)
+handler.setFormatter(type("Custom", (logging.Formatter,), {})())
+logging.root.addHandler(handler)
+
+@app.task(process=True)
+def render():
+    logging.warning("secret")
+    fork = multiprocessing.get_context("fork").Process(target=logging.warning, args=["fork"])
+    fork.start()
+    fork.join()
+
+if __name__ == "__main__":
+    render.enqueue()
+    app.worker().run(until_idle=True)
+    logging.warning("worker")
+"""
+
+
+@pytest.mark.matrix
+@pytest.mark.linux
+@pytest.mark.parametrize(
+    ("handler", "first"),
+    [
+        ("Redacting('shop.log')", "***"),
+        ("logging.FileHandler('shop.log', 'w')", "secret"),
+        ("logging.StreamHandler(open('shop.log', 'w'))", "secret"),
+    ],
+    ids=["own-handle", "truncating-file", "truncating-stream"],
+)
+def test_filtered_root_handler_writes_every_record_as_usual(path, tmp_path, handler, first):
+    (tmp_path / "tasks.py").write_text(ROOT_SCRIPT.replace("HANDLER", handler).replace("PATH", repr(str(path))))
+    subprocess.run([sys.executable, "tasks.py"], cwd=tmp_path, check=True, timeout=120)
+    assert sorted((tmp_path / "shop.log").read_text().split()) == sorted([f"{first}!", "fork!", "worker!"])

@@ -12,11 +12,12 @@ import json
 import logging
 import os
 from collections.abc import Callable, Iterator
-from contextlib import nullcontext, suppress
+from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from decimal import Decimal
 from functools import partial
+from threading import RLock, get_ident
 from typing import Any
 from uuid import UUID
 
@@ -33,6 +34,8 @@ from telha_queue.worker.processes.log_handlers import (
     writes_plain_text,
 )
 
+_fallback_lock = RLock()
+"""For a handler that has no lock of its own."""
 _PARSERS: dict[type, Callable[[str], object]] = {
     Decimal: Decimal,
     UUID: UUID,
@@ -209,8 +212,21 @@ def deliver(body: bytes) -> None:
             if recipient is None:
                 handler.handle(record)
             elif identity == recipient:
-                with handler.lock or nullcontext():
-                    handler.emit(record)
+                _handle_accepted(handler, record)
+
+
+def _handle_accepted(handler: logging.Handler, record: logging.LogRecord) -> None:
+    """Skip the handler's filters, which have run already, but not its own `handle`, which may redact the record."""
+    with handler.lock or _fallback_lock:
+        if type(handler).handle is logging.Handler.handle:
+            handler.emit(record)
+            return
+        original, thread = handler.filter, get_ident()  # other threads filter their records without the lock
+        vars(handler)["filter"] = lambda each: get_ident() == thread or original(each)
+        try:
+            handler.handle(record)
+        finally:
+            vars(handler)["filter"] = original
 
 
 def _route(logger: logging.Logger | None) -> Iterator[tuple[str, logging.Handler]]:

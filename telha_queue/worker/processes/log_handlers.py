@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterator
 from logging.handlers import BaseRotatingHandler, BufferingHandler, QueueHandler
 from typing import NamedTuple
 
+from telha_queue._internal.platform import IS_LINUX
 from telha_queue.worker.logs import all_loggers
 from telha_queue.worker.root_logger import level_filters
 
@@ -81,9 +82,17 @@ def needs_worker(handler: logging.Handler) -> bool:
     """Whether the handler's file allows only one writer, or it keeps records in memory, where a kill loses them."""
     return (
         isinstance(handler, (BaseRotatingHandler, BufferingHandler, QueueHandler))
-        or (isinstance(handler, logging.FileHandler) and "w" in handler.mode)
+        or _truncates(handler)
         or isinstance(getattr(handler, "stream", None), io.StringIO)
     )
+
+
+def _truncates(handler: logging.Handler) -> bool:
+    """Whether its file is not opened for appending, so that two copies would overwrite each other's records."""
+    if isinstance(handler, logging.FileHandler):
+        return "w" in handler.mode
+    name, mode = destination(handler), getattr(getattr(handler, "stream", None), "mode", "")
+    return isinstance(name, str) and "w" in str(mode) and os.path.isfile(name)
 
 
 def has_handlers_to_close() -> bool:
@@ -105,6 +114,8 @@ def writes_plain_text(handler: logging.Handler) -> bool:
 def writes_in_forks(handler: logging.Handler) -> bool:
     """Whether a fork of a task process writes this handler's records itself. Only Linux can lock the pipe."""
     if isinstance(handler, Proxy):
+        if IS_LINUX and _truncates(handler.copy):
+            return False
         return handler.runs_filters and needs_worker(handler.copy) and bool(destination(handler.copy))
     return bool(destination(handler))
 
