@@ -40,6 +40,12 @@ _LOCKED_SECS = 30
 """After polling for this long, an enqueue waits for the lock."""
 
 
+def _holder_of(queue: Queue, scope: Scope, options: dict[str, Any]) -> Holder | None:
+    """Return the holder of a job's key. A test's mock may report a conflict for a job that has none."""
+    key = options.get("idempotency_key")
+    return None if key is None else queue._key_holder(scope, key)
+
+
 def as_job_id(job_id: UUID | str) -> UUID:
     """Parse an id that is given as a string. Raises InvalidArgument."""
     try:
@@ -146,7 +152,7 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
     def _as_repeat(self, job: _Job, queue: Queue, conflict: IdempotencyConflict) -> _Job:
         """Return the job with the payload of its key's holder, if that is the same call. Otherwise raise `conflict`."""
         scope, kind, payload, options = job
-        holder = queue._key_holder(scope, options["idempotency_key"])
+        holder = _holder_of(queue, scope, options)
         if holder is not None and holder.differs_only_in_encoding(kind, payload, self._comparison):
             return scope, kind, holder.payload, options
         try:
@@ -163,7 +169,7 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
             try:
                 return queue.enqueue(scope, kind, payload, **options)
             except IdempotencyConflict:
-                holder = queue._key_holder(scope, options["idempotency_key"])
+                holder = _holder_of(queue, scope, options)
                 raise
 
         if source.location.is_directory or source.location.is_server:

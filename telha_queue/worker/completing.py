@@ -36,29 +36,37 @@ class Completing(ContextDecorator):
     def __enter__(self) -> Transaction:
         return self._open(self._queue._shared_transaction())
 
-    def __exit__(self, error_type: object, *_: object) -> None:
+    def __exit__(self, error_type: object, *details: object) -> None:
         if error_type is None:
             self._write()
         else:
-            self._tx.__exit__(error_type)
+            self._block.__exit__(error_type, *details)
 
     async def __aenter__(self) -> Transaction:
         return self.__enter__()
 
-    async def __aexit__(self, error_type: object, *_: object) -> None:
+    async def __aexit__(self, error_type: object, *details: object) -> None:
         if error_type is None:
             await self._write_async()
         else:
-            self._tx.__exit__(error_type)
+            self._block.__exit__(error_type, *details)
 
-    def _open(self, tx: Transaction) -> Transaction:
-        self._tx = tx.__enter__()
-        self._add_completion(tx)
-        return tx
+    def _open(self, block: Transaction) -> Transaction:
+        """An override of `Queue.transaction` may return any context manager, so the block need not be its value."""
+        self._block, self._tx = block, block.__enter__()
+        self._abort_on_error(self._add_completion, self._tx)
+        return self._tx
+
+    def _abort_on_error(self, action: Callable[..., None], *arguments: object) -> None:
+        try:
+            action(*arguments)
+        except BaseException as error:
+            self._block.__exit__(type(error), error, error.__traceback__)
+            raise
 
     def _write(self) -> None:
-        self._flush()
-        self._tx.__exit__(None)
+        self._abort_on_error(self._flush)
+        self._block.__exit__(None, None, None)
         self._on_written(self._tx.jobs[0])
 
     async def _write_async(self) -> None:

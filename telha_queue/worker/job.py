@@ -13,6 +13,7 @@ from collections.abc import Callable, Generator, Iterator, Mapping
 from contextlib import AbstractContextManager, contextmanager, suppress
 from datetime import timedelta
 from functools import partial
+from operator import methodcaller
 from typing import Any, Protocol
 from uuid import UUID
 
@@ -278,7 +279,7 @@ class Job(JobBase):
         queue = self.queue
         if value is not _NO_VALUE:
             result = self._encode_result(value, result)
-        add_completion = partial(Transaction.complete, lease=self.record, result=result, late=self._task.limits.late)
+        add_completion = methodcaller("complete", self.record, result=result, late=self._task.limits.late)
         if using is not None and (self._workflow is not None or self._task.limits.is_workflow):
             raise JobError("completing(using=...) is not available in a workflow or its steps; call it in a child task")
         if using is None or getattr(queue, "_ignores_using", False):
@@ -443,18 +444,19 @@ class Job(JobBase):
 class _Fenced:
     """See `Job._fenced`. Each step of a workflow enters it, and a generator would cost several times as much."""
 
-    __slots__ = ("_job", "_resets_attempts", "_tx")
+    __slots__ = ("_block", "_job", "_resets_attempts", "_tx")
 
     def __init__(self, job: Job, resets_attempts: bool) -> None:
         self._job, self._resets_attempts = job, resets_attempts
 
     def __enter__(self) -> Transaction:
-        tx = self._tx = self._job.queue._shared_transaction().__enter__()
+        self._block = self._job.queue._shared_transaction()  # an override may return any context manager
+        tx = self._tx = self._block.__enter__()
         tx.extend(self._job.record, resets_attempts=self._resets_attempts)
         return tx
 
-    def __exit__(self, error_type: object, *_: object) -> None:
-        self._tx.__exit__(error_type)
+    def __exit__(self, error_type: object, error: object, trace: object) -> None:
+        self._block.__exit__(error_type, error, trace)
         if error_type is None:
             job = self._job
             if self._resets_attempts and job.record.attempts:

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from difflib import get_close_matches
-from typing import Any
+from typing import Any, cast
 
 from telha_queue.errors import ConfigError, short_repr
-from telha_queue.worker.task import AnyTask
+from telha_queue.worker.task import AnyTask, unwrap_task
 
 Selection = str | Iterable[Any] | None
 """A kind, or several kinds or tasks."""
@@ -18,6 +18,7 @@ def select_tasks(tasks: Sequence[AnyTask], only: Selection, exclude: Selection) 
     """Return the tasks in `only` that are not in `exclude`, and the queue's own. Raises ConfigError."""
     if only is None and exclude is None:
         return [*tasks]
+    tasks = [cast("AnyTask", unwrap_task(task)) for task in tasks]
     known = {task.kind for task in tasks if not task._is_internal}
     chosen = known if only is None else _kinds(only, known)
     if exclude is not None:

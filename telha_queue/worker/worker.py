@@ -326,7 +326,7 @@ class Worker:
         except BaseException:
             self._keeper.close()
             raise
-        self._run_loop = RunLoop(
+        self._worker_run_loop = RunLoop(
             worker=self,
             settings=settings,
             lifecycle=self._lifecycle,
@@ -359,7 +359,7 @@ class Worker:
         Raises ConfigError if the worker was already started or stopped, if a resource of its lifespan cannot be opened,
         or if the server does not allow it to lease.
         """
-        if self._run_loop.memory is not None and not self._run_loop.has_begun:
+        if self._worker_run_loop.memory is not None and not self._worker_run_loop.has_begun:
             raise ConfigError("max_memory_bytes requires Worker.run, which returns so that the process can be replaced")
         self._open_resources()
         with self._lifecycle.lock, ExitStack() as on_error:
@@ -465,7 +465,7 @@ class Worker:
         if self.abandoned or (self._lifecycle.is_started and not self._lifecycle.is_drained):
             return ExitPlan(code, time.monotonic(), has_abandoned_work=True)
         # A cancelled coroutine may have left a hung call in a pool of its own.
-        may_wait = code == EXIT_DRAINED and self._run_loop.has_run_out and not self._executor.has_cancelled
+        may_wait = code == EXIT_DRAINED and self._worker_run_loop.has_run_out and not self._executor.has_cancelled
         exit_at = None if may_wait else self._stop_sequence.grace_ends_at
         return ExitPlan(code, exit_at, has_abandoned_work=self._executor._loop.has_cancelled_calls)
 
@@ -555,7 +555,9 @@ class Worker:
                 raise ConfigError(f"waiting for limits requires reading jobs: {error}") from None
         # First, so that a signal interrupts a resource that hangs, and a supervisor sees a failure as one of loading.
         self._open_resources()
-        return self._run_loop.run(until_idle=until_idle, has_max_jobs=bool(max_jobs), wait_for_limits=wait_for_limits)
+        return self._worker_run_loop.run(
+            until_idle=until_idle, has_max_jobs=bool(max_jobs), wait_for_limits=wait_for_limits
+        )
 
     # Monitoring
 

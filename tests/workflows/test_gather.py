@@ -281,7 +281,7 @@ def test_no_timer_outlives_its_step(make_queue, clock, ending):
 
 
 def test_spec_that_has_lost_its_decoder_is_rejected_before_it_runs(queue):
-    [spec] = by_hand("a")
+    spec = TaskSpec.of(JobSpec("a", b"{}"), lambda result: result)
     spec.__dict__ = spec.__getstate__()
     run = Run(queue, lambda flow: flow.gather("pages", [spec]))
     assert ("was serialized" in run.run().last_error, states(queue, "a")) == (True, [])

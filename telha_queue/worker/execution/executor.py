@@ -406,17 +406,17 @@ class Executor:
         if self._slots.delays_cooldown:
             self._writer.wake()
 
-    def _on_idle(self) -> None:
+    def _on_idle(self, is_on_loop: bool = False) -> None:
         """Pass on the finished jobs from a thread that has nothing else to do."""
         if self._slots.needs_refill:
-            self._writer.write_here()
+            self._writer.write_here(is_on_loop)
         elif self._slots.has_finished_jobs:
             self._continue()
 
     def _after_coroutines(self, is_idle: bool) -> None:
         # Async hooks use the loop between handlers, and a write to a server may block for long while others succeed.
         if is_idle and not (self._is_networked or self._loop.has_open_managers):
-            self._on_idle()
+            self._on_idle(is_on_loop=True)
         else:
             self._continue()
 

@@ -137,14 +137,15 @@ class OutcomeWriter:
             self._is_woken = True
             self._wakeups.put(None)
 
-    def write_here(self) -> None:
+    def write_here(self, is_on_loop: bool = False) -> None:
         """Write the next batch in the calling thread, or leave it to the writer's thread if another is unfinished."""
         if not self._writing.acquire(blocking=False):
             self.wake()
             return
         try:
             if not self._unstored:
-                copy_context().run(self._write_batch)  # a variable left in this thread would slow each `job_context`
+                # A variable left in this thread would slow each `job_context`.
+                copy_context().run(self._write_batch, is_on_loop)
             else:
                 self.wake()
         except BaseException:
@@ -188,7 +189,7 @@ class OutcomeWriter:
         self._wakeups.get()
         return True
 
-    def _write_batch(self) -> None:
+    def _write_batch(self, is_on_loop: bool = False) -> None:
         """Make one call, and leave whatever it does not store to the writer's thread."""
         self._busy_since = time.monotonic()
         refill = self._begin_refill()  # first, so that the batch has the outcome of every job whose slot is refilled
@@ -202,6 +203,9 @@ class OutcomeWriter:
         if refill is not None:
             self._end_refill(refill, leased)
         stored, self._unstored = split_stored(batch)
+        if is_on_loop and Failed in [type(job.outcome) for job in stored]:
+            # The writer's thread reports it, because a log handler may block or run an event loop of its own.
+            stored, self._unstored = [], batch
         self._conclude(stored)
         if self._unstored or self._slots.needs_write:
             self.wake()
