@@ -12,12 +12,11 @@ import json
 import logging
 import os
 from collections.abc import Callable, Iterator
-from contextlib import suppress
+from contextlib import nullcontext, suppress
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from decimal import Decimal
 from functools import partial
-from threading import RLock, get_ident
 from typing import Any
 from uuid import UUID
 
@@ -34,8 +33,6 @@ from telha_queue.worker.processes.log_handlers import (
     writes_plain_text,
 )
 
-_fallback_lock = RLock()
-"""For a handler that has no lock of its own."""
 _PARSERS: dict[type, Callable[[str], object]] = {
     Decimal: Decimal,
     UUID: UUID,
@@ -141,7 +138,8 @@ class LogSetup:
             return copy
         proxy = _proxy(copy, identity, send)
         has_filters = here.filter_count > 0 or type(copy).filter is not logging.Handler.filter
-        proxy.runs_filters = has_filters and has_same_filters
+        # The worker must call an overridden `handle`, which may redact the record, and that runs the filters there.
+        proxy.runs_filters = has_filters and has_same_filters and type(copy).handle is logging.Handler.handle
         return proxy
 
     def flush(self) -> None:
@@ -212,21 +210,8 @@ def deliver(body: bytes) -> None:
             if recipient is None:
                 handler.handle(record)
             elif identity == recipient:
-                _handle_accepted(handler, record)
-
-
-def _handle_accepted(handler: logging.Handler, record: logging.LogRecord) -> None:
-    """Skip the handler's filters, which have run already, but not its own `handle`, which may redact the record."""
-    with handler.lock or _fallback_lock:
-        if type(handler).handle is logging.Handler.handle:
-            handler.emit(record)
-            return
-        original, thread = handler.filter, get_ident()  # other threads filter their records without the lock
-        vars(handler)["filter"] = lambda each: get_ident() == thread or original(each)
-        try:
-            handler.handle(record)
-        finally:
-            vars(handler)["filter"] = original
+                with handler.lock or nullcontext():
+                    handler.emit(record)
 
 
 def _route(logger: logging.Logger | None) -> Iterator[tuple[str, logging.Handler]]:
