@@ -48,7 +48,9 @@ class ComparableSpec(JobSpec):
         return self._replace(**deepcopy(self._asdict(), memo))
 
     def __getstate__(self) -> dict[str, Any]:
-        """Omit the task's functions, which cannot be serialized. The copy can still be enqueued."""
+        """Omit an `App` task's functions, which cannot be serialized. The copy can still be enqueued."""
+        if self._comparison is None:  # the application has made this spec, with functions of its own
+            return vars(self)
         return {name: value for name, value in vars(self).items() if not callable(value)}
 
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import pickle
 import secrets
 import time
 from collections.abc import Callable, Iterator, Sequence
@@ -54,14 +53,6 @@ class TaskSpec(ComparableSpec, Generic[R_co]):
         typed.decode_result, typed.scope = decode_result, scope
         result: TaskSpec[R] = typed
         return result
-
-    def __getstate__(self) -> dict[str, Any]:
-        """Keep the decoder if it can be serialized. That of an `App` task cannot."""
-        state = super().__getstate__()
-        with suppress(Exception):  # the decoder may be any object
-            pickle.dumps(decoder := vars(self)["decode_result"])
-            state["decode_result"] = decoder
-        return state
 
 
 def scope_of(spec: JobSpec, default: Scope) -> Scope:

@@ -12,7 +12,7 @@ from uuid import UUID
 
 from telha_queue._internal.named_tuples import field_names, field_values
 from telha_queue.data import STEPS_FAMILY
-from telha_queue.errors import BacklogFull, IdempotencyConflict, InvalidTransition
+from telha_queue.errors import BacklogFull, IdempotencyConflict, InvalidArgument, InvalidTransition
 from telha_queue.facade.batching import batches
 from telha_queue.job import JobRecord, JobSpec, JobState, shown_error, worker_death
 from telha_queue.membership import DEADLINE_PASSED
@@ -302,7 +302,7 @@ class Gather:
         *others, last = self._keyed(positions)
         # A job without dependents is cheaper to finish, and the last child usually ends last.
         wake = wake_after(parent)._replace(depends_on=[last], headers={SAMPLE_HEADER: "1"} if others else None)
-        with suppress(BacklogFull):
+        with suppress(BacklogFull, InvalidArgument):  # the general path names an invalid child by its position
             with replay.releasing(self._recheck_secs()) as tx:
                 tx.extend(parent, resets_attempts=True)
                 tx.enqueue_many(parent.scope, others)  # a list without dependencies is validated in compiled code

@@ -3,7 +3,6 @@
 import asyncio
 import json
 import logging
-import pickle
 from contextlib import ExitStack, contextmanager
 from unittest.mock import Mock
 
@@ -85,10 +84,9 @@ def test_mocked_conflict_needs_no_key(app, monkeypatch):
         app.task(double).options(priority=1).enqueue(1)
 
 
-def test_pickled_spec_keeps_its_decoder_if_possible(app):
+def test_serialized_spec_keeps_only_the_applications_own_decoder(app):
     specs = TaskSpec.of(JobSpec("a"), json.loads), app.task(double).spec(1)._replace(priority=1)
-    copies = pickle.loads(pickle.dumps(specs))
-    assert (copies, copies[0].decode_result) == (specs, json.loads)
+    assert [[*filter(callable, spec.__getstate__().values())] for spec in specs] == [[json.loads], []]
 
 
 def test_subclass_may_define_a_run_loop():

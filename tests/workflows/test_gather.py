@@ -7,7 +7,7 @@ from uuid import UUID
 
 import pytest
 
-from telha_queue import JobSpec, JobState, Scope
+from telha_queue import App, JobSpec, JobState, Scope
 from telha_queue.config import PURGE_SETTINGS, WAKE_KIND
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.engines.postgres import reaping
@@ -281,7 +281,7 @@ def test_no_timer_outlives_its_step(make_queue, clock, ending):
 
 
 def test_spec_that_has_lost_its_decoder_is_rejected_before_it_runs(queue):
-    spec = TaskSpec.of(JobSpec("a", b"{}"), lambda result: result)
+    spec = App("unused").task("a")(lambda: None).spec()
     spec.__dict__ = spec.__getstate__()
     run = Run(queue, lambda flow: flow.gather("pages", [spec]))
     assert ("was serialized" in run.run().last_error, states(queue, "a")) == (True, [])
@@ -405,3 +405,10 @@ def test_stored_failure_omits_a_note_that_does_not_fit(make_queue):
     run.run()
     crash(queue, "convert", DEATH + "." * 1000)
     assert run.result()[0].endswith("lease of w expired")
+
+
+@pytest.mark.parametrize("fault", [{"priority": 256}, {"priority": "high"}, {"payload": bytes(2**21)}], ids=range(3))
+def test_error_names_the_position_of_an_invalid_last_child(queue, fault):
+    run = Run(queue, lambda flow: flow.gather("pages", [JobSpec("a"), JobSpec("a"), JobSpec("a", **fault)]))
+    assert "job 2" in run.run().last_error
+    assert states(queue, "a") == []
