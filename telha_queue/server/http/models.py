@@ -150,7 +150,7 @@ class BulkResult(BaseModel):
     """The result of one request for a bulk action."""
 
     dry_run: bool
-    matched: int = Field(description="Jobs that matched the filter, at most `limit`.")
+    matched: int = Field(description="Jobs that matched the filter. Those in `reasons` do not count against `limit`.")
     done: int = Field(description="Jobs that were changed; 0 in a dry run.")
     skipped: int = Field(description="Previewed or matching jobs that had changed, or could not be changed.")
     reasons: dict[str, int] = Field({}, description="The jobs skipped for their workflows' sake, by reason, if any.")
