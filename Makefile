@@ -148,85 +148,12 @@ torture: build ## Run the torture tests (over 3 hours) and write their report: m
 	@$(PIP) install --no-deps "bullmq>=3.4,<4"
 	@touch $@
 
-.PHONY: bench-peers
-bench-peers: export TELHA_ROCKSDB = bundled
-bench-peers: rocksdb build .venv/.peers ## Compare with other queues, then run bench-tasks (17 minutes): make bench-peers [ARGS=--smoke]
-	@$(SYSTEM) bundled postgresql || true
+# A benchmark reports a server that is still missing.
+.PHONY: postgresql peer-servers
+postgresql: .venv/.made
+	@$(SYSTEM) $(TELHA_ROCKSDB) postgresql || true
+peer-servers:
 	@bench/peers/servers.sh
-	@$(PY) -m bench peers $(ARGS)
-	@$(if $(filter-out --smoke,$(ARGS)),,$(PY) -m bench tasks $(ARGS))
-
-.PHONY: bench-tasks
-bench-tasks: export TELHA_ROCKSDB = bundled
-bench-tasks: rocksdb build .venv/.peers ## Benchmark tasks and compare with other task queues (9 minutes): make bench-tasks [ARGS=--smoke]
-	@bench/peers/servers.sh
-	@$(PY) -m bench tasks $(ARGS)
-
-.PHONY: bench-batching
-bench-batching: export TELHA_ROCKSDB = bundled
-bench-batching: rocksdb build .venv/.peers ## Compare with queues that batch their calls (5 minutes): make bench-batching [ARGS=--quick]
-	@$(SYSTEM) bundled postgresql
-	@bench/peers/servers.sh
-	@$(PY) -m bench batching $(ARGS)
-
-.PHONY: bench-features
-bench-features: export TELHA_ROCKSDB = bundled
-bench-features: rocksdb build ## Measure what each feature costs on each engine (8 minutes): make bench-features [ARGS=--quick]
-	@$(SYSTEM) bundled postgresql
-	@$(PY) -m bench features $(ARGS)
-
-.PHONY: bench-workflows
-bench-workflows: export TELHA_ROCKSDB = bundled
-bench-workflows: rocksdb build .venv/.peers ## Benchmark workflows and compare with DBOS (5 minutes): make bench-workflows [ARGS=--quick]
-	@$(SYSTEM) bundled postgresql
-	@$(PY) -m bench workflows $(ARGS)
-
-.PHONY: bench-output
-bench-output: export TELHA_ROCKSDB = bundled
-bench-output: rocksdb build ## Benchmark live output on both engines (1 minute): make bench-output [ARGS=--quick]
-	@$(SYSTEM) bundled postgresql
-	@$(PY) -m bench output $(ARGS)
-
-.PHONY: bench-reaction
-bench-reaction: export TELHA_ROCKSDB = bundled
-bench-reaction: rocksdb build ## Time crash recovery and cancellation (90 seconds): make bench-reaction [ARGS=--quick]
-	@$(SYSTEM) bundled postgresql
-	@$(PY) -m bench reaction $(ARGS)
-
-.PHONY: bench-postgres
-bench-postgres: build .venv/.peers ## Benchmark the PostgreSQL engine (3 minutes): make bench-postgres [ARGS=--quick]
-	@$(SYSTEM) $(TELHA_ROCKSDB) postgresql
-	@$(PY) -m bench postgres $(ARGS)
-
-.PHONY: bench-fleet
-bench-fleet: build ## Measure what 2, 8 and 24 workers cost PostgreSQL (1 minute): make bench-fleet [ARGS=--quick]
-	@$(SYSTEM) $(TELHA_ROCKSDB) postgresql
-	@$(PY) -m bench fleet $(ARGS)
-
-.PHONY: bench-web
-bench-web: export TELHA_ROCKSDB = bundled
-bench-web: rocksdb build .venv/.peers ## Compare a web server's calls with taskiq and pgqueuer (3 minutes): make bench-web [ARGS=--quick]
-	@$(SYSTEM) bundled postgresql
-	@bench/peers/servers.sh
-	@$(PY) -m bench web $(ARGS)
-
-.PHONY: bench-celery
-bench-celery: export TELHA_ROCKSDB = bundled
-bench-celery: rocksdb build .venv/.peers ## Compare with Celery on Redis (3 minutes): make bench-celery [ARGS=--quick]
-	@bench/peers/servers.sh
-	@$(PY) -m bench celery $(ARGS)
-
-.PHONY: bench-limits
-bench-limits: export TELHA_ROCKSDB = bundled
-bench-limits: rocksdb build ## Benchmark leases under limits on both engines (6 minutes): make bench-limits [ARGS=--quick]
-	@$(SYSTEM) bundled postgresql
-	@$(PY) -m bench limits $(ARGS)
-
-.PHONY: bench-dashboard
-bench-dashboard: export TELHA_ROCKSDB = bundled
-bench-dashboard: rocksdb build ## Benchmark the dashboard with a million jobs (6 minutes): make bench-dashboard [ARGS=--quick]
-	@$(SYSTEM) bundled postgresql
-	@$(PY) -m bench dashboard $(ARGS)
 
 .venv/.bench: .venv/.installed
 	@$(INSTALL) ".[bench]"
@@ -237,20 +164,38 @@ bench-dashboard: rocksdb build ## Benchmark the dashboard with a million jobs (6
 bytecode: .venv/.made
 	@$(PY) -m compileall -q telha_queue bench
 
-bench bench-peers bench-tasks bench-batching bench-features bench-workflows bench-output bench-reaction bench-postgres bench-fleet bench-web bench-celery bench-limits bench-dashboard: bytecode
+# These targets share one recipe. Each lists its own prerequisites below, in the order in which they must run.
+BENCHMARKS := $(addprefix bench-,peers tasks batching features workflows output reaction postgres fleet web celery \
+	limits dashboard options)
+.PHONY: $(BENCHMARKS) bench bench-check bench-pytest
+$(BENCHMARKS):
+	@$(PY) -m bench $(@:bench-%=%) $(ARGS)
 
-# Benchmarks link the bundled RocksDB.
-.PHONY: bench bench-check bench-options bench-pytest
-bench bench-check bench-options bench-pytest: export TELHA_ROCKSDB = bundled
+bench-peers: rocksdb build .venv/.peers postgresql peer-servers ## Compare `Queue` with other queues (8 minutes): make bench-peers [ARGS=--smoke]
+bench-tasks: rocksdb build ## Measure a worker's overhead and memory (4 minutes): make bench-tasks [ARGS=--smoke]
+bench-batching: rocksdb build .venv/.peers postgresql peer-servers ## Compare with other task queues (14 minutes): make bench-batching [ARGS=--quick]
+bench-features: rocksdb build postgresql ## Measure what each feature costs on each engine (8 minutes): make bench-features [ARGS=--quick]
+bench-workflows: rocksdb build .venv/.peers postgresql ## Benchmark workflows and compare with DBOS (5 minutes): make bench-workflows [ARGS=--quick]
+bench-output: rocksdb build postgresql ## Benchmark live output on both engines (1 minute): make bench-output [ARGS=--quick]
+bench-reaction: rocksdb build postgresql ## Time crash recovery and cancellation (3 minutes): make bench-reaction [ARGS=--quick]
+bench-postgres: build .venv/.peers postgresql ## Benchmark the PostgreSQL engine (3 minutes): make bench-postgres [ARGS=--quick]
+bench-fleet: build postgresql ## Measure what 2, 8 and 24 workers cost PostgreSQL (1 minute): make bench-fleet [ARGS=--quick]
+bench-web: rocksdb build .venv/.peers postgresql peer-servers ## Compare a web server's calls with taskiq and pgqueuer (3 minutes): make bench-web [ARGS=--quick]
+bench-celery: rocksdb build .venv/.peers peer-servers ## Compare with Celery on Redis (4 minutes): make bench-celery [ARGS=--quick]
+bench-limits: rocksdb build postgresql ## Benchmark leases under limits on both engines (6 minutes): make bench-limits [ARGS=--quick]
+bench-dashboard: rocksdb build postgresql ## Benchmark the dashboard with a million jobs (6 minutes): make bench-dashboard [ARGS=--quick]
+bench-options: rocksdb build ## Compare RocksDB options (5 minutes)
+$(BENCHMARKS) bench: bytecode
+
+# Benchmarks of a directory link the bundled RocksDB.
+$(filter-out bench-postgres bench-fleet,$(BENCHMARKS)) bench bench-check bench-pytest: export TELHA_ROCKSDB = bundled
+
 bench: rocksdb build .venv/.bench ## Run benchmarks and publish the results: make bench [ARGS="--only flat --quick"]
 	@$(PY) -m bench $(ARGS)
 
 bench-check: rocksdb build ## Compare instruction counts with bench/counts.json: make bench-check [ARGS=--update]
 	@$(SYSTEM) bundled valgrind
 	@$(PY) -m bench counts $(ARGS)
-
-bench-options: rocksdb build ## Compare RocksDB options (5 minutes)
-	@$(PY) -m bench options $(ARGS)
 
 bench-pytest: rocksdb build .venv/.bench ## Run `pytest bench`: make bench-pytest [ARGS=--benchmark-compare]
 	@$(PY) -m pytest bench $(ARGS)

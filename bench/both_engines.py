@@ -5,19 +5,18 @@ from __future__ import annotations
 import argparse
 import tempfile
 import time
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import ExitStack
 from functools import partial
 from pathlib import Path
 from random import Random
 
-from bench import report
-from bench.conditions import record_run
-from bench.load import Measurement, Options, parse_with_folder
-from bench.peers.server import stop_on_sigterm
+from bench import report, runner
+from bench.conditions import ROCKSDB, record_run
+from bench.load import Measurement, Options
 from bench.postgres.databases import database
 from bench.postgres.lease_cost import SETTINGS
-from telha_queue import Queue, QueueConfig, build_info, connect
+from telha_queue import Queue, QueueConfig, connect
 from telha_queue._internal.postgres_url import is_postgres_url
 from tests.postgres.servers import Server
 
@@ -27,12 +26,10 @@ Benchmark = Callable[[str, Callable[[], str], Options], Iterator[Measurement]]
 """Takes the engine's name, a function that returns the location for a new queue, and the options."""
 
 
-def parse_arguments(parser: argparse.ArgumentParser) -> argparse.Namespace:
+def parse_arguments(parser: argparse.ArgumentParser, parts: Iterable[str] = ()) -> argparse.Namespace:
     """Add the common options and parse the command line."""
-    parser.set_defaults(only=None)
     parser.add_argument("--engine", choices=ENGINES, help="measure one engine; do not update the docs")
-    parser.add_argument("--quick", action="store_true", help="use a twentieth of the sizes; do not update the docs")
-    return parse_with_folder(parser, "directory for the queues")
+    return runner.parse_arguments(parser, parts)
 
 
 def run(benchmark: Benchmark, arguments: argparse.Namespace, name: str, settings: Mapping[str, str] = SETTINGS) -> int:
@@ -40,8 +37,7 @@ def run(benchmark: Benchmark, arguments: argparse.Namespace, name: str, settings
 
     `settings` are PostgreSQL's.
     """
-    stop_on_sigterm()
-    options = Options(arguments.quick, arguments.folder.resolve())
+    options = arguments.options
     results, versions = {}, []
     for engine in [arguments.engine] if arguments.engine else ENGINES:
         with ExitStack() as stack:
@@ -75,8 +71,7 @@ def alternate(timers: list[Callable[[], float]], secs: float, max_rounds: int) -
 def _start(engine: str, folder: Path, settings: Mapping[str, str], stack: ExitStack) -> tuple[str, Callable[[], str]]:
     """Return the engine's version, and a function that returns the location for a new queue."""
     if engine == "rocks":
-        version = "RocksDB {rocksdb} {rocksdb_mode}".format_map(build_info())
-        return version, lambda: stack.enter_context(tempfile.TemporaryDirectory(prefix="telha-bench-", dir=folder))
+        return ROCKSDB, lambda: stack.enter_context(tempfile.TemporaryDirectory(prefix="telha-bench-", dir=folder))
     server = stack.enter_context(Server(settings, parent=folder))
     version = server.execute("SHOW server_version")[0][0].split()[0]
     return f"PostgreSQL {version}", lambda: stack.enter_context(database(server))

@@ -11,7 +11,9 @@ from statistics import median
 from bench.load import pause
 from bench.published import COSTS, PAGE, README, RESULTS, ROOT, Data
 from bench.render import text
+from telha_queue import __version__, build_info
 
+ROCKSDB = "RocksDB {rocksdb} {rocksdb_mode}".format_map(build_info()) if "rocksdb" in build_info() else "no RocksDB"
 SAMPLES, SAMPLE_SECS = 9, 0.25
 OUTPUTS = (RESULTS, PAGE, COSTS, README, ROOT / "bench" / "counts.json")
 
@@ -29,6 +31,7 @@ def record_run(versions: str) -> Data:
     cpuinfo = Path("/proc/cpuinfo").read_text()
     model = next((line.split(":")[1].strip() for line in cpuinfo.splitlines() if line.startswith("model name")), "?")
     return {
+        "version": __version__,
         "commit": commit(ROOT),
         "software": versions,
         "cores": os.cpu_count(),

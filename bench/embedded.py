@@ -16,7 +16,7 @@ from functools import partial
 from pathlib import Path
 
 from bench import backlog, payloads, published, report, scale, served, sustained, wakeup
-from bench.conditions import record_run
+from bench.conditions import ROCKSDB, record_run
 from bench.load import Measurement, Options
 from telha_queue.engines.rocks import build_info
 
@@ -68,7 +68,7 @@ def main() -> int:
             for name in arguments.only or BENCHMARKS:
                 results[name] = report.collect(name, partial(BENCHMARKS[name], options))
     finally:  # an interrupted run keeps the benchmarks that finished
-        run = record_run("RocksDB {rocksdb} {rocksdb_mode}".format_map(info))
+        run = record_run(ROCKSDB)
         exit_code = report.conclude("embedded", results, run, publishes=publish, quick=arguments.quick)
     return exit_code
 

@@ -15,7 +15,6 @@ class Ledger:
     """Recording makes no system call, so the task is still practically a no-op."""
 
     def __init__(self, path: Path) -> None:
-        self.path = path
         with path.open("r+b") as file:
             slots = memoryview(mmap.mmap(file.fileno(), 0)).cast("q")
         self._runs, self._times_ns = slots[::2], slots[1::2]
@@ -28,14 +27,9 @@ class Ledger:
     def __len__(self) -> int:
         return len(self._runs)
 
-    def record(self, number: int) -> int:
-        """The body of the task. Returns its argument."""
+    def record(self, number: int) -> None:
         self._times_ns[number] = time.monotonic_ns()
         self._runs[number] += 1
-        return number
-
-    def has_started(self) -> bool:
-        return any(self._runs)
 
     def is_complete(self) -> bool:
         return bool(self._runs[-1]) and all(self._runs)
@@ -45,8 +39,3 @@ class Ledger:
         runs = self._runs.tolist()
         expect(set(runs) == {1}, f"of {len(runs)} tasks, {runs.count(0)} did not run and {runs.count(1)} ran once")
         return [time_ns / 1e9 for time_ns in self._times_ns]
-
-    def rate(self) -> float:
-        """Return the tasks per second between the first run and the last."""
-        times = self.times()
-        return (len(times) - 1) / (max(times) - min(times))

@@ -213,10 +213,11 @@ class PairedTimings(NamedTuple):
 
 
 def advantage(label: str, peer: str, ours: list[float], theirs: list[float], *, is_delay: bool = False) -> Measurement:
-    """Return the median ratio of the rounds' rates, or delays in seconds. A ratio above 1 favors telha-queue."""
+    """Return the ratio of the median rates, or delays in seconds. A ratio above 1 favors telha-queue."""
     ratios = [their / our if is_delay else our / their for our, their in zip(ours, theirs, strict=True)]
     detail = f"rounds {min(ratios):.2f} to {max(ratios):.2f}" if len(ratios) > 1 else ""
-    result = Measurement(label, median(ratios), detail=detail, peer=peer)
+    ratio = median(ours) / median(theirs)
+    result = Measurement(label, 1 / ratio if is_delay else ratio, detail=detail, peer=peer)
     if is_delay:
         return result._replace(delays_ms=[round(1000 * median(secs), 2) for secs in (ours, theirs)])
     return result._replace(rates=[round(median(rates)) for rates in (ours, theirs)])

@@ -13,7 +13,7 @@ from statistics import median
 from typing import NamedTuple
 
 from bench import baseline
-from bench.conditions import describe_run
+from bench.conditions import ROCKSDB, describe_run
 from bench.load import Options, parse_with_folder, payload_for_records
 from telha_queue.engines.rocks import build_info
 
@@ -81,8 +81,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m bench options", description=__doc__)
     parser.add_argument("--rounds", type=int, choices=range(1, 10), default=3, help="rounds per trial; default 3")
     arguments = parse_with_folder(parser, "directory for the stores, on the disk to measure")
-    info = build_info()
-    if info["rocksdb_mode"] != "bundled":
+    if build_info()["rocksdb_mode"] != "bundled":
         sys.exit('bench: option trials need the bundled RocksDB; run "make bench-options"')
     print(HEADER, end="")
     with tempfile.TemporaryDirectory(prefix="telha-options-", dir=arguments.folder) as folder:
@@ -94,8 +93,7 @@ def main() -> int:
             ratios = (single[0], batch[0], batch[1], batch[2])
             cells = " | ".join(f"{ratio:.2f}" for ratio in ratios)
             print(f"| {trial.option} | {trial.compared_with} | {cells} | {trial.note} |", flush=True)
-    run = describe_run(f"RocksDB {info['rocksdb']} bundled")
-    print(f"\nMedians of {arguments.rounds} rounds; {run}.")
+    print(f"\nMedians of {arguments.rounds} rounds; {describe_run(ROCKSDB)}.")
     return 0
 
 

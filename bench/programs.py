@@ -14,7 +14,6 @@ from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from typing import Any, NoReturn
 
-from bench.load import Options
 from bench.peers.protocol import expect
 from bench.peers.server import running
 from bench.published import ROOT
@@ -37,14 +36,12 @@ def interpreter(name: str) -> str:
     return str(Path(path).absolute())  # resolving its link would leave a virtual environment
 
 
-def restart(python: str, module: str, options: Options, *flags: str) -> NoReturn:
+def restart(python: str, module: str, *flags: str) -> NoReturn:
     """Continue in another interpreter. This process starts the queues' owners, so it needs the same package."""
     FOLDER.mkdir(parents=True, exist_ok=True)
     link_benchmarks(FOLDER)
-    os.chdir(FOLDER)
-    os.environ.pop("PYTHONPATH", None)
-    quick = ["--quick"] if options.quick else []
-    os.execv(python, [python, "-m", module, f"--folder={options.folder}", *quick, *flags])
+    os.environ.update(PYTHONPATH=str(FOLDER), PYTHONSAFEPATH="1")  # ignore the sources in the working directory
+    os.execv(python, [python, "-m", module, *sys.argv[1:], *flags])
 
 
 class Programs:
@@ -56,12 +53,12 @@ class Programs:
 
     def __init__(self, directory: Path, app: str = "", python: str = sys.executable, **settings: str) -> None:
         link_benchmarks(directory)
-        self._directory, self._app, self._python = directory, app, Path(python)
+        self._directory, self._python = directory, Path(python)
         self.log = directory / "programs.log"
         self._fields = {"app": app, **settings}
         # Inherited settings would override the defaults and the benchmark's own servers.
-        prefixes = ("TELHA", "PG", "BLITZQ", "ARDIQ", "CAULI", "GYLO")
-        self._env = ["env", *(f"-u{name}" for name in os.environ if name.startswith(prefixes))]
+        prefixes = ("TELHA", "PG", "BLITZQ", "ARDIQ", "CAULI", "GYLO", "CELERY", "DRAMATIQ")
+        self._env = ["env", *(f"-u{name}" for name in os.environ if name.upper().startswith(prefixes))]
         self._env += [f"PYTHONPATH={directory}", f"PATH={self._python.parent}:{os.environ.get('PATH', os.defpath)}"]
         self._env += [f"BENCH_{name.upper()}={value}" for name, value in settings.items()]
 
@@ -74,11 +71,11 @@ class Programs:
 
     @contextmanager
     def running(
-        self, *commands: str, is_ready: Callable[[], bool] = lambda: True
+        self, *commands: str, is_ready: Callable[[], bool] = lambda: True, kills: bool = True
     ) -> Iterator[list[subprocess.Popen[bytes]]]:
         """Yield the commands' processes, and stop them on exit. Prints their log after an error."""
-        # Some peers take seconds to stop. Ours must record their last outcomes.
-        stop = signal.SIGTERM if self._app.endswith(".telha") else signal.SIGKILL
+        # Some peers take seconds to stop. Our workers must record their last outcomes and close the queue.
+        stop = signal.SIGKILL if kills else signal.SIGTERM
         with ExitStack() as stack:
             try:
                 yield [

@@ -6,7 +6,6 @@ Most files map the name of a part to its `measurements` and to the conditions of
 from __future__ import annotations
 
 import json
-import re
 import sys
 from pathlib import Path
 from typing import Any
@@ -44,12 +43,3 @@ def pack(results: list[Measurement], run: Data) -> Data:
 
 def unpack(*parts: Data) -> list[Measurement]:
     return [Measurement(**fields) for part in parts for fields in part["measurements"]]
-
-
-def select(name: str, label: str = ".*", part: str = "") -> list[Measurement]:
-    """Return the measurements whose label matches the pattern, or exit if there are none."""
-    parts = [read(name)[part]] if part else read(name).values()
-    return [result for result in unpack(*parts) if re.fullmatch(label, result.label)] or sys.exit(
-        f"bench: {name}.json has no row that matches {label!r}, so no page was updated; "
-        "run the whole benchmark, or change the label in bench/render/"
-    )

@@ -1,4 +1,4 @@
-"""The command line and the main loop of the benchmarks that consist of named parts."""
+"""The command line, the main loop and the end of a benchmark."""
 
 from __future__ import annotations
 
@@ -7,18 +7,25 @@ import sys
 from collections.abc import Callable, Iterable, Mapping
 from functools import partial
 from importlib.metadata import PackageNotFoundError
+from pathlib import Path
 
+import telha_queue
 from bench import report
-from bench.conditions import record_run
+from bench.conditions import ROCKSDB, record_run
 from bench.load import Measurement, Options, parse_with_folder
-from bench.peers.__main__ import log, require_disk
+from bench.peers.__main__ import require_disk
+from bench.peers.adapters.postgresql import PostgreSQL
 from bench.peers.protocol import PeerFailed
 from bench.peers.server import stop_on_sigterm
+from bench.programs import interpreter, restart
+from bench.published import Data
+from bench.render.text import paragraphs
+from bench.turns import log
 from telha_queue import build_info
 
 
 def parse_arguments(parser: argparse.ArgumentParser, parts: Iterable[str] = ()) -> argparse.Namespace:
-    """Add the common options and parse the command line. `parts` are the choices of --only."""
+    """Add the common options and parse the command line, also into `options`. `parts` are the choices of --only."""
     parser.set_defaults(only=None)
     if parts:
         parser.add_argument("--only", nargs="+", choices=list(parts), help="run these parts; publish nothing")
@@ -26,24 +33,50 @@ def parse_arguments(parser: argparse.ArgumentParser, parts: Iterable[str] = ()) 
     arguments = parse_with_folder(parser, "directory for the queues, on the disk to measure")
     if not arguments.quick:
         require_disk(parser, arguments.folder)
+    arguments.options = Options(arguments.quick, arguments.folder.resolve())
+    stop_on_sigterm()
     return arguments
+
+
+def parse_for_wheel(parser: argparse.ArgumentParser, module: str, parts: Iterable[str] = ()) -> argparse.Namespace:
+    """Like `parse_arguments`, but continue in the interpreter that --python names."""
+    parser.add_argument("--python", type=interpreter, help="measure the telha-queue installed for this interpreter")
+    parser.add_argument("--restarted", action="store_true", help=argparse.SUPPRESS)
+    arguments = parse_arguments(parser, parts)
+    if arguments.python and not arguments.restarted:
+        peers = [f"--peers-python={arguments.peers_python}"] if "peers_python" in arguments else []
+        restart(arguments.python, module, "--restarted", *peers)  # its default is this interpreter
+    log(f"bench: measuring {Path(telha_queue.__file__).parent}")
+    return arguments
+
+
+def conclude(
+    name: str, results: Data, tables: Callable[[Data], list[str]], arguments: argparse.Namespace, *software: str
+) -> int:
+    """End a benchmark that has its own tables: publish a full run, print them and return the exit code."""
+    is_in_place = Path(telha_queue.__file__).resolve().parents[1] == report.ROOT
+    build = "built in place" if is_in_place else "installed from a wheel"
+    results["run"] = record_run(", ".join([build, ROCKSDB, *software, f"PostgreSQL {PostgreSQL().version()}"]))
+    if not (arguments.quick or arguments.only):
+        report.publish(name, results)
+    print(paragraphs(tables(results)))
+    return 1 if results.get("failures") else 0
 
 
 def run(
     name: str,
     parts: Mapping[str, Callable[[Options], Iterable[Measurement]]],
     arguments: argparse.Namespace,
-    versions: Callable[[], list[str]],
+    versions: Callable[[], list[str]] = list,
     *,
     uses_rocksdb: bool = True,
 ) -> int:
     """Measure the selected parts, publish a full run and return the exit code. `versions` names the other software."""
-    options = Options(arguments.quick, arguments.folder.resolve())
+    options = arguments.options
     has_right_build = not uses_rocksdb or build_info()["rocksdb_mode"] == "bundled"
     if not has_right_build:
         log("bench: this run publishes nothing, because it does not use the bundled RocksDB")
-    stop_on_sigterm()
-    software = ["RocksDB {rocksdb} {rocksdb_mode}".format_map(build_info())] if uses_rocksdb else []
+    software = [ROCKSDB] if uses_rocksdb else []
     results = []
     try:
         software += versions()

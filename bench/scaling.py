@@ -12,10 +12,9 @@ from pathlib import Path
 from statistics import median
 
 from bench import report
-from bench.conditions import describe_run
+from bench.conditions import ROCKSDB, describe_run
 from bench.load import KIND, SCOPE, Options, fill, payload_for_records, temporary_queue, time_call, time_workload
 from bench.workloads import threaded
-from telha_queue.engines.rocks import build_info
 from telha_queue.worker import Job, Worker, task
 
 THREADS = (1, 2, 4, 8)
@@ -45,8 +44,7 @@ def main() -> None:
             rounds = [[rate(threads) for threads in THREADS] for _ in range(ROUNDS)]
             cells = " | ".join(f"{median(column):,.0f}" for column in zip(*rounds, strict=True))
             print(f"| {label} | {gil} | {cells} |", flush=True)
-    rocksdb = "RocksDB {rocksdb} {rocksdb_mode}".format_map(build_info())
-    print(f"\n{describe_run(rocksdb)}\n")
+    print(f"\n{describe_run(ROCKSDB)}\n")
 
 
 def _cycle_rate(options: Options, durability: str, threads: int, n: int, payload: bytes) -> float:

@@ -30,11 +30,12 @@ from bench.load import (
     time_call,
     wait_until_idle,
 )
+from bench.usage import cpu_secs
+from bench.workloads import interleaved
 from telha_queue import JobSpec, Queue, connect
 from telha_queue.client import LeaseStream
 
 CLIENTS = 8
-TICKS_PER_SEC = os.sysconf("SC_CLK_TCK")
 SERVE = ("-m", "telha_queue.cli", "serve", "--create", "--http", "none")
 
 
@@ -101,15 +102,8 @@ def _time_served(options: Options, n: int, mode: str) -> Timing:
                 assert client.stdout is not None
                 client_cpu_secs.append(float(client.stdout.readline()))
 
-        before = _cpu_secs(server)
-        return Timing(time_call(work), _cpu_secs(server) - before, sum(client_cpu_secs))
-
-
-def _cpu_secs(process: subprocess.Popen[str]) -> float:
-    """Return the user plus system CPU time of a running process."""
-    _, _, fields = Path(f"/proc/{process.pid}/stat").read_text().rpartition(")")
-    user, system = fields.split()[11:13]
-    return (int(user) + int(system)) / TICKS_PER_SEC
+        before = cpu_secs(server.pid)
+        return Timing(time_call(work), cpu_secs(server.pid) - before, sum(client_cpu_secs))
 
 
 def _start(stack: ExitStack, *command: str, **popen_options: object) -> subprocess.Popen[str]:
@@ -122,10 +116,7 @@ def _start(stack: ExitStack, *command: str, **popen_options: object) -> subproce
 
 def cycle(queue: Queue, n: int, payload: bytes) -> None:
     """Enqueue, lease and complete n jobs, one batch at a time."""
-    specs = [JobSpec(KIND, payload)] * BATCH
-    for _ in range(n // BATCH):
-        queue.enqueue_many(SCOPE, specs)
-        queue.complete_many(queue.lease_many(SCOPE, BATCH, worker_id=WORKER))
+    interleaved(queue, n, BATCH, payload)()
 
 
 def cycle_with_stream(queue: Queue, n: int, payload: bytes) -> None:

@@ -1,5 +1,32 @@
-"""A default `App` against queues that batch their calls. bench/results/batching.md describes the method."""
+"""A default `App` against other task queues. bench/results/batching.md describes the method."""
 
-BULK_TASKS = {"small": 500, "document": 100}
-"""The workloads, and the tasks in each of their bulk calls."""
+from typing import NamedTuple
+
 LIMIT_SECS = 60
+ASYNC_CONCURRENCY = 500
+"""Slots per process for a handler that sleeps."""
+SINGLE, BULK, DRAIN = "single enqueue", "bulk enqueue", "drain"
+DELAYS = ("p50", "p99")
+"""These figures are in microseconds, and the others in tasks per second."""
+
+
+class Workload(NamedTuple):
+    figures: tuple[str, ...] = (SINGLE, BULK, DRAIN)
+    has_documents: bool = False
+    has_result: bool = False
+    has_hooks: bool = False
+    reaper_interval_secs: float | None = None
+    cpu_secs: float = 0
+    sleep_secs: float = 0
+
+
+WORKLOADS = {
+    "small": Workload(),
+    "small with results": Workload(has_result=True),
+    "small with hooks": Workload((DRAIN,), has_hooks=True),
+    "document": Workload(has_documents=True, has_result=True),
+    "document with reaping": Workload((DRAIN,), has_documents=True, has_result=True, reaper_interval_secs=0.25),
+    "1 ms of CPU": Workload((DRAIN,), cpu_secs=0.001),
+    "50 ms of waiting": Workload((DRAIN,), sleep_secs=0.05),
+    "delay to start": Workload(DELAYS),
+}

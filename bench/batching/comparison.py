@@ -3,38 +3,56 @@
 from __future__ import annotations
 
 import sys
-import time
-from collections.abc import Sequence
-from itertools import product
 from typing import Any
 
-from bench.batching import BULK_TASKS
-from bench.batching.systems import PEERS, POSTGRES, STORES, WITH_HOOKS, WITH_REAPING, measure
+from bench.batching import DRAIN, WORKLOADS
+from bench.batching.systems import ASYNC, DEF, PEERS, POSTGRES, SYSTEMS, Case, measure
 from bench.load import Options
-from bench.peers.__main__ import log
 from bench.peers.adapters.postgresql import SERVER_SETTINGS
 from bench.peers.protocol import expect
-from bench.peers.rounds import rotated, scratch_directory
+from bench.peers.rounds import scratch_directory
 from bench.programs import Programs
+from bench.turns import take_turns
 
 MAX_SPEED_RATIO = 1.25
 """Optimized builds of adjacent versions differ by less, and an unoptimized build by more."""
 
-PLAIN_CASES = tuple(product(BULK_TASKS, STORES))
-ALL_CASES = (*PLAIN_CASES, (WITH_HOOKS, "sync"), (WITH_REAPING, "sync"))
-"""Pairs of a workload and a store. Hooks cost the same on every store."""
-
-Rates = dict[str, dict[str, list[int]]]
-"""Each round's tasks per second, by row and system."""
+DRAIN_SECS = 3
+BACKLOGS = {
+    Case("small", "sync"): {
+        DEF: 250_000,
+        ASYNC: 250_000,
+        "blitzq": 100_000,
+        "cauli": 100_000,
+        "ardiq": 20_000,
+        "taskiq": 15_000,
+        "Dramatiq": 12_000,
+        "Celery": 2500,
+        "SAQ": 6000,
+        "BullMQ": 4000,
+        "Huey": 7000,
+    },
+    Case("small", POSTGRES): dict.fromkeys((DEF, ASYNC, "gylo", "pgqueuer"), 60_000),
+    Case("small", "os"): {DEF: 280_000, "blitzq": 120_000, "cauli": 120_000},
+    Case("document", "sync"): dict.fromkeys((DEF, ASYNC, "blitzq", "cauli"), 25_000),
+    Case("document", POSTGRES): {DEF: 12_000, ASYNC: 12_000, "gylo": 10_000, "pgqueuer": 5000},
+    Case("document", "os"): dict.fromkeys((DEF, "blitzq", "cauli"), 25_000),
+    Case("small with hooks", "sync"): {DEF: 200_000},
+    Case("document with reaping", "sync"): {DEF: 25_000},
+    Case("1 ms of CPU", "os"): dict.fromkeys((DEF, "blitzq", "Huey"), 4500),
+    Case("50 ms of waiting", "os"): {ASYNC: 50_000, "blitzq": 50_000, "taskiq": 15_000},
+    Case("delay to start", "os"): dict.fromkeys((DEF, "blitzq", "taskiq", "Huey"), 412),
+}
+"""The systems of each case, with their tasks in the first round. Later rounds are sized by the previous rate."""
 
 
 def probe_interpreters(options: Options, peers_python: str) -> dict[str, Any]:
     """Describe both interpreters. They take turns and keep their best time, because the machine's speed varies."""
     command = "bench.batching.interpreter"
-    packages = " ".join(peer.app for peer in PEERS)
+    packages = " ".join(PEERS)
     probes: dict[str, list[dict[str, Any]]] = {"ours": [], "peers": []}
     with scratch_directory(options.folder) as directory:
-        for _ in range(options.size(5, 1)):
+        for _ in range(options.size(8, 1)):
             probes["ours"].append(Programs(directory).call(command))
             probes["peers"].append(Programs(directory, python=peers_python).call(f"{command} {packages}"))
     return {side: min(each, key=lambda probe: probe["secs"]) for side, each in probes.items()}
@@ -49,21 +67,26 @@ def check_interpreters(interpreters: dict[str, Any]) -> None:
     )
 
 
-def run(options: Options, peers_python: str, deadline: float, cases: Sequence[tuple[str, str]] = PLAIN_CASES) -> Rates:
-    """Run three rounds, or fewer if the next would end after the deadline."""
+def run(options: Options, peers_python: str, limit_secs: float) -> dict[str, Any]:
+    """Return each round's figures by row and system, and the turns that failed."""
     from tests.postgres.servers import Server  # needs psycopg
 
-    rates: Rates = {}
+    backlogs = {case: dict(tasks) for case, tasks in BACKLOGS.items()}
+
+    def turn(case: Case, name: str) -> dict[str, int]:
+        result = measure(SYSTEMS[name], case, backlogs[case][name], options, peers_python, postgres)
+        if DRAIN in result:
+            first = BACKLOGS[case][name]  # the bounds limit an outlier's effect, and Redis's memory
+            backlogs[case][name] = min(max(DRAIN_SECS * result[DRAIN], first // 2), 2 * first)
+        return result
+
     with scratch_directory(options.folder) as directory, Server(SERVER_SETTINGS, parent=directory) as postgres:
-        for number in range(options.size(3, 1)):
-            started = time.monotonic()
-            for workload, store in cases:
-                label = f"{workload}, {store if store == POSTGRES else f'`{store}`'}"
-                for system in rotated(STORES[store], number):
-                    log(f"round {number + 1}, {time.monotonic() - started:.1f} s: {label}: {system.name}")
-                    for phase, rate in measure(system, store, workload, options, peers_python, postgres).items():
-                        rates.setdefault(f"{label}: {phase}", {}).setdefault(system.name, []).append(round(rate))
-            round_secs = time.monotonic() - started
-            if time.monotonic() + round_secs > deadline:
-                break
-    return rates
+        results, failures = take_turns(BACKLOGS, turn, options.size(3, 1), limit_secs)
+    figures = {
+        f"{case}: {figure}": {
+            name: [each[figure] for each in rounds] for name, rounds in systems.items() if figure in rounds[0]
+        }
+        for case, systems in results.items()
+        for figure in WORKLOADS[case.workload].figures
+    }
+    return {"figures": figures, "failures": failures}

@@ -3,124 +3,109 @@
 from __future__ import annotations
 
 import json
-import socket
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
-from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
-from bench.batching import LIMIT_SECS
+from bench.batching import ASYNC_CONCURRENCY, LIMIT_SECS, WORKLOADS
+from bench.batching.corpus import documents
 from bench.ledger import Ledger
 from bench.load import Options, open_shared
 from bench.peers.adapters.redis_streams import redis_server
 from bench.peers.protocol import Durability, expect
 from bench.peers.rounds import scratch_directory
+from bench.peers.server import unused_port
 from bench.postgres.databases import database
 from bench.programs import Programs
-from bench.published import ROOT
-from bench.render.text import SUBJECT
+from bench.render.batching import OURS
 from bench.tasks import DOCUMENT
+from tests.polling import wait_until
 
 if TYPE_CHECKING:
     from tests.postgres.servers import Server
 
-DOCUMENT_CHARS = 20_000
 POSTGRES = "PostgreSQL"
-WITH_HOOKS = "small with hooks"
-"""The small workload with a lifespan resource and a middleware. The peers run it without any."""
-WITH_REAPING = "document with reaping"
-"""The document workload with several reaper passes, which otherwise come only after the run has ended."""
-REAPER_INTERVAL_SECS = 0.25
-BACKLOGS = {"small": (40_000, 20_000), "document": (8000, 3000)}
-"""By workload, on a directory or Redis and on PostgreSQL. All systems get the same, since it affects their cost."""
+
+
+class Case(NamedTuple):
+    workload: str
+    store: str
+    """POSTGRES, or the durability of a directory and of Redis."""
+
+    def __str__(self) -> str:
+        return f"{self.workload}, {self.store if self.store == POSTGRES else f'`{self.store}`'}"
 
 
 class System(NamedTuple):
     app: str
-    """Its module in apps/ and, for a peer, its distribution."""
+    """Its module in apps/."""
     workers: tuple[str, ...]
     """The commands that start two worker processes."""
-    handler: str = "async def"
-
-    @property
-    def is_peer(self) -> bool:
-        return self.app != "telha"
-
-    @property
-    def name(self) -> str:
-        return self.app if self.is_peer else f"{SUBJECT}, `{self.handler}`"
+    concurrency_flag: str = ""
+    """Needed only for a handler that sleeps."""
+    variant: str = ""
+    is_peer: bool = True
 
 
-SUBJECTS = [
-    System("telha", ("telha_queue.cli worker {app}:app --processes 2",), handler) for handler in ("def", "async def")
-]
-BLITZQ = System("blitzq", ("blitzq worker {app}:app --workers 2",))
-ARDIQ = System("ardiq", 2 * ("ardiq run {app}:app --quiet",))
-CAULI = System("cauli", ("{app}",))
-GYLO = System("gylo", ("./gylo worker --app {app}:app --processes 2 --database-url {location}",))
-PGQUEUER = System("pgqueuer", 2 * ("{app}",))
-PEERS = (BLITZQ, ARDIQ, CAULI, GYLO, PGQUEUER)
-STORES = {
-    "os": [*SUBJECTS, BLITZQ, ARDIQ, CAULI],
-    "sync": [*SUBJECTS, BLITZQ, ARDIQ, CAULI],
-    POSTGRES: [*SUBJECTS, GYLO, PGQUEUER],
+DEF, ASYNC = OURS
+_TELHA = System("telha", ("telha_queue.cli worker {app}:app --processes 2",), "--concurrency", is_peer=False)
+CELERY = System("celery", ("celery --app {app} worker --concurrency 2 --without-mingle --without-gossip",))
+PEERS = {
+    "blitzq": System("blitzq", ("blitzq worker {app}:app --workers 2",), "--concurrency"),
+    "ardiq": System("ardiq", 2 * ("ardiq run {app}:app --quiet",)),
+    "cauli": System("cauli", ("{app}",)),
+    "gylo": System("gylo", ("./gylo worker --app {app}:app --processes 2 --database-url {location}",)),
+    "pgqueuer": System("pgqueuer", 2 * ("{app}",)),
+    "taskiq": System("taskiq", ("taskiq worker {app}:broker --workers 2 --log-level WARNING",), "--max-async-tasks"),
+    "Dramatiq": System("dramatiq", ("dramatiq {app} --processes 2",)),
+    "Celery": CELERY._replace(variant="acks_late"),
+    "SAQ": System("saq", 2 * ("saq {app}.settings --quiet",)),
+    "BullMQ": System("bullmq", 2 * ("{app}",)),
+    "Huey": System("huey", ("huey.bin.huey_consumer {app}.huey -w 2 -k process --quiet",)),
 }
-
-
-@cache
-def documents() -> list[str]:
-    """Cut the manual into documents. Typographic apostrophes keep them, like most real text, off ASCII fast paths."""
-    manual = "".join(page.read_text() for page in sorted((ROOT / "docs").rglob("*.md")))
-    text = manual.replace("'", "\N{RIGHT SINGLE QUOTATION MARK}")
-    return [text[end - DOCUMENT_CHARS : end] for end in range(DOCUMENT_CHARS, len(text), DOCUMENT_CHARS)]
+"""By the name of the distribution."""
+SYSTEMS = {DEF: _TELHA, ASYNC: _TELHA._replace(variant="async def"), **PEERS}
 
 
 def measure(
-    system: System, store: str, workload: str, options: Options, peers_python: str, postgres: Server | None
-) -> dict[str, float]:
-    """Return each phase's tasks per second, on a new store."""
-    hooks = "on" if workload == WITH_HOOKS else "off"
-    settings = {"reaper_interval_secs": REAPER_INTERVAL_SECS} if workload == WITH_REAPING else {}
-    workload = workload.split()[0]
-    tasks, texts = BACKLOGS[workload][store == POSTGRES], documents() if workload == "document" else [DOCUMENT]
+    system: System,
+    case: Case,
+    tasks: int,
+    options: Options,
+    peers_python: str = sys.executable,
+    postgres: Server | None = None,
+) -> dict[str, int]:
+    """Return the workload's figures on a new store, and the length of any drain as "ms"."""
+    workload = WORKLOADS[case.workload]
     python = peers_python if system.is_peer else sys.executable
-    with (
-        scratch_directory(options.folder) as directory,
-        _open_store(system, store, directory, postgres, settings) as location,
-    ):
+    flags = f" {system.concurrency_flag} {ASYNC_CONCURRENCY}" if workload.sleep_secs else ""
+    with scratch_directory(options.folder) as directory, _open_store(system, case, directory, postgres) as location:
         Ledger.create(directory / "started", options.size(tasks, 20))
-        (directory / "texts").write_text(json.dumps(texts))
+        (directory / "texts").write_text(json.dumps(documents() if workload.has_documents else [DOCUMENT]))
         app = f"bench.batching.apps.{system.app}"
-        programs = Programs(
-            directory, app, python, location=location, workload=workload, handler=system.handler, hooks=hooks
-        )
-        with (
-            programs.running("bench.batching.producer {app}", is_ready=(directory / "enqueued").exists) as [producer],
-            programs.running(*system.workers),
-        ):
-            expect(producer.wait(LIMIT_SECS) == 0, f"the producer of {system.name} exited with {producer.returncode}")
-        return json.loads((directory / "rates").read_text())
+        programs = Programs(directory, app, python, location=location, workload=case.workload, variant=system.variant)
+        with programs.running("bench.batching.producer {app}") as [producer]:
+            wait_until(lambda: (directory / "ready").exists() or producer.poll(), LIMIT_SECS, poll_secs=0.05)
+            with programs.running(*(each + flags for each in system.workers), kills=system.is_peer):
+                expect(producer.wait(LIMIT_SECS) == 0, f"the producer exited with {producer.returncode}")
+        return {name: round(value) for name, value in json.loads((directory / "figures").read_text()).items()}
 
 
 @contextmanager
-def _open_store(
-    system: System, store: str, directory: Path, postgres: Server | None, settings: dict[str, float]
-) -> Iterator[str]:
-    if store == POSTGRES:
+def _open_store(system: System, case: Case, directory: Path, postgres: Server | None) -> Iterator[str]:
+    if case.store == POSTGRES:
         with database(postgres) as url:
             # gylo rejects a user name before an empty host, so pass it as a parameter.
             login, _, rest = url.removeprefix("postgresql://").partition("@")
             yield f"postgresql://{rest}&user={login}"
     elif not system.is_peer:
-        with open_shared(directory / "queue", store, **settings):
+        interval_secs = WORKLOADS[case.workload].reaper_interval_secs
+        settings = {"reaper_interval_secs": interval_secs} if interval_secs else {}
+        with open_shared(directory / "queue", case.store, **settings):
             yield str(directory / "queue")
-    elif system in (BLITZQ, CAULI):  # they set TCP options, which a Unix socket rejects
-        with socket.create_server(("127.0.0.1", 0)) as unused:
-            port = unused.getsockname()[1]
-        with redis_server(directory, Durability(store), port):
-            yield f"redis://127.0.0.1:{port}"
     else:
-        with redis_server(directory, Durability(store)) as address:
-            yield f"unix://{address}"
+        port = unused_port() if system.app in ("blitzq", "cauli") else 0  # a Unix socket rejects their TCP options
+        with redis_server(directory, Durability(case.store), port) as address:
+            yield f"redis://127.0.0.1:{port}" if port else f"unix://{address}"

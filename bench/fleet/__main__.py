@@ -11,17 +11,14 @@ from contextlib import closing, contextmanager
 from statistics import median
 from typing import Any
 
-from bench import report
-from bench.conditions import record_run
+from bench import runner
 from bench.fleet.application import Application
-from bench.load import Options, parse_with_folder, pause, time_call
-from bench.peers.adapters.postgresql import PostgreSQL
-from bench.peers.server import accepts, stop_on_sigterm
+from bench.load import Options, pause, time_call
+from bench.peers.server import accepts
 from bench.programs import Programs
-from bench.render.text import paragraphs
 from bench.render.workers import fleet
 from bench.usage import cpu_secs, total
-from telha_queue import JobState, __version__
+from telha_queue import JobState
 from tests.polling import wait_until
 from tests.postgres.proxy import SOCKET_NAME
 from tests.postgres.servers import Server, url_of
@@ -37,14 +34,8 @@ SELECT (pg_current_wal_insert_lsn() - '0/0')::bigint, count(*) FROM pg_stat_acti
 
 def main() -> None:
     parser = argparse.ArgumentParser(prog="python -m bench fleet", description=__doc__)
-    parser.add_argument("--quick", action="store_true", help="run few jobs; do not update the docs")
-    arguments = parse_with_folder(parser, "directory for the servers")
-    stop_on_sigterm()
-    fleets = [measure(workers, Options(arguments.quick, arguments.folder.resolve())) for workers in FLEETS]
-    results = {"run": record_run(f"telha-queue {__version__}, PostgreSQL {PostgreSQL().version()}"), "fleets": fleets}
-    print(paragraphs(fleet(results)))
-    if not arguments.quick:
-        report.publish("fleet", results)
+    arguments = runner.parse_arguments(parser)
+    runner.conclude("fleet", {"fleets": [measure(workers, arguments.options) for workers in FLEETS]}, fleet, arguments)
 
 
 def measure(workers: int, options: Options) -> dict[str, Any]:

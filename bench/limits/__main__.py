@@ -21,8 +21,7 @@ NAMES = (*SCENARIOS, "budgets")
 
 def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m bench limits", description=__doc__)
-    parser.add_argument("--only", nargs="+", choices=NAMES, help="run these scenarios; do not update the docs")
-    arguments = both_engines.parse_arguments(parser)
+    arguments = both_engines.parse_arguments(parser, NAMES)
     names = list(dict.fromkeys(arguments.only or NAMES))
     return both_engines.run(partial(_run, names), arguments, "limits")
 

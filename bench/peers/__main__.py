@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from bench import published, report
-from bench.conditions import record_run
+from bench.conditions import ROCKSDB, record_run
 from bench.peers.adapters import PEERS, SUBJECT
 from bench.peers.processes import section
 from bench.peers.protocol import Durability, Peer
@@ -20,7 +20,7 @@ from bench.peers.server import stop_on_sigterm
 from bench.peers.smoke import smoke
 from bench.render import peers as tables
 from bench.render.text import paragraphs
-from telha_queue import build_info
+from bench.turns import log
 
 IN_MEMORY = ("tmpfs", "ramfs")
 EMBEDDED_SECS, PROCESSES_SECS = 0.8, 1.5
@@ -51,13 +51,13 @@ def compare_processes(selection: Sequence[Peer], options: argparse.Namespace, fi
     missing, failures, versions = Failures(), Failures(), {}
     queues = [queue for queue in selection if is_available(queue, missing, versions)]
     repeats, secs = (1, 0) if options.smoke else (options.repeats, options.seconds or PROCESSES_SECS)
-    rates = section.measure_rates(queues, repeats, secs, options.directory, failures, log) if queues else {}
+    rates = section.measure_rates(queues, repeats, secs, options.directory, failures) if queues else {}
     if not options.smoke:
         is_complete = not options.peers and all(subject.name in rates for subject in section.SUBJECTS)
         owner = section.measure_owner(options.directory) if is_complete else []
         results = section.summarize(rates) | published.pack(owner, conditions(file_system))
         results |= {"versions": versions, "omissions": missing | failures, "repeats": repeats, "secs": secs}
-        show(tables.process_rates(results) + tables.process_details(results), options.output)
+        show(tables.processes(results), options.output)
         if is_complete and not options.output:
             report.publish("peers", {"processes": results})
     return report_failures(missing, failures)
@@ -72,19 +72,19 @@ def compare_embedded(selection: Sequence[Peer], options: argparse.Namespace, fil
     if options.smoke or SUBJECT.name in failures:
         return report_failures(missing, failures)
     secs = options.seconds or EMBEDDED_SECS
-    timings = run_rounds(SUBJECT, peers, options.repeats, secs, options.directory, failures, log)
+    timings = run_rounds(SUBJECT, peers, options.repeats, secs, options.directory, failures)
     omissions = {name: f"skipped: {reason}" for name, reason in missing.items()}
     omissions |= {name: f"failed: {reason}" for name, reason in failures.items()}
     results = summarize(SUBJECT, peers, timings, versions)
     results |= {"omissions": omissions, "repeats": options.repeats, "secs": secs, "run": conditions(file_system)}
-    show(tables.embedded_totals(results) + tables.embedded_details(results), options.output)
+    show(tables.embedded(results), options.output)
     if not (options.peers or options.output):  # a run of some peers must not replace the published results
         report.publish("peers", {"embedded": results})
     return report_failures(missing, failures)
 
 
 def conditions(file_system: str) -> published.Data:
-    return record_run("RocksDB {rocksdb} {rocksdb_mode}, ".format_map(build_info()) + file_system)
+    return record_run(f"{ROCKSDB}, {file_system}")
 
 
 def show(blocks: list[str], output: Path | None) -> None:
@@ -140,10 +140,6 @@ def file_system_of(directory: Path) -> str:
         mounts = []
     types = [line.split(" - ")[1].split()[0] for line in mounts if line.split()[2] == device_id]
     return types[0] if types else "unknown file system"
-
-
-def log(line: str) -> None:
-    print(line, file=sys.stderr, flush=True)
 
 
 def parse_arguments() -> argparse.Namespace:

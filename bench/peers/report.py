@@ -18,7 +18,8 @@ def summarize(subject: Peer, peers: Sequence[Peer], timings: Rounds, versions: d
             compared = (timings, workload, peer.name, subject.name)
             if totals := ratios(*compared):
                 phases = [ratio(*compared, phase) for phase in ("enqueue_s", "finish_s")]
-                results.setdefault(peer.name, {})[heading] = {"total": median_and_range(totals), "phases": phases}
+                total = [median(totals), min(totals), max(totals)]
+                results.setdefault(peer.name, {})[heading] = {"total": total, "phases": phases}
     measured = [subject, *(peer for peer in peers if peer.name in results)]
     queues = {queue.name: describe(queue, versions[queue.name]) for queue in measured}
     return {"workloads": list(workloads), "ratios": results, "queues": queues}
@@ -33,7 +34,3 @@ def describe(queue: Peer, version: str) -> Data:
         "batching": queue.batch_method,
         "caveats": queue.caveats,
     }
-
-
-def median_and_range(values: Sequence[float]) -> list[float]:
-    return [median(values), min(values), max(values)]

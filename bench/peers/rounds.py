@@ -6,16 +6,14 @@ Ratios compare timings from the same round and workload, so background load affe
 from __future__ import annotations
 
 import tempfile
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 from statistics import median
-from typing import TypeVar
 
 from bench.peers.measure import Timing, Workload, measure
 from bench.peers.protocol import Durability, Peer
-
-T = TypeVar("T")
+from bench.turns import log, rotated
 
 BATCH = 50
 CLIENTS = 8
@@ -40,13 +38,7 @@ class Failures(dict[str, str]):
 
 
 def run_rounds(
-    subject: Peer,
-    peers: Sequence[Peer],
-    repeats: int,
-    limit_s: float,
-    parent: Path,
-    failures: Failures,
-    log: Callable[[str], None],
+    subject: Peer, peers: Sequence[Peer], repeats: int, limit_s: float, parent: Path, failures: Failures
 ) -> Rounds:
     """Run all rounds. A peer that fails is recorded in `failures` and skipped from then on."""
     timings: Rounds = {}
@@ -77,13 +69,6 @@ def ratios(timings: Rounds, workload: Workload, peer: str, subject: str, part: s
 def ratio(timings: Rounds, workload: Workload, peer: str, subject: str, part: str = "total_s") -> float | None:
     values = ratios(timings, workload, peer, subject, part)
     return median(values) if values else None
-
-
-def rotated(peers: Sequence[T], round_number: int, step: int = 3) -> Iterable[T]:
-    start = (
-        round_number * step % len(peers)
-    )  # a step of a third of the list runs the subject early, late and in the middle
-    return [*peers[start:], *peers[:start]]
 
 
 @contextmanager

@@ -71,6 +71,11 @@ def accepts(address: Path) -> bool:
         return probe.connect_ex(str(address)) == 0
 
 
+def unused_port() -> int:
+    with socket.create_server(("127.0.0.1", 0)) as unused:
+        return unused.getsockname()[1]
+
+
 def stop_process(process: subprocess.Popen[bytes], stop: int) -> None:
     """Send the `stop` signal, then SIGKILL if the process is still running after STOP_SECS.
 

@@ -50,7 +50,7 @@ def run(options: Options) -> Iterator[Measurement]:
 
 
 def summarize(workload: Workload, rates: dict[str, list[float]]) -> Iterator[Measurement]:
-    """Compare the subject with each other queue, as the median ratio of rates from the same round."""
+    """Compare the subject with each other queue."""
     calls = "single jobs" if workload.batch == 1 else f"batches of {workload.batch}"
     processes = "1 process" if workload.clients == 1 else f"{workload.clients} processes"
     for name in (BARE, PGQUEUER):

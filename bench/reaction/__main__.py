@@ -13,43 +13,35 @@ from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing, contextmanager
 
-from bench import report
-from bench.conditions import record_run
-from bench.load import Options, parse_with_folder, pause
+from bench import runner
+from bench.load import Options, pause
 from bench.peers.protocol import expect
-from bench.peers.server import stop_on_sigterm
 from bench.programs import Programs
 from bench.reaction.application import Waiter
-from bench.render.text import paragraphs
 from bench.render.workers import reaction
 from bench.workflows.stores import DIRECTORY, POSTGRES, empty_store
-from telha_queue import JobState, Queue, __version__
+from telha_queue import JobState, Queue
 from telha_queue.server import Server, ServerSettings
 
 SERVER = "server"
 ENGINES = (DIRECTORY, SERVER, POSTGRES)
 LIMIT_SECS = 60
 BATCH_JOBS = 1000
-BACKLOG_BATCHES = 10
+BACKLOG_BATCHES = 30
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(prog="python -m bench reaction", description=__doc__)
-    parser.add_argument("--quick", action="store_true", help="run one round; do not update the docs")
-    arguments = parse_with_folder(parser, "directory for the queues")
-    options = Options(arguments.quick, arguments.folder.resolve())
-    stop_on_sigterm()
+    arguments = runner.parse_for_wheel(parser, __package__)
+    options = arguments.options
     with ExitStack() as stack, ThreadPoolExecutor() as pool:  # the rounds mostly sleep, so the engines run together
         waiters = {engine: stack.enter_context(deployed(engine, options)) for engine in ENGINES}
-        runs = {engine: pool.submit(measure, waiter, options.size(5, 1)) for engine, waiter in waiters.items()}
+        runs = {engine: pool.submit(measure, waiter, options.size(3, 1)) for engine, waiter in waiters.items()}
         rounds = {engine: run.result() for engine, run in runs.items()}
         for engine, waiter in waiters.items():  # one at a time, since a backlog uses every core
             for result in rounds[engine]:
                 result["busy_rerun_secs"] = measure_busy(waiter)
-    results = {"run": record_run(f"telha-queue {__version__}"), "rounds": rounds}
-    print(paragraphs(reaction(results)))
-    if not arguments.quick:
-        report.publish("reaction", results)
+    runner.conclude("reaction", {"rounds": rounds}, reaction, arguments)
 
 
 @contextmanager

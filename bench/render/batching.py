@@ -1,51 +1,30 @@
-"""The comparison of a default App with batching queues, which is also the README's headline."""
+"""The comparison of a default App with other task queues."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from operator import truediv
 from statistics import median
 
+from bench.batching import DELAYS, DRAIN, SINGLE
 from bench.published import Data
-from bench.render import chart, text
-from bench.render.text import SUBJECT
+from bench.render import text
 
-HEADLINE = {
-    "small tasks, directory": "small, `sync`: drain",
-    "20 kB documents, directory": "document, `sync`: drain",
-    "small tasks, PostgreSQL": "small, PostgreSQL: drain",
-    "20 kB documents, PostgreSQL": "document, PostgreSQL: drain",
-}
-
-
-def headline(results: Data) -> list[str]:
-    run = results["run"]
-    return [
-        "![Bar chart of the rates in the table below](bench/results/batching.svg)",
-        _against_fastest({name: results["rates"][label] for name, label in HEADLINE.items()}, has_ratios=False),
-        f"Measured on {run['cores']} cores of {run['cpu']}{f' ({text.BUSY})' if text.is_busy(run) else ''}.",
-    ]
-
-
-def headline_chart(results: Data) -> str:
-    panels = {
-        heading: [
-            chart.Bar(name.replace("`", ""), rate, f"{rate:,}", chart.BLUE if name.startswith(SUBJECT) else chart.GREY)
-            for name, rate in sorted(_medians(results["rates"][label]).items(), key=lambda item: -item[1])
-        ]
-        for heading, label in HEADLINE.items()
-    }
-    return chart.draw("Tasks per second, with fsync (each panel has its own scale)", panels)
+OURS = (f"{text.SUBJECT}, `def`", f"{text.SUBJECT}, `async def`")
+COLUMNS = (*OURS, "fastest other queue")
 
 
 def summary(results: Data) -> list[str]:
-    memory = results["memory_bytes"]
-    growths = [[f"{size} payloads", *(f"{each / 2**20:.1f} MiB" for each in memory[size].values())] for size in memory]
+    tables: dict[str, list[list[str]]] = {}
+    for label in results["figures"]:
+        unit = "microseconds" if label.endswith(DELAYS) else "tasks per second"
+        tables.setdefault(unit, []).append([label, *against_fastest(results, label)])
+    drains, singles = (medians(results, f"small, `sync`: {figure}") for figure in (DRAIN, SINGLE))
+    every_queue = ([name, f"{rate:,}", f"{singles[name]:,}"] for name, rate in drains.items())
     ours, theirs = (results["interpreters"][side] for side in ("ours", "peers"))
-    count = min(len(rates) for systems in results["rates"].values() for rates in systems.values())
+    count = max((len(each) for systems in results["figures"].values() for each in systems.values()), default=0)
     return [
-        _against_fastest(results["rates"]),
-        text.table(["growth of a worker's peak memory", *memory["small"]], *growths),
+        text.table(["small tasks per second, `sync`", DRAIN, SINGLE], *every_queue),
+        *(text.table([unit, *COLUMNS], *rows) for unit, rows in tables.items()),
+        *text.failures(results),
         f"Measured at {text.conditions(results['run'])}. Rounds: {count}. On a calibration loop, that interpreter is "
         f"{theirs['secs'] / ours['secs']:.2f} times as fast as the other queues' Python {theirs['version']}.",
     ]
@@ -53,29 +32,34 @@ def summary(results: Data) -> list[str]:
 
 def rounds(results: Data) -> list[str]:
     rows = [
-        [label, name, " / ".join(f"{rate:,}" for rate in rates)]
-        for label, systems in results["rates"].items()
-        for name, rates in systems.items()
+        [label, name, " / ".join(f"{figure:,}" for figure in figures)]
+        for label, systems in results["figures"].items()
+        for name, figures in systems.items()
     ]
-    return [text.table(["workload", "system", "tasks per second in each round"], *rows)]
+    memory = results["memory_bytes"]
+    growths = [[f"{size} payloads", *(f"{each / 2**20:.1f} MiB" for each in memory[size].values())] for size in memory]
+    return [
+        text.table(["workload", "system", "each round"], *rows),
+        text.table(["growth of a worker's peak memory", *memory["small"]], *growths),
+        f"Measured at {text.conditions(results['run'])}.",
+    ]
 
 
-def _against_fastest(workloads: Mapping[str, Mapping[str, list[int]]], *, has_ratios: bool = True) -> str:
-    """Tabulate the rate of each of telha-queue's variants, with its median per-round ratio to the fastest peer."""
-    rows = []
-    for label, systems in workloads.items():
-        rates = _medians(systems)
-        ours = [name for name in systems if name.startswith(SUBJECT)]
-        peer = max((name for name in systems if name not in ours), key=rates.__getitem__)
-        cells = [
-            f"{rates[name]:,}"
-            + (f" ({median(map(truediv, systems[name], systems[peer])):.2f}x)" if has_ratios else "")
-            + (text.SLOWER if rates[name] < rates[peer] else "")
-            for name in ours
-        ]
-        rows.append([label, *cells, f"{rates[peer]:,} ({peer})"])
-    return text.table(["tasks per second", *ours, "fastest other queue"], *rows)
+def against_fastest(results: Data, label: str) -> list[str]:
+    """Return a row's cells for COLUMNS. A ratio above 1 favors telha-queue."""
+    figures = medians(results, label)
+    peer = next((name for name in figures if name not in OURS), None)
+
+    def cell(figure: int) -> str:
+        if not peer:
+            return f"{figure:,}"
+        return text.compared(figure, figures[peer] / figure if label.endswith(DELAYS) else figure / figures[peer])
+
+    ours = [cell(figures[name]) if name in figures else "" for name in OURS]
+    return [*ours, f"{figures[peer]:,} ({peer})" if peer else ""]
 
 
-def _medians(systems: Mapping[str, list[int]]) -> dict[str, int]:
-    return {name: round(median(rates)) for name, rates in systems.items()}
+def medians(results: Data, label: str) -> dict[str, int]:
+    """Return each system's figure in a row, starting with the fastest."""
+    figures = {name: round(median(each)) for name, each in results["figures"][label].items()}
+    return dict(sorted(figures.items(), key=lambda item: item[1], reverse=not label.endswith(DELAYS)))

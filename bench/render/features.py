@@ -10,21 +10,20 @@ from bench.render import text
 
 
 def costs(results: Data) -> list[str]:
-    rates = results.get("rates", {})
+    rates = results["rates"]
     rows = (
         [f"`{name}`: {case.description}", *(_cell(name, engine, rates.get(engine, {})) for engine in ENGINES)]
         for name, case in CASES.items()
     )
-    blocks = [text.table(["case", *ENGINES.values()], *rows)]
-    if rates:
-        blocks.append(f"Rounds: {len(rates['directory']['plain'])}. Measured at {text.conditions(results['run'])}.")
-    return blocks
+    rounds = max((len(each) for cases in rates.values() for each in cases.values()), default=0)
+    conditions = f"Rounds: {rounds}. Measured at {text.conditions(results['run'])}."
+    return [text.table(["case", *ENGINES.values()], *rows), *text.failures(results), conditions]
 
 
 def _cell(name: str, engine: str, rates: dict[str, list[int]]) -> str:
     if (target := CASES[name].target(engine)) is None:
         return ""
-    if name not in rates:
+    if name not in rates or "plain" not in rates:
         return "not measured"
     if name == "plain":
         return f"{median(rates[name]):,.0f}/s"

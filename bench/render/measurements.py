@@ -1,27 +1,19 @@
-"""Tables of measurements. Comparisons with other queues go on the performance page, and the rest beside the method."""
+"""Tables of measurements, for the pages in bench/results/."""
 
 from __future__ import annotations
 
 from bench.load import Measurement
-from bench.published import read, select, unpack
+from bench.published import read, unpack
 from bench.render import text
 
 
-def comparisons(name: str) -> list[str]:
-    """Return a benchmark's section of the performance page."""
-    return [_comparison_table(_featured(select(name)))]
-
-
-def remainder(name: str) -> list[str]:
-    """Return the rows that the performance page does not have, and the conditions."""
-    results = select(name)
-    featured = _featured(results)
+def tables(name: str) -> list[str]:
+    """Return the comparisons with other queues, the other rows and the conditions."""
+    rows = unpack(*read(name).values())
     blocks = []
-    if featured:
-        blocks.append("The [performance page](../../docs/reference/performance.md) has the main comparisons.")
-    if others := [result for result in results if result.peer and result not in featured]:
-        blocks.append(_comparison_table(others))
-    if own := [result for result in results if not result.peer]:
+    if comparisons := [result for result in rows if result.peer]:
+        blocks.append(_comparison_table(comparisons))
+    if own := [result for result in rows if not result.peer]:
         blocks.append(table(own))
     return blocks + _conditions(name)
 
@@ -36,29 +28,12 @@ def table(results: list[Measurement]) -> str:
     return text.table(["Benchmark", "Result", "Bound", "Details"], *rows)
 
 
-def _featured(results: list[Measurement]) -> list[Measurement]:
-    """Return the comparisons with each workload's two fastest peers, and with any other that beats telha-queue."""
-    featured = []
-    for label in dict.fromkeys(result.label for result in results if result.peer):
-        ranked = sorted((result for result in results if result.label == label), key=_lead)
-        featured += ranked[:2] + [result for result in ranked[2:] if _lead(result) < 0]
-    return featured
-
-
-def _lead(result: Measurement) -> float:
-    """Return the margin of telha-queue's figure over the peer's, which is negative if it is worse."""
-    ours, theirs = result.rates or result.delays_ms
-    return ours - theirs if result.rates else theirs - ours
-
-
 def _comparison_table(results: list[Measurement]) -> str:
     rows = []
     for result in results:
         ours, theirs = text.pair(result)
         ratio = text.number(result.value) + (f" ({result.detail})" if result.detail else "")
-        rows.append(
-            [result.label, ours + (text.SLOWER if _lead(result) < 0 else ""), f"{theirs} ({result.peer})", ratio]
-        )
+        rows.append([result.label, ours, f"{theirs} ({result.peer})", ratio + text.slower(result.value)])
     return text.table(["workload", text.SUBJECT, "other queue", "times as fast"], *rows)
 
 

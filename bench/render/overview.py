@@ -1,61 +1,96 @@
-"""The sections of the performance page that summarize longer tables."""
+"""The README's headline, and the sections of the performance page that combine several benchmarks."""
 
 from __future__ import annotations
 
-from bench.published import read, select
-from bench.render import text
+from statistics import median
 
-SOURCES = ("tasks", "web", "peers", "embedded", "postgres", "workflows", "celery", "limits", "dashboard")
+from bench.features import ENGINES
+from bench.published import read
+from bench.render import batching, chart, text
+
+STORES = {"directory": "`sync`", "postgres": "PostgreSQL"}
+DRAINS = {"small tasks": "small, {}: drain", "20 kB documents": "document, {}: drain"}
+ENQUEUES = {"enqueues, one at a time": "small, {}: single enqueue", "enqueues, in bulk": "small, {}: bulk enqueue"}
+FEATURES = {"small tasks with `production` settings": "production", "a workflow's children": "gather"}
+OTHERS = {
+    "web": "Concurrent enqueues and FastAPI, against taskiq and pgqueuer",
+    "workflows": "Workflows, against DBOS",
+    "celery": "Celery on telha-queue, against Celery on Redis",
+    "peers": "`Queue` in one and in many processes, against Redis streams, beanstalkd and others",
+    "postgres": "`Queue` on PostgreSQL, against bare SKIP LOCKED and pgqueuer; disk and WAL use",
+    "fleet": "What many workers cost PostgreSQL",
+    "embedded": "An embedded queue: millions of jobs, threads and sustained load",
+    "limits": "Leases under limits, with many groups and tenants",
+    "dashboard": "The dashboard with a million jobs",
+    "output": "The cost and lag of live output",
+    "tasks": "A worker's overhead and memory",
+}
 
 
-def conditions() -> list[str]:
-    runs = [(name, part["run"]) for name in SOURCES for part in read(name).values()]
-    setups = ["commit {commit} on {cores} cores of {cpu} with Python {python}".format_map(run) for _, run in runs]
-    sentences = f"Unless stated otherwise, figures were measured on Linux, at {text.join(setups)}."
-    if len(set(setups)) > 1:
-        sentences += " The runs differ in commit or machine, so compare figures only within a row."
-    if busy := [f"`bench/results/{name}.json`" for name, run in runs if text.is_busy(run)]:
-        sentences += f" The machine was busy while measuring {text.join(busy)}, so those results are provisional."
-    return [sentences]
+def headline() -> list[str]:
+    results, rows, peers = read("batching"), [], []
+    for engine, store in STORES.items():
+        for name, label in DRAINS.items():
+            rows.append([f"{ENGINES[engine]}: {name}", *batching.against_fastest(results, label.format(store))])
+            peers += [each for each in results["figures"][label.format(store)] if each not in batching.OURS]
+        rows += [[f"{ENGINES[engine]}: {name}", _feature(engine, case), "", ""] for name, case in FEATURES.items()]
+    return [
+        "![Bar chart of each queue's rates for small tasks and documents](bench/results/batching.svg)",
+        text.table(["tasks per second", *batching.COLUMNS], *rows),
+        f"Compared with {text.join(peers or ['no other queue'])}. {_conditions()}",
+    ]
 
 
-def embedded() -> list[str]:
-    labels = {
-        "1 thread, single jobs": ["enqueue .* one at a time, sync", "enqueue .* one at a time, interleaved"],
-        "1 thread, batches of 50": ["enqueue .* batches of 50, sync", "enqueue .* batches of 50, interleaved"],
-        "8 threads, single jobs": ["8 threads .*, sync", "8 threads .*, os"],
+def headline_chart() -> str:
+    panels = {
+        f"{workload}, {ENGINES[engine]}": [
+            chart.Bar(name.replace("`", ""), rate, f"{rate:,}", chart.BLUE if name in batching.OURS else chart.GREY)
+            for name, rate in rates.items()
+        ]
+        for engine, store in STORES.items()
+        for workload, label in DRAINS.items()
+        if (rates := batching.medians(read("batching"), label.format(store)))
     }
-    rows = [[name, *(f"{select('embedded', label)[0].rates[0]:,}" for label in each)] for name, each in labels.items()]
-    return [text.table(["jobs per second", "`sync`", "`os`"], *rows)]
+    return chart.draw("Tasks per second, with fsync (each panel has its own scale)", panels)
 
 
-def large_queues() -> list[str]:
-    leases = [_span("limits", r".*: lease of \d+", engine) for engine in ("RocksDB", "PostgreSQL")]
-    first_leases = [_span("limits", ".*: open to first lease", engine) for engine in ("RocksDB", "PostgreSQL")]
-    rows = {
-        "a lease behind a million delayed, finished or other-kind jobs": (
-            f"{_span('embedded', 'lease behind .*')} times as long as in an empty queue"
-        ),
-        "a lease under a [limit](../guides/limits.md), with a million jobs, 100,000 groups or 10,000 tenants": (
-            "{} times as long ({} on PostgreSQL)".format(*leases)
-        ),
-        "opening such a queue and leasing one job": "{} ms ({} ms on PostgreSQL)".format(*first_leases),
-        "a dashboard page or search with a million jobs, on either engine": (
-            f"{_span('dashboard', '.*')} times as long as with 10,000"
-        ),
-        "opening 10 million pending jobs and leasing one, without limits": (
-            f"{_value('open to first lease')}, and {_value('memory above a fresh store')} of extra memory"
-        ),
-        "sustained full load, with retention": (
-            f"peak memory {_value('peak memory')}, longest call {_value('longest call')}"
-        ),
-    }
-    return [text.table(["situation", "result"], *rows.items())]
+def application() -> list[str]:
+    rows = [
+        [name, *(cell(engine, key) for engine in STORES)]
+        for names, cell in (
+            (DRAINS, _compared),
+            (FEATURES | {"a workflow's steps": "steps"}, _feature),
+            (ENQUEUES, _compared),
+        )
+        for name, key in names.items()
+    ]
+    return [text.table(["per second", *(ENGINES[engine] for engine in STORES)], *rows), _conditions()]
 
 
-def _span(name: str, label: str, part: str = "") -> str:
-    return text.span(result.value for result in select(name, label, part))
+def other_results() -> list[str]:
+    rows = []
+    for name, subject in OTHERS.items():
+        results = read(name)
+        parts = [results] if "run" in results else results.values()
+        rows.append(
+            [f"[{subject}](../../bench/results/{name}.md)", text.join(part["run"]["version"] for part in parts)]
+        )
+    return [text.table(["results", "version measured"], *rows)]
 
 
-def _value(figure: str) -> str:
-    return text.value(select("embedded", f".*: {figure}")[0])
+def _compared(engine: str, label: str) -> str:
+    return _rate(read("batching")["figures"][label.format(STORES[engine])].get(batching.OURS[0]))
+
+
+def _feature(engine: str, case: str) -> str:
+    return _rate(read("features")["rates"][engine].get(case))
+
+
+def _rate(rounds: list[int] | None) -> str:
+    return f"{median(rounds):,.0f}" if rounds else "not measured"
+
+
+def _conditions() -> str:
+    runs = [read(name)["run"] for name in ("batching", "features")]
+    setups = text.join("version {version} on {cores} cores of {cpu}".format_map(run) for run in runs)
+    return f"Measured with {setups}{f' ({text.BUSY})' if any(map(text.is_busy, runs)) else ''}."

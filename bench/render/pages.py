@@ -9,8 +9,6 @@ from bench import published
 from bench.published import read
 from bench.render import batching, features, measurements, overview, peers, text, workers
 
-COMPARISONS = ("tasks", "web", "postgres", "workflows", "celery")
-
 
 def update() -> None:
     """Rewrite the pages and the chart. If one cannot be rendered, none is changed."""
@@ -20,7 +18,7 @@ def update() -> None:
 
 def render() -> dict[Path, str]:
     """Return the up-to-date text of each page and of the chart. Exits if a page lacks the markers of a section."""
-    pages = {published.RESULTS / "batching.svg": batching.headline_chart(read("batching"))}
+    pages = {published.RESULTS / "batching.svg": overview.headline_chart()}
     for page, sections in _sections().items():
         content = page.read_text()
         for name, blocks in sections.items():
@@ -36,27 +34,21 @@ def render() -> dict[Path, str]:
 def _sections() -> dict[Path, dict[str, list[str]]]:
     embedded, processes = (read("peers")[part] for part in ("embedded", "processes"))
     results = {
-        **{name: measurements.remainder(name) for name in (*COMPARISONS, "embedded")},
+        **{name: measurements.tables(name) for name in ("tasks", "web", "postgres", "workflows", "celery", "embedded")},
         **{name: measurements.by_engine(name) for name in ("limits", "dashboard", "output")},
         "batching": batching.rounds(read("batching")),
         "fleet": workers.fleet(read("fleet")),
         "reaction": workers.reaction(read("reaction")),
     }
     return {
-        published.README: {"headline": batching.headline(read("batching"))},
+        published.README: {"headline": overview.headline()},
         published.COSTS: {"features": features.costs(read("features"))},
         published.PAGE: {
-            "conditions": overview.conditions(),
+            "application": overview.application(),
             "batching": batching.summary(read("batching")),
-            "shared": peers.process_rates(processes),
-            "embedded": overview.embedded(),
-            "peers": peers.embedded_totals(embedded),
-            "large_queues": overview.large_queues(),
-            **{name: measurements.comparisons(name) for name in COMPARISONS},
+            "reaction": results["reaction"],
+            "others": overview.other_results(),
         },
-        published.RESULTS / "peers.md": {
-            "embedded": peers.embedded_details(embedded),
-            "processes": peers.process_details(processes),
-        },
+        published.RESULTS / "peers.md": {"embedded": peers.embedded(embedded), "processes": peers.processes(processes)},
         **{published.RESULTS / f"{name}.md": {"results": blocks} for name, blocks in results.items()},
     }

@@ -7,20 +7,15 @@ from bench.render import measurements, text
 from bench.render.text import SUBJECT
 
 
-def embedded_totals(results: Data) -> list[str]:
+def embedded(results: Data) -> list[str]:
     def cell(ratios: Data) -> str:
-        slower = text.SLOWER if ratios["total"][0] < 1 else ""
-        return "{} ({} to {})".format(*map(_ratio, ratios["total"])) + slower
+        return "{} ({} to {})".format(*map(_ratio, ratios["total"])) + text.slower(ratios["total"][0])
 
-    rows = [
-        [name, *(cell(ratios[load]) if load in ratios else "" for load in results["workloads"])]
+    loads, queues = results["workloads"], results["queues"]
+    totals = [
+        [name, *(cell(ratios[load]) if load in ratios else "" for load in loads)]
         for name, ratios in results["ratios"].items()
     ]
-    return [text.table(["times as fast as", *results["workloads"]], *rows)]
-
-
-def embedded_details(results: Data) -> list[str]:
-    loads, queues = results["workloads"], results["queues"]
     phases = [
         [name, *(" / ".join(map(_ratio, ratios[load]["phases"])) if load in ratios else "" for load in loads)]
         for name, ratios in results["ratios"].items()
@@ -28,6 +23,7 @@ def embedded_details(results: Data) -> list[str]:
     columns = {"version": "Version", "access": "Access", "sync": "`sync`", "os": "`os`", "batching": "Batching"}
     settings = [[name, *(queue[key] for key in columns)] for name, queue in queues.items()]
     return [
+        text.table(["Times as fast as", *loads], *totals),
         text.table(["Enqueue / lease + complete", *loads], *phases),
         *_conditions(results),
         "## Settings",
@@ -37,25 +33,17 @@ def embedded_details(results: Data) -> list[str]:
     ]
 
 
-def process_rates(results: Data) -> list[str]:
+def processes(results: Data) -> list[str]:
     rates = results["rates"]
 
     def cell(name: str, load: str) -> str:
         best = max((rates[peer][load] for peer in rates if not peer.startswith(SUBJECT)), default=0)
-        return f"{rates[name][load]:,}" + (text.SLOWER if name.startswith(SUBJECT) and rates[name][load] < best else "")
+        rate = rates[name][load]
+        return text.compared(rate, rate / best) if best and name.startswith(SUBJECT) else f"{rate:,}"
 
     rows = [[name, *(cell(name, load) for load in results["workloads"])] for name in rates]
-    return [text.table(["jobs per second", *results["workloads"]], *rows)]
-
-
-def process_details(results: Data) -> list[str]:
-    rows = [
-        [load, name, each["peer"], "{:.2f} ({:.2f} to {:.2f})".format(*ratios)]
-        for load, each in results["ratios"].items()
-        for name, ratios in each["subjects"].items()
-    ]
     return [
-        text.table(["Workload", "Queue", "Fastest peer", "Ratio"], *rows),
+        text.table(["Jobs per second", *results["workloads"]], *rows),
         text.table(["Queue", "Version"], *results["versions"].items()),
         "The background owner has these costs:",
         measurements.table(unpack(results)),

@@ -9,13 +9,25 @@ from bench.load import Measurement
 from bench.published import Data
 
 SUBJECT = "telha-queue"
-SLOWER = ", **slower**"
 BUSY = "busy, so these results are provisional"
 BUSY_CORES = 0.25
 
 
 def number(figure: float) -> str:
     return f"{figure:,.0f}" if figure >= 100 else f"{figure:.2f}"
+
+
+def slower(ratio: float) -> str:
+    """Return the mark of a comparison whose ratio, as printed, is below 1."""
+    return ", **slower**" if round(ratio, 2) < 1 else ""
+
+
+def compared(figure: float, ratio: float) -> str:
+    return f"{figure:,.0f} ({ratio:.2f}x){slower(ratio)}"
+
+
+def failures(results: Data) -> list[str]:
+    return [f"These turns failed and have no figures: {'; '.join(each)}."] if (each := results.get("failures")) else []
 
 
 def value(result: Measurement) -> str:
@@ -43,7 +55,7 @@ def is_busy(run: Data) -> bool:
 
 def conditions(run: Data) -> str:
     return (
-        "commit {commit}, {software}, {cores} x {cpu}, Linux {linux}, Python {python}, "
+        "version {version}, commit {commit}, {software}, {cores} x {cpu}, Linux {linux}, Python {python}, "
         "other load {other_load:.2f} cores"
     ).format_map(run) + (f" ({BUSY})" if is_busy(run) else "")
 

@@ -40,5 +40,5 @@ def reaction(results: Data) -> list[str]:
         rows.append([REACTIONS[key], *(f"{median(secs):.2f} ({text.span(secs)})" for secs in samples)])
     return [
         text.table(["seconds until", *results["rounds"]], *rows),
-        f"Median and range; {text.conditions(results['run'])}.",
+        f"Median and range of {len(results['rounds']['directory'])} rounds; {text.conditions(results['run'])}.",
     ]

@@ -2,6 +2,3 @@
 
 DOCUMENT = "inbox/scan.pdf"
 """Every task's second argument. The first is its number."""
-HANDLER_SECS = {"no-op": 0, "busy": 0.001, "async": 0.05}
-ASYNC_CONCURRENCY = 500
-"""Slots per process for the `async` handler."""

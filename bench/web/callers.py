@@ -9,10 +9,8 @@ import time
 from collections.abc import Awaitable, Callable
 from concurrent.futures import ThreadPoolExecutor
 from importlib import import_module
-from pathlib import Path
 from types import ModuleType
 
-from bench.ledger import Ledger
 from bench.peers.protocol import expect
 from bench.web import CALLERS
 
@@ -69,16 +67,9 @@ async def measure(app: ModuleType, secs: float, names: list[str]) -> dict[str, f
     return rates
 
 
-def measure_backlog(app: ModuleType) -> dict[str, float]:
-    sent = Ledger.create(Path("sent"), len(app.started))
-    app.send_backlog(sent)
-    times = sent.times()[1:]  # the first call connects
-    return {"backlog": (len(times) - 1) / (times[-1] - times[0])}
-
-
 def main(app_name: str, secs: str, *names: str) -> None:
     app = import_module(app_name)
-    print(json.dumps(measure_backlog(app) if "backlog" in names else asyncio.run(measure(app, float(secs), [*names]))))
+    print(json.dumps(asyncio.run(measure(app, float(secs), [*names]))))
 
 
 if __name__ == "__main__":

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from bench.load import Measurement, Options, advantage
-from bench.peers.rounds import rotated, scratch_directory
+from bench.peers.rounds import scratch_directory
+from bench.turns import rotated
 from bench.web import CALLERS
 from bench.web.systems import DIRECTORY, PGQUEUER, POSTGRES, REQUESTS_PER_SEC, SYSTEMS, TASKIQ, System, measure
 
@@ -18,8 +19,6 @@ COMPARISONS = {
     "threads": (f"enqueue, {CALLERS} threads", _BOTH_ENGINES),
     "lone": ("enqueue, one coroutine", _BOTH_ENGINES),
     "results": (f"enqueue and result, {CALLERS} coroutines", [(DIRECTORY, TASKIQ), (POSTGRES, TASKIQ)]),
-    "backlog": ("tasks, one call at a time", [(POSTGRES, PGQUEUER)]),
-    "workers": ("tasks, two workers", [(POSTGRES, PGQUEUER)]),
     "p50": (f"FastAPI at {REQUESTS_PER_SEC} requests/s, p50", _BOTH_ENGINES),
     "p99": (f"FastAPI at {REQUESTS_PER_SEC} requests/s, p99", _BOTH_ENGINES),
 }

@@ -8,16 +8,14 @@ from pathlib import Path
 from statistics import median, quantiles
 from typing import NamedTuple
 
-from bench.ledger import Ledger
 from bench.load import Options, open_shared
 from bench.peers.adapters.postgresql import SERVER_SETTINGS
 from bench.peers.adapters.redis_streams import redis_server
 from bench.peers.protocol import Durability
 from bench.peers.server import accepts
 from bench.programs import Programs
-from bench.web import CALLERS, LIMIT_SECS
+from bench.web import CALLERS
 from bench.web.arrivals import measure_latencies
-from tests.polling import wait_until
 
 REQUESTS_PER_SEC = 500
 
@@ -31,8 +29,6 @@ class System(NamedTuple):
     """The workloads of callers.py that run without a worker."""
     result_worker: str = ""
     """Python's arguments to start the worker whose results are awaited."""
-    backlog_workers: Sequence[str] = ()
-    """Likewise for the two processes that drain a backlog."""
 
 
 @contextmanager
@@ -59,29 +55,24 @@ _WORKER = "telha_queue.cli worker {app}:app"
 DIRECTORY = System(
     "directory", "telha", _directory, ("lone", "coroutines", "scopes", "threads"), f"{_WORKER} --concurrency {CALLERS}"
 )
-POSTGRES = DIRECTORY._replace(name="PostgreSQL", store=_postgres, backlog_workers=(f"{_WORKER} --processes 2",))
+POSTGRES = DIRECTORY._replace(name="PostgreSQL", store=_postgres)
 TASKIQ = System("taskiq", "taskiq", _redis, result_worker="taskiq worker {app}:broker --workers 1 --log-level WARNING")
-PGQUEUER = System("pgqueuer", "pgqueuer", _postgres, backlog_workers=("{app}", "{app}"))
+PGQUEUER = System("pgqueuer", "pgqueuer", _postgres)
 SYSTEMS = (DIRECTORY, TASKIQ, POSTGRES, PGQUEUER)
 
 
 def measure(system: System, directory: Path, options: Options) -> dict[str, float]:
-    """Return each workload's calls or tasks per second, and the HTTP latencies "p50" and "p99" in seconds."""
-    started = Ledger.create(directory / "started", options.size(4000, 100))
+    """Return each workload's calls per second, and the HTTP latencies "p50" and "p99" in seconds."""
+    is_peer = system.app != "telha"
     figures, socket = {}, directory / "http"
     with system.store(directory) as location:
         programs = Programs(directory, f"bench.web.apps.{system.app}", location=location)
         callers = f"bench.web.callers {{app}} {0.05 if options.quick else 0.8}"
-        if system.backlog_workers:
-            figures |= programs.call(f"{callers} backlog")
-            with programs.running(*system.backlog_workers):
-                wait_until(started.is_complete, LIMIT_SECS, poll_secs=0.05)
-            figures["workers"] = started.rate()
         if system.result_worker:
-            with programs.running(system.result_worker):
+            with programs.running(system.result_worker, kills=is_peer):
                 figures |= programs.call(f"{callers} results")
         requests = options.size(2 * REQUESTS_PER_SEC, 100)
-        with programs.running("bench.web.api {app} http", is_ready=lambda: accepts(socket)):
+        with programs.running("bench.web.api {app} http", is_ready=lambda: accepts(socket), kills=is_peer):
             measure_latencies(socket, REQUESTS_PER_SEC, requests // 8)  # warm-up
             latencies = measure_latencies(socket, REQUESTS_PER_SEC, requests)
         figures |= {"p50": median(latencies), "p99": quantiles(latencies, n=100, method="inclusive")[-1]}

@@ -3,14 +3,12 @@
 from __future__ import annotations
 
 import os
-import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
 from bench.peers.protocol import expect
-from bench.peers.server import running
-from bench.report import ROOT
+from bench.programs import Programs
 from bench.workflows import LIMIT_SECS, STEPS
 from telha_queue import App, Flow, Queue
 
@@ -57,11 +55,10 @@ def serving(location: Path | str, directory: Path) -> Iterator[tuple[Workflows, 
 @contextmanager
 def running_worker(client: App, location: Path | str, directory: Path, *arguments: str) -> Iterator[int]:
     """Run `telha worker` with the location in BENCH_QUEUE, and yield its pid. Closes the client on exit."""
-    command = ["env", *(f"-u{name}" for name in os.environ if name.startswith("TELHA"))]
-    command += [f"PYTHONPATH={ROOT}", f"BENCH_QUEUE={location}", sys.executable, "-m", "telha_queue.cli"]
+    command = " ".join(["telha_queue.cli worker", *arguments])
     try:
         expect(client.queue.config.durability == "sync", "the queue does not fsync every write")
-        with running([*command, "worker", *arguments], lambda: True, directory / "worker.log") as worker:
+        with Programs(directory, queue=str(location)).running(command, kills=False) as [worker]:
             yield worker.pid
     finally:
         client.close()

@@ -11,6 +11,7 @@ from bench.load import Options
 from bench.peers.adapters.postgresql import SERVER_SETTINGS
 from bench.peers.rounds import scratch_directory
 from telha_queue.shared.election import FILE_NAME, Lock, find_holders
+from tests.processes import children_of
 
 DIRECTORY, POSTGRES = "directory", "PostgreSQL"
 
@@ -35,13 +36,10 @@ def empty_store(engine: str, options: Options) -> Iterator[Store]:
         from tests.postgres.servers import Server  # needs psycopg
 
         with Server(SERVER_SETTINGS, parent=directory) as server:
-            yield Store(directory, server.url(), server.url(), lambda: _with_children(server.process.pid))
+            pid = server.process.pid
+            yield Store(directory, server.url(), server.url(), lambda: [pid, *children_of(pid)])
 
 
 def _owner(path: Path) -> list[int]:
     (owner,) = find_holders(str(path / FILE_NAME), Lock.OWNER)
     return [owner.pid]
-
-
-def _with_children(pid: int) -> list[int]:
-    return [pid, *map(int, Path(f"/proc/{pid}/task/{pid}/children").read_text().split())]

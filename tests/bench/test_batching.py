@@ -1,49 +1,57 @@
-"""Tests for the benchmark against batching queues. BENCH_PEERS_PYTHON may name another interpreter that has them."""
+"""Tests for the comparison with other task queues. BENCH_PEERS_PYTHON may name another interpreter that has them."""
 
 from __future__ import annotations
 
 import math
 import os
 import sys
+import zlib
 from contextlib import nullcontext
 from pathlib import Path
 
 import pytest
 
-from bench.batching import BULK_TASKS, comparison, memory, systems
+from bench.batching import BULK, WORKLOADS, comparison, corpus, memory, systems
+from bench.ledger import Ledger
 from bench.load import Options
 from bench.peers.protocol import PeerFailed
 from bench.programs import Programs
+from bench.published import ROOT
+from bench.turns import take_turns
 
 OPTIONS = Options(True, Path("/tmp"))  # short enough for a socket's path
 
 
 @pytest.mark.matrix
-@pytest.mark.parametrize("workload", BULK_TASKS)
 @pytest.mark.parametrize(
-    ("store", "system"),
-    [
-        pytest.param(store, system, id=f"{store}-{system.app}-{system.handler}")
-        for store in ("sync", systems.POSTGRES)
-        for system in systems.STORES[store]
-    ],
+    ("case", "name"), [(case, name) for case, names in comparison.BACKLOGS.items() for name in names], ids=str
 )
-def test_system_runs_every_task(store, system, workload, request, require_redis):
+def test_system_runs_every_task(case, name, request, require_redis):
+    system = systems.SYSTEMS[name]
     python = os.environ.get("BENCH_PEERS_PYTHON")
     if system.is_peer and not python:
         pytest.importorskip(system.app)
         require_redis()
-    postgres = request.getfixturevalue("postgres") if store == systems.POSTGRES else None
-    rates = systems.measure(system, store, workload, OPTIONS, python or sys.executable, postgres)
-    assert list(rates) == ["single enqueue", "bulk enqueue", "drain"]
-    assert min(rates.values()) > 0
+    postgres = request.getfixturevalue("postgres") if case.store == systems.POSTGRES else None
+    figures = systems.measure(system, case, 20, OPTIONS, python or sys.executable, postgres)
+    assert all(figures[each] > 0 for each in WORKLOADS[case.workload].figures if each != BULK or not system.is_peer)
 
 
-@pytest.mark.matrix
-@pytest.mark.parametrize("workload", [systems.WITH_HOOKS, systems.WITH_REAPING])
-def test_variant_of_a_workload_runs_every_task(workload):
-    rates = systems.measure(systems.STORES["sync"][0], "sync", workload, OPTIONS, sys.executable, None)
-    assert rates["drain"] > 0
+@pytest.mark.parametrize(("runs", "message"), [([0, 2], "1 did not run"), ([0, 1, 1, 2], "and 2 ran once")])
+def test_lost_or_repeated_task_is_an_error(tmp_path, runs, message):
+    ledger = Ledger.create(tmp_path / "ledger", 3)
+    for number in runs:
+        Ledger(tmp_path / "ledger").record(number)
+    with pytest.raises(PeerFailed, match=message):
+        ledger.times()
+
+
+def test_documents_are_fixed_and_compress_like_english():
+    documents = corpus.documents()
+    assert zlib.crc32("".join(documents).encode()) == 0x318EFFA4
+    for text in documents:
+        assert (len(text), text.isascii()) == (20_000, False)
+        assert 0.33 < len(zlib.compress(text.encode())) / len(text) < 0.45
 
 
 @pytest.mark.matrix
@@ -53,7 +61,7 @@ def test_memory_growth_includes_a_large_payload():
 
 
 def test_checkout_does_not_hide_an_installed_package(tmp_path, monkeypatch):
-    monkeypatch.setenv("PYTHONPATH", str(systems.ROOT))
+    monkeypatch.setenv("PYTHONPATH", str(ROOT))
     (tmp_path / "probe.py").write_text("import bench.ledger, json, sys; print(json.dumps(sys.path))")
     before_standard_library = Programs(tmp_path).call("probe")[:2]
     assert {Path(entry).resolve() for entry in before_standard_library} == {tmp_path.resolve()}
@@ -65,9 +73,8 @@ def test_unequal_interpreters_are_refused(secs, is_equal):
         comparison.check_interpreters({"ours": {"secs": 1}, "peers": {"secs": secs}})
 
 
-@pytest.mark.parametrize(("deadline", "rounds"), [(0, 1), (math.inf, 3)])
-def test_deadline_skips_only_whole_rounds(deadline, rounds, tmp_path, monkeypatch):
-    monkeypatch.setattr("tests.postgres.servers.Server", lambda *_, **__: nullcontext())
-    monkeypatch.setattr(comparison, "measure", lambda *_: {"drain": 7})
-    rates = comparison.run(Options(False, tmp_path), sys.executable, deadline)
-    assert [each for row in rates.values() for each in row.values()] == [[7] * rounds] * 28
+@pytest.mark.parametrize(("limit_secs", "order"), [(-1, "abc"), (math.inf, "abcbcacab")])
+def test_order_rotates_and_time_limit_skips_only_whole_rounds(limit_secs, order):
+    turns = []
+    take_turns({"case": "abc"}, lambda _, name: turns.append(name), 3, limit_secs)
+    assert "".join(turns) == order

@@ -13,9 +13,10 @@ import pytest
 from bench.peers.adapters import PEERS, SUBJECT
 from bench.peers.measure import Timing, Workload, measure
 from bench.peers.protocol import Client, Durability, Peer, PeerFailed, Settings
-from bench.peers.rounds import ratios, rotated
+from bench.peers.rounds import ratios
 from bench.peers.server import accepts, running
 from bench.peers.smoke import smoke
+from bench.turns import rotated
 
 WORKLOAD = Workload(Durability.OS, 1, 1)
 

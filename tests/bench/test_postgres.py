@@ -22,7 +22,7 @@ def test_client_delivers_every_payload_once(postgres, client_type):
         check_life_cycle(client, 7, PostgreSQL())
 
 
-def test_result_is_median_of_paired_ratios():
+def test_result_is_ratio_of_medians():
     rates = {SUBJECT: [100, 200, 600], BARE: [200, 800, 300], PGQUEUER: [50, 50, 50]}
     rows = summarize(Workload(Durability.SYNC, 1, 4), rates)
-    assert [(row.peer, row.value, row.rates) for row in rows] == [(BARE, 0.5, [200, 300]), (PGQUEUER, 4, [200, 50])]
+    assert [(row.peer, row.value, row.rates) for row in rows] == [(BARE, 2 / 3, [200, 300]), (PGQUEUER, 4, [200, 50])]

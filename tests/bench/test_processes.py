@@ -1,4 +1,4 @@
-"""Tests for the multi-process benchmark: job accounting and ratios."""
+"""Tests for the multi-process benchmark's accounting of jobs."""
 
 import subprocess
 import sys
@@ -7,10 +7,8 @@ from unittest.mock import Mock
 
 import pytest
 
-from bench.peers.adapters.redis_streams import RedisStreamsDirect
 from bench.peers.adapters.telha import TelhaClient
 from bench.peers.adapters.telha_processes import CombiningClient
-from bench.peers.processes.section import SUBJECTS, WORKLOADS, summarize
 from telha_queue.testing import memory_queue
 
 LOSES_JOBS = """
@@ -29,15 +27,6 @@ def test_lost_jobs_invalidate_a_measurement(tmp_path):
     command = [sys.executable, "-c", LOSES_JOBS, tmp_path]
     result = subprocess.run(command, cwd=Path(__file__).parents[2], capture_output=True, text=True, check=False)
     assert "PeerFailed: enqueued 20 jobs, completed 16, but 0 left" in result.stderr
-
-
-def test_ratio_is_to_the_fastest_peer_in_the_same_round():
-    shared, *others = (subject.name for subject in SUBJECTS)
-    rates = {shared: [13, 24, 42], "slow": [1, 1, 99], "fast": [10, 20, 30]}
-    rates |= {name: [90, 90, 90] for name in (*others, RedisStreamsDirect.name)}
-    results = summarize({name: dict.fromkeys(WORKLOADS, rounds) for name, rounds in rates.items()})
-    ratios = results["ratios"]["`os`, one at a time"]
-    assert (ratios["peer"], ratios["subjects"][shared]) == ("fast", [1.3, 1.2, 1.4])
 
 
 @pytest.mark.parametrize("batch", [1, 5])

@@ -2,16 +2,19 @@
 
 from __future__ import annotations
 
+import math
 import shutil
 import subprocess
 import sys
+from contextlib import nullcontext
 from pathlib import Path
 from xml.etree import ElementTree
 
 import pytest
 
 from bench import published, report
-from bench.load import Measurement, advantage
+from bench.batching import WORKLOADS, comparison
+from bench.load import Measurement, Options, advantage
 from bench.peers import adapters, rounds
 from bench.peers import report as peers_report
 from bench.peers.measure import Timing
@@ -20,6 +23,7 @@ from bench.render import pages
 from bench.workflows import comparison as dbos
 
 RUN = {
+    "version": "9.8.7",
     "commit": "abc1234",
     "software": "RocksDB 9",
     "cores": 4,
@@ -53,13 +57,27 @@ def test_pages_are_up_to_date():
         assert page.read_text() == text, "run python -m bench render"
 
 
-def test_each_comparison_is_on_one_page_and_every_loss_on_the_performance_page(results):
-    rates = {"a": 50, "b": 400, "c": 300, "d": 200}
-    publish("tasks", [advantage("work", peer, [100], [rate]) for peer, rate in rates.items()])
-    page, rest = words(published.PAGE), words(results / "tasks.md")
-    assert "| work | 100/s, **slower** | 200/s (d) | 0.50 |" in page
-    assert [peer for peer in rates if f"/s ({peer})" in page] == ["b", "c", "d"]
-    assert [peer for peer in rates if f"/s ({peer})" in rest] == ["a"]
+def test_ratio_and_mark_follow_the_figures_shown(results):
+    rates = {"a": [1127, 1086, 662], "b": [909, 909, 909]}  # the median of the ratios to "a" is above 1
+    publish("web", [advantage("work", peer, [1336, 814, 908], each) for peer, each in rates.items()])
+    assert "| 908/s | 1,086/s (a) | 0.84 (rounds 0.75 to 1.37), **slower** |" in words(results / "web.md")
+    assert "| 908/s | 909/s (b) | 1.00 (rounds 0.90 to 1.47) |" in words(results / "web.md")
+    assert "results/web.md) | 9.8.7 |" in words(published.PAGE)
+
+
+@pytest.mark.parametrize("broken", ["blitzq", "telha", "gylo pgqueuer"])
+def test_failed_system_leaves_the_other_figures(broken, results, monkeypatch):
+    def measure(system, case, *_):
+        if system.app in broken:
+            raise TimeoutError
+        return dict.fromkeys(WORKLOADS[case.workload].figures, 7)
+
+    monkeypatch.setattr("tests.postgres.servers.Server", lambda *_, **__: nullcontext())
+    monkeypatch.setattr(comparison, "measure", measure)
+    report.publish("batching", comparison.run(Options(False, results), sys.executable, math.inf))
+    assert "| cauli | 7 / 7 / 7 |" in words(results / "batching.md")
+    assert f"have no figures: {broken.split()[0]}" in words(published.PAGE)
+    assert "cauli" in words(published.README)
 
 
 def test_batching_results_are_rendered_against_the_fastest_peer(results):
@@ -69,20 +87,20 @@ def test_batching_results_are_rendered_against_the_fastest_peer(results):
         "erratic": [100, 100, 99_000],
         "steady": [1000, 1000, 3000],
     }
-    stores = ("`os`", "`sync`", "PostgreSQL")
     data = {
-        "rates": {f"{workload}, {store}: drain": rounds for workload in ("small", "document") for store in stores},
+        "figures": dict.fromkeys([*published.read("batching")["figures"], "delay: p50"], rounds),
         "memory_bytes": {"small": {"off": 2**20, "on": 5 * 2**19}},
         "interpreters": {"ours": {"secs": 10}, "peers": {"secs": 11, "version": "3.13.1"}},
         "run": RUN,
     }
     report.publish("batching", data)
     page = words(published.PAGE)
-    assert "| small, `os`: drain | 6,000 (4.00x) | 500 (0.50x), **slower** | 1,000 (steady) |" in page
-    assert "| small payloads | 1.0 MiB | 2.5 MiB |" in page
+    assert "| small, `os`: drain | 6,000 (6.00x) | 500 (0.50x), **slower** | 1,000 (steady) |" in page
+    assert "| delay: p50 | 6,000 (0.02x), **slower** | 500 (0.20x), **slower** | 100 (erratic) |" in page
+    assert "| small payloads | 1.0 MiB | 2.5 MiB |" in words(results / "batching.md")
     assert "1.10 times as fast as the other queues' Python 3.13.1" in page
     assert "| erratic | 100 / 100 / 99,000 |" in words(results / "batching.md")
-    assert "| 20 kB documents, PostgreSQL | 6,000 | 500, **slower** |" in words(published.README)
+    assert "| PostgreSQL: 20 kB documents | 6,000 (6.00x) | 500 (0.50x), **slower** |" in words(published.README)
     _, *bars = ElementTree.fromstring((results / "batching.svg").read_text()).findall("{*}rect")
     widths = [float(bar.get("width")) for bar in bars]
     assert [6000 * width / widths[0] for width in widths] == pytest.approx(4 * [6000, 1000, 500, 100], abs=1)
@@ -94,6 +112,8 @@ def test_feature_costs_are_ratios_of_medians_and_mark_missed_targets(results):
         "postgres": {"plain": [100, 100, 100], "gather": [5, 5, 5]},
     }
     report.publish("features", {"rates": rates, "run": RUN})
+    assert "| a workflow's children | 300 | 5 |" in words(published.PAGE)
+    assert "| directory: a workflow's children | 300 |" in words(published.README)
     assert "| 2,000/s | 100/s |" in words(published.COSTS)
     assert "| 0.15 (0.15) | 0.05 (0.12, **missed**) | not measured |" in words(published.COSTS)
 
@@ -103,7 +123,7 @@ def test_shared_mode_marks_losses(results):
     rates["beanstalkd"][next(iter(section.WORKLOADS))] = [2000]
     data = section.summarize(rates) | PEERS_RUN | {"versions": {}, "measurements": []}
     report.publish("peers", {"processes": data})
-    assert "| telha-queue, `shared=True` | 100, **slower** | 100 | 100 | 100 |" in words(published.PAGE)
+    assert "| telha-queue, `shared=True` | 100 (0.05x), **slower** | 100 (1.00x) |" in words(results / "peers.md")
 
 
 def test_embedded_comparison_names_any_faster_peer(results):
@@ -118,7 +138,7 @@ def test_embedded_comparison_names_any_faster_peer(results):
     versions = {queue.name: "1" for queue in queues}
     data = peers_report.summarize(adapters.SUBJECT, adapters.PEERS, timings, versions)
     report.publish("peers", {"embedded": data | PEERS_RUN})
-    assert "| 0.50 (0.50 to 0.50), **slower** | 3.0 (3.0 to 3.0) |" in words(published.PAGE)
+    assert "| 0.50 (0.50 to 0.50), **slower** | 3.0 (3.0 to 3.0) |" in words(results / "peers.md")
     assert "| beanstalkd | 1.0 / 5.0 |" in words(results / "peers.md")
 
 
@@ -126,19 +146,19 @@ def test_longer_delay_and_lower_rate_are_slower(results):
     secs = {dbos.SUBJECT: 0.002, "queued": 1.25, "direct": 0.0005}
     timings = [{system: dict.fromkeys(("one at a time", "many at once"), each) for system, each in secs.items()}]
     publish("workflows", list(dbos.summarize("directory", timings)))
-    page = words(published.PAGE)
-    assert "| 2 ms, **slower** | 0.5 ms (DBOS direct) | 0.25 |" in page
+    page = words(results / "workflows.md")
+    assert "| 2 ms | 0.5 ms (DBOS direct) | 0.25, **slower** |" in page
     assert "| 2 ms | 1,250 ms (DBOS queued) | 625 |" in page
-    assert "| 500/s, **slower** | 2,000/s (DBOS direct) | 0.25 |" in page
+    assert "| 500/s | 2,000/s (DBOS direct) | 0.25, **slower** |" in page
 
 
 def test_partial_run_keeps_other_rows_and_records_its_own_conditions(results):
     before = published.read("embedded")
     assert publish("embedded", [Measurement("new", 2)], "wakeup", RUN | {"other_load": 1}) == 0
     assert published.read("embedded") | {"wakeup": before["wakeup"]} == before
-    assert "Measured wakeup at commit abc1234" in words(results / "embedded.md")
-    assert "The runs differ" in words(published.PAGE)
-    assert "`bench/results/embedded.json`" in words(published.PAGE).partition("was busy")[2]
+    assert "Measured wakeup at version 9.8.7, commit abc1234" in words(results / "embedded.md")
+    assert "provisional" in words(results / "embedded.md")
+    assert "and 9.8.7 |" in words(published.PAGE)
 
 
 def test_result_outside_its_bound_is_published_and_fails_the_run(results):
@@ -152,24 +172,17 @@ def test_unpublished_run_changes_no_results(results):
     assert published.read("celery") == before
 
 
-def test_missing_row_is_an_error_that_keeps_the_results(results):
-    before = published.PAGE.read_text()
-    with pytest.raises(SystemExit, match=r"celery\.json has no row"):
-        publish("celery", [])
-    assert published.read("celery")["all"]["run"] == RUN
-    assert published.PAGE.read_text() == before
-
-
 def test_missing_results_are_an_error(results):
     (results / "embedded.json").unlink()
     with pytest.raises(SystemExit, match="git restore"):
         publish("embedded", [Measurement("new", 2)], "wakeup")
 
 
-def test_missing_marker_is_an_error(results):
-    published.PAGE.write_text(published.PAGE.read_text().replace("celery: end", ""))
-    with pytest.raises(SystemExit, match="celery: end"):
-        pages.update()
+def test_missing_marker_is_an_error_that_keeps_the_results(results):
+    published.PAGE.write_text(published.PAGE.read_text().replace("others: end", ""))
+    with pytest.raises(SystemExit, match="others: end"):
+        publish("celery", [])
+    assert published.read("celery")["all"]["run"] == RUN
 
 
 @pytest.mark.parametrize(("arguments", "name"), [(["render"], "render"), (["--only", "flat"], "embedded")])

@@ -9,10 +9,6 @@ embed = app.task(name="embed")(handle_async)
 send, count_unfinished = embed.enqueue, app.queue_size
 
 
-async def connect() -> None:
-    """The first call connects."""
-
-
 async def send_many(calls: list[tuple[int, str]]) -> None:
     await app.enqueue_many([embed.prepare(number, text) for number, text in calls])
 

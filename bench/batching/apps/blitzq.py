@@ -10,10 +10,6 @@ embed = app.task(name="embed")(handle_async)
 send, send_many = embed.enqueue, embed.enqueue_many
 
 
-async def connect() -> None:
-    """The first call connects."""
-
-
 async def count_unfinished() -> int:
     [stats] = await app.queue_stats(["default"])
     return stats.waiting + stats.in_progress

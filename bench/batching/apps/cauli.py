@@ -13,10 +13,6 @@ embed = app.task(name="embed", store_result=HAS_RESULT)(handle_async)
 redis = Redis.from_url(LOCATION)
 
 
-async def connect() -> None:
-    """The first call connects."""
-
-
 async def send(number: int, text: str) -> Any:
     return embed.delay(number, text)
 

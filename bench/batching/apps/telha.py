@@ -1,13 +1,10 @@
-import os
 from collections.abc import Iterator
 from typing import Any
 
 from bench.batching import LIMIT_SECS
-from bench.batching.apps import HAS_RESULT, LOCATION, handle, started
+from bench.batching.apps import HAS_RESULT, LOCATION, VARIANT, WORKLOAD, handle, handle_async, started
 from telha_queue import App, JobState
 
-IS_ASYNC = os.environ["BENCH_HANDLER"] == "async def"
-HAS_HOOKS = os.environ.get("BENCH_HOOKS") == "on"
 Result = list[float] if HAS_RESULT else None
 
 
@@ -19,13 +16,13 @@ def around(job: object) -> Iterator[None]:
     yield
 
 
-app = App(LOCATION, lifespan={"model": resource}, middleware=[around]) if HAS_HOOKS else App(LOCATION)
+app = App(LOCATION, lifespan={"model": resource}, middleware=[around]) if WORKLOAD.has_hooks else App(LOCATION)
 
-if IS_ASYNC:
+if VARIANT == "async def":
 
     @app.task
     async def embed(number: int, text: str) -> Result:
-        return handle(number, text)
+        return await handle_async(number, text)
 
     send = embed.enqueue_async
 else:
@@ -36,10 +33,6 @@ else:
 
     async def send(number: int, text: str) -> Any:
         return embed.enqueue(number, text)
-
-
-async def connect() -> None:
-    """The first call opens the queue."""
 
 
 async def send_many(calls: list[tuple[int, str]]) -> None:

@@ -14,7 +14,7 @@ from bench.peers.server import accepts, find_program, read_version, running
 
 STREAM, GROUP, FIELD = b"jobs", b"workers", b"p"
 # Disable AOF rewrites during a measurement. Reaching the memory limit is an error and never evicts jobs.
-COMMON_FLAGS = ["--appendonly", "yes", "--auto-aof-rewrite-percentage", "0", "--maxmemory", "512mb"]
+COMMON_FLAGS = ["--appendonly", "yes", "--auto-aof-rewrite-percentage", "0", "--maxmemory", "4gb"]
 COMMON_FLAGS += ["--maxmemory-policy", "noeviction"]
 APPENDFSYNC = {Durability.SYNC: "always", Durability.OS: "no"}
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from pathlib import Path
 from statistics import median
 
@@ -15,9 +15,9 @@ from bench.peers.measure import Workload
 from bench.peers.processes.owner import IDLE_CLIENTS, IDLE_PROCESSES, cold_start_ms, idle_memory_mb
 from bench.peers.processes.throughput import jobs_per_sec
 from bench.peers.protocol import Durability, Peer
-from bench.peers.report import median_and_range
-from bench.peers.rounds import BATCH, BATCHED, CLIENTS, SINGLE, Failures, rotated, scratch_directory
+from bench.peers.rounds import BATCH, BATCHED, CLIENTS, SINGLE, Failures, scratch_directory
 from bench.published import Data
+from bench.turns import log, rotated
 
 SUBJECTS = (TelhaShared(), TelhaCombining(), TelhaServed())
 QUEUES = (*SUBJECTS, RedisStreams(), RedisStreamsDirect(), Beanstalkd(), LocalQueue())
@@ -30,9 +30,7 @@ OWNER_COSTS = (  # label, measurement, repeats, unit, bound
 Rates = dict[str, dict[Workload, list[float]]]  # queue name -> workload -> jobs/s in each round
 
 
-def measure_rates(
-    queues: Sequence[Peer], repeats: int, secs: float, parent: Path, failures: Failures, log: Callable[[str], None]
-) -> Rates:
+def measure_rates(queues: Sequence[Peer], repeats: int, secs: float, parent: Path, failures: Failures) -> Rates:
     """Run all rounds. A queue that fails is recorded in `failures` and has no results."""
     rates: Rates = {queue.name: {workload: [] for workload in WORKLOADS} for queue in queues}
     for number in range(repeats):
@@ -69,27 +67,7 @@ def summarize(rates: Rates) -> Data:
         name: {heading(workload): int(round(median(rounds), -1)) for workload, rounds in results.items()}
         for name, results in rates.items()
     }
-    return {"workloads": list(map(heading, WORKLOADS)), "rates": medians, "ratios": _ratios(rates)}
-
-
-def _ratios(rates: Rates) -> Data:
-    """Compare each subject, round by round, with the peer that has the highest median.
-
-    Bare hiredis is an upper reference, not a peer.
-    """
-    subjects = [subject.name for subject in SUBJECTS if subject.name in rates]
-    peers = [name for name in rates if name not in (*subjects, RedisStreamsDirect.name)]
-    if not peers:
-        return {}
-    results = {}
-    for workload in WORKLOADS:
-        _, fastest = max((median(rates[name][workload]), name) for name in peers)
-        ratios = {}
-        for name in subjects:
-            pairs = zip(rates[name][workload], rates[fastest][workload], strict=True)
-            ratios[name] = median_and_range([ours / theirs for ours, theirs in pairs])
-        results[heading(workload)] = {"peer": fastest, "subjects": ratios}
-    return results
+    return {"workloads": list(map(heading, WORKLOADS)), "rates": medians}
 
 
 def heading(workload: Workload) -> str:

@@ -1,6 +1,6 @@
 from bench.tasks import DOCUMENT
 from bench.web import CALLERS, LIMIT_SECS
-from bench.web.apps import LOCATION, started
+from bench.web.apps import LOCATION
 from telha_queue import App, JobState
 
 app = App(LOCATION)
@@ -9,11 +9,6 @@ app = App(LOCATION)
 @app.task()
 async def echo(number: int, document: str) -> int:
     return number
-
-
-@app.task()
-def record(number: int, document: str) -> None:
-    started.record(number)
 
 
 scoped = [echo.options(scope=f"tenant-{caller}") for caller in range(CALLERS)]
@@ -42,8 +37,3 @@ async def round_trip(number):
 
 async def count_waiting():
     return app.queue.counts()[JobState.PENDING]
-
-
-def send_backlog(ledger):
-    for number in range(len(ledger)):
-        record.enqueue(ledger.record(number), DOCUMENT)

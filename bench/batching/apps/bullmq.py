@@ -2,18 +2,17 @@ import asyncio
 
 from bullmq import Queue, Worker
 
-from bench.tasks import DOCUMENT
-from bench.tasks.apps import CONCURRENCY, SOCKET, handle_async
+from bench.batching.apps import CONCURRENCY, LOCATION, handle_async
 
-OPTIONS = {"connection": f"unix://{SOCKET}"}
+OPTIONS = {"connection": LOCATION}
 queue = Queue("tasks", OPTIONS)
 
 
-def send(number):
-    return queue.add("work", {"number": number, "document": DOCUMENT})
+async def send(number: int, text: str) -> None:
+    await queue.add("embed", {"number": number, "text": text})
 
 
-async def serve():
+async def serve() -> None:
     """BullMQ has no worker command."""
     worker = Worker(
         queue.name, lambda job, _: handle_async(**job.data), {**OPTIONS, "concurrency": CONCURRENCY, "autorun": False}

@@ -1,1 +1,0 @@
-"""Celery on telha-queue, compared with Celery on Redis."""
