@@ -26,18 +26,18 @@ MARKER = "matrix(keep=[]): omit the test with --quick, except for the cases whos
 OMITTED = Share(0, 0)
 ENGINE_SHARES = {
     "memory": Share(),
-    "rocks": Share(1, 3),
+    "rocks": Share(1, 2),
     "shared": Share(1, 1),
-    "served": Share(1, 2),
+    "served": Share(1, 1),
     "tls": Share(1, 1),
-    "async": Share(1, 2),
+    "async": Share(1, 1),
 }
 """Other engines are omitted."""
-CONFORMANCE_SHARES = ENGINE_SHARES | {"rocks": Share(1), "postgres": Share(1, 2)}
+CONFORMANCE_SHARES = ENGINE_SHARES | {"rocks": Share(1), "postgres": Share(1, 1)}
 """For tests/engine/ and tests/model/, whose subject is the engine."""
 FIXTURE_SHARES = {
-    **dict.fromkeys(("postgres", "start_child", "run_and_kill", "ldb", "telha_process", "shared_path"), Share(1, 3)),
-    **dict.fromkeys(("serve", "server", "telha"), Share(1, 4)),
+    **dict.fromkeys(("postgres", "start_child", "run_and_kill", "ldb", "telha_process", "shared_path"), Share(1, 2)),
+    **dict.fromkeys(("serve", "server", "telha"), Share(1, 3)),
     **dict.fromkeys(("tmp_path", "tmpfs_path"), Share(1)),
 }
 """For a test without an engine, the first fixture that it uses applies."""

@@ -25,7 +25,7 @@ CASES = [Case(f"tests/postgres/test_a.py::test_{number}[{case}]") for number in 
 
 def test_quick_share_does_not_depend_on_position():
     chosen = selection.quick_tests(CASES)
-    assert len(chosen) == 3
+    assert len(chosen) == 2
     assert chosen == selection.quick_tests(reversed(CASES))
 
 

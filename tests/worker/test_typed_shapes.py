@@ -132,6 +132,7 @@ def assert_agree(form, value):
         assert outcome(form.decode, encoded) == outcome(form._decode, encoded)
 
 
+@pytest.mark.matrix(keep=["0"])
 @pytest.mark.parametrize("seed", range(3))
 def test_random_models_agree(seed):
     rng = Random(seed)

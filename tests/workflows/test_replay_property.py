@@ -15,6 +15,8 @@ from tests.workflows.program_driver import finish, worker_process
 from tests.workflows.program_worker import Run, app, take_turn
 from tests.workflows.programs import generate
 
+pytestmark = pytest.mark.matrix(keep=["0", "1"])  # one sync and one async program
+
 
 @pytest.fixture(scope="module")
 def workers(tmp_path_factory):
