@@ -93,7 +93,7 @@ class OutcomeWriter:
         self._wakeups: SimpleQueue[None] = SimpleQueue()
         self._busy_since = math.inf
         self._unstored: list[RunningJob] = []
-        """The jobs of the last batch whose outcomes its one call has not stored."""
+        """The jobs of the last batch whose outcomes its one call has not stored, or an event loop has not reported."""
         self._maybe_applied = False
         """Whether that call failed with an unknown outcome."""
         self._locked: list[RunningJob] = []
@@ -211,8 +211,13 @@ class OutcomeWriter:
             self.wake()
 
     def _resolve_unstored(self) -> None:
-        """Retry, release or look up the jobs that `_write_batch` has left."""
-        batch, self._unstored = self._unstored, []
+        """Report, retry, release or look up the jobs that `_write_batch` has left."""
+        if not self._unstored:
+            return
+        stored, batch = split_stored(self._unstored)
+        self._unstored = []
+        if stored:  # first, because the other writes may be retried for long
+            self._conclude(stored)
         if not batch:
             return
         self._busy_since = time.monotonic()
