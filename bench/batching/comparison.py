@@ -33,15 +33,15 @@ BACKLOGS = {
         "Huey": 7000,
     },
     Case("small", POSTGRES): dict.fromkeys((DEF, ASYNC, "gylo", "pgqueuer"), 60_000),
-    Case("small", "os"): {DEF: 280_000, "blitzq": 120_000, "cauli": 120_000},
+    Case("small", "os"): {DEF: 280_000, ASYNC: 280_000, "blitzq": 120_000, "cauli": 120_000, "Huey": 15_000},
     Case("document", "sync"): dict.fromkeys((DEF, ASYNC, "blitzq", "cauli"), 25_000),
     Case("document", POSTGRES): {DEF: 12_000, ASYNC: 12_000, "gylo": 10_000, "pgqueuer": 5000},
-    Case("document", "os"): dict.fromkeys((DEF, "blitzq", "cauli"), 25_000),
+    Case("document", "os"): dict.fromkeys((DEF, ASYNC, "blitzq", "cauli"), 25_000),
     Case("small with hooks", "sync"): {DEF: 200_000},
     Case("document with reaping", "sync"): {DEF: 25_000},
     Case("1 ms of CPU", "os"): dict.fromkeys((DEF, "blitzq", "Huey"), 4500),
     Case("50 ms of waiting", "os"): {ASYNC: 50_000, "blitzq": 50_000, "taskiq": 15_000},
-    Case("delay to start", "os"): dict.fromkeys((DEF, "blitzq", "taskiq", "Huey"), 412),
+    Case("delay to start", "os"): dict.fromkeys((DEF, "blitzq", "cauli", "taskiq", "Huey"), 412),
 }
 """The systems of each case, with their tasks in the first round. Later rounds are sized by the previous rate."""
 

@@ -9,7 +9,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
-from bench.batching import ASYNC_CONCURRENCY, LIMIT_SECS, WORKLOADS
+from bench.batching import ASYNC_CONCURRENCY, DRAIN, LIMIT_SECS, WORKLOADS
 from bench.batching.corpus import documents
 from bench.ledger import Ledger
 from bench.load import Options, open_shared
@@ -90,6 +90,8 @@ def measure(
             wait_until(lambda: (directory / "ready").exists() or producer.poll(), LIMIT_SECS, poll_secs=0.05)
             with programs.running(*(each + flags for each in system.workers), kills=system.is_peer):
                 expect(producer.wait(LIMIT_SECS) == 0, f"the producer exited with {producer.returncode}")
+        if DRAIN in workload.figures and not options.quick:  # one process can finish a short backlog
+            expect(len((directory / "joined").read_text().split()) >= 2, "only one worker process ran tasks")
         return {name: round(value) for name, value in json.loads((directory / "figures").read_text()).items()}
 
 

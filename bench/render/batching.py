@@ -9,7 +9,7 @@ from bench.published import Data
 from bench.render import text
 
 OURS = (f"{text.SUBJECT}, `def`", f"{text.SUBJECT}, `async def`")
-COLUMNS = (*OURS, "fastest other queue")
+COLUMNS = (*OURS, "fastest other measured")
 
 
 def summary(results: Data) -> list[str]:

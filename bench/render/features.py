@@ -26,6 +26,6 @@ def _cell(name: str, engine: str, rates: dict[str, list[int]]) -> str:
     if name not in rates or "plain" not in rates:
         return "not measured"
     if name == "plain":
-        return f"{median(rates[name]):,.0f}/s"
+        return "1.00"  # the comparison publishes this workload's rate
     ratio = round(median(rates[name]) / median(rates["plain"]), 2)
     return f"{ratio:.2f} ({target:.2f}{', **missed**' if ratio < target else ''})"

@@ -11,7 +11,7 @@ from bench.render import batching, chart, text
 STORES = {"directory": "`sync`", "postgres": "PostgreSQL"}
 DRAINS = {"small tasks": "small, {}: drain", "20 kB documents": "document, {}: drain"}
 ENQUEUES = {"enqueues, one at a time": "small, {}: single enqueue", "enqueues, in bulk": "small, {}: bulk enqueue"}
-FEATURES = {"small tasks with `production` settings": "production", "a workflow's children": "gather"}
+FEATURES = {"small tasks in the `production` case": "production", "a workflow's children": "gather"}
 OTHERS = {
     "web": "Concurrent enqueues and FastAPI, against taskiq and pgqueuer",
     "workflows": "Workflows, against DBOS",

@@ -114,7 +114,7 @@ def test_feature_costs_are_ratios_of_medians_and_mark_missed_targets(results):
     report.publish("features", {"rates": rates, "run": RUN})
     assert "| a workflow's children | 300 | 5 |" in words(published.PAGE)
     assert "| directory: a workflow's children | 300 |" in words(published.README)
-    assert "| 2,000/s | 100/s |" in words(published.COSTS)
+    assert "an empty task | 1.00 | 1.00 |" in words(published.COSTS)
     assert "| 0.15 (0.15) | 0.05 (0.12, **missed**) | not measured |" in words(published.COSTS)
 
 
