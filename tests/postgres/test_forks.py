@@ -25,7 +25,18 @@ PRELUDE = """if True:
     backend = lambda: queue.database.read("SELECT pg_backend_pid()")
     sys.setswitchinterval(100)  # a fork from C hangs if another thread has just asked for the GIL
 
+    def positions():
+        others = sys._current_frames()
+        del others[threading.get_ident()]
+        return [(frame.f_code, frame.f_lasti) for frame in others.values()]
+
+    def threads_are_idle():
+        before = positions()
+        threading.Event().wait(0.1)
+        return positions() == before
+
     def in_child(function):
+        wait_until(threads_are_idle)  # the child's GIL would try to wake a waiting thread that it does not have
         if (pid := ctypes.PyDLL(None).fork()) == 0:
             signal.alarm(20)
             try:
