@@ -90,6 +90,8 @@ class _TransactionalEngine:
             if (name := self.new_names.get(scope)) is not None and self._engine.store_scope_name(scope, name):
                 self._named_scopes.add(scope)
                 self.new_names.pop(scope, None)
+        if method == "transact":
+            self._engine.updated_by_application.extend([change.job_id for change in args[0]])
         return getattr(self._engine, method)(*args)
 
 

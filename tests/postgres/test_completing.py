@@ -14,7 +14,7 @@ import pytest
 from click.testing import CliRunner
 from sqlalchemy import text
 
-from telha_queue import App, Flow, JobState, QueueConfig, current_job, current_jobs, errors
+from telha_queue import App, Flow, JobState, QueueConfig, connect_async, current_job, current_jobs, errors
 from telha_queue.bulk import JobFilter
 from telha_queue.cli.app import telha
 from telha_queue.config import GUARD_KIND
@@ -156,6 +156,20 @@ def test_commit_counts_as_success(app, connect, receipt, caplog, is_plain, runne
         with app.worker(**NO_REAPER):
             second.result(TIMEOUT_SECS)
     assert (first.result(0), second.result(0)) == (5, None)
+    assert warnings(caplog) == []
+
+
+@pytest.mark.matrix
+def test_commit_through_another_queue_object_counts_as_success(app, postgres, postgres_url, receipt, caplog):
+    @app.task
+    async def charge() -> None:
+        queue, connection = await connect_async(postgres_url), await psycopg.AsyncConnection.connect(postgres.dsn)
+        async with queue, connection, queue.using(connection).transaction() as tx:
+            tx.complete(current_job().record, result=b"null")
+
+    second = receipt.options(depends_on=[charge.enqueue()]).enqueue()
+    with app.worker(**NO_REAPER):
+        second.result(TIMEOUT_SECS)
     assert warnings(caplog) == []
 
 

@@ -7,11 +7,12 @@ import os
 import threading
 import weakref
 from abc import ABC, abstractmethod
+from collections import deque
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from functools import cache, partial
 from secrets import randbits
-from typing import Any, TypeVar
+from typing import Any, ClassVar, TypeVar
 from uuid import UUID
 
 from telha_queue._internal.clock import MAX_TIME_US
@@ -34,6 +35,8 @@ TIDY_WRITES = 1000
 """An engine folds the counts after this many writes, so that they stay cheap to read without a reaper."""
 RECEIPT_MARGIN_SECS = 600
 """How long a receipt outlives the last moment at which its call may be sent again."""
+_MAX_APPLICATION_UPDATES = 10_000
+"""An id is needed only until its handler ends."""
 NO_WAIT = "set_config('telha.yields', 'on', true)"
 """Makes a claim or `tidy_scheduler_v1` end early if the scheduler's lock is taken. Schemas before 5 ignore it."""
 
@@ -48,6 +51,9 @@ _log = logging.getLogger("telha_queue.postgres")
 
 class EngineBase(ABC):
     """The base class of the engine's parts. `id_bits(62)` supplies the random bits of a job id."""
+
+    updated_by_application: ClassVar[deque[bytes]] = deque(maxlen=_MAX_APPLICATION_UPDATES)
+    """The latest job ids that any queue of this process has updated through `using`, whether committed or not."""
 
     def __init__(
         self, database: Database, config: QueueConfig | None = None, *, id_bits: Callable[[int], int] = randbits

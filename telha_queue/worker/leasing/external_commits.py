@@ -28,13 +28,15 @@ def unless_committed(outcome: Outcome) -> Outcome:
 
 
 def adopt_completion(job: Job, outcome: Outcome, rejection: object) -> bool:
-    """Return whether an outcome was rejected because its lease has completed the job. If so, do what follows a commit.
+    """Return whether an outcome was rejected because this process has completed the job, and do what follows a commit.
 
     The application's transaction releases no dependents and wakes no waiters. Raises if the job cannot be read.
     """
     engine: Any = job.queue._engine
     if not _shows_completion(job, rejection) or not has_database(job.queue._engine):
         return False
+    if job._completed is None and job.job_id.bytes not in engine.updated_by_application.copy():
+        return False  # another caller has used this lease, so the handler has lost it, as on the other engines
     record: JobRecord = job._completed or job.queue.get(job.scope, job.job_id)
     job._note_committed(record)
     if record.has_dependents:
