@@ -197,7 +197,8 @@ class OutcomeWriter:
         leased: Sequence[JobRecord] = ()
         self._maybe_applied = False
         try:
-            leased = skipping_locked(self._finish, batch, **({} if refill is None else refill.arguments))
+            if batch or refill is not None:  # the writer's thread may have been woken only to report a failure
+                leased = skipping_locked(self._finish, batch, **({} if refill is None else refill.arguments))
         except Exception as error:  # noqa: BLE001  # it may concern only the lease; `_write` handles it if it recurs
             self._maybe_applied = _may_have_applied(error)
         if refill is not None:
