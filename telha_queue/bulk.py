@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from functools import partial
 from itertools import islice
 from typing import NamedTuple
@@ -185,7 +185,7 @@ class Bulk:
         def is_included(workflow: JobRecord) -> bool:
             return workflow.key in keys or workflow.key in self._previewed or (is_whole and self._includes(workflow))
 
-        membership = Membership(self._find, self._steps, is_included)
+        membership = Membership(self._find, self._steps, is_included, self._dependents_of)
         reasons = [self._refuse(membership, job) for job in batch]
         self._reasons.update(filter(None, reasons))
         return [job for job, reason in zip(batch, reasons, strict=True) if reason is None]
@@ -198,6 +198,12 @@ class Bulk:
         """Stays in the filter's scope, which may be the only one that a server's caller may read."""
         scope = self._selection.scope
         return self._engine.find(job_id.bytes) if scope is None else self._engine.get(scope, job_id.bytes)
+
+    def _dependents_of(self, job: JobRecord) -> Iterator[JobRecord]:
+        after = None
+        while page := self._engine.dependents(job.scope.key, job.job_id.bytes, _PAGE_JOBS, after):
+            yield from page
+            after = page[-1].job_id.bytes
 
     def _includes(self, job: JobRecord) -> bool:
         """Whether the action applies to a job that was looked up, and so has not passed the listing's conditions."""

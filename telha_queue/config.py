@@ -56,7 +56,7 @@ MAX_INLINE_BYTES = 4096
 SCHEDULE_KIND, SIGNAL_KIND, WAKE_KIND = CONTROL_KINDS = "telha.schedule", "telha.signal", "telha.wake"
 """The kinds of the jobs that drive stored schedules and workflows."""
 GUARD_KIND = "telha.guard"
-"""The kind of the jobs that notice crashes for `on_dead`. The engines treat it like an application's kind."""
+"""The kind of the jobs that notice crashes for `on_dead`. Of the engines' rules, only retention knows it."""
 REACTION_HEADER = "telha-reaction"
 """Marks a guard. An application that does not use `on_dead` may have jobs of its own with that kind."""
 

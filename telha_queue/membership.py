@@ -2,13 +2,14 @@
 
 A job that a step has enqueued names its workflow in its idempotency key, and a control job does so in its payload. An
 action skips such a job only if it would repeat a child's effect, lose a child's outcome, or strand a workflow or its
-clean-up. Other jobs cost no read. docs/internals/format.md specifies the rows that are read here.
+clean-up. The guards of `on_dead` and their jobs are protected likewise. Other jobs cost no read.
+docs/internals/format.md specifies the rows that are read here.
 """
 
 from __future__ import annotations
 
 import json
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from contextlib import suppress
 from typing import Any, NamedTuple
 from uuid import UUID
@@ -30,6 +31,7 @@ UNCOLLECTED = "their workflows have not collected their outcomes"
 CLEANS_UP = "they clean up after workflows"
 WAKES = "unfinished workflows need them to wake"
 GUARDS = "unfinished jobs need them for on_dead"
+GUARDED = "no worker has checked them for on_dead yet"
 ENQUEUED_AGAIN = "their workflows will enqueue them again"
 ALREADY_ENDED = "they had ended before their workflows were exported"
 
@@ -63,6 +65,11 @@ def is_deferred(job: JobRecord) -> bool:
     return place is not None and place.workflow_id in job.depends_on
 
 
+def is_guard(job: JobRecord) -> bool:
+    """Whether this is a guard of `on_dead`."""
+    return job.kind == GUARD_KIND and REACTION_HEADER in job.headers
+
+
 def cancelled_for(job: JobRecord, *reasons: str) -> bool:
     """Whether a job was cancelled for one of these reasons."""
     return job.dead_reason == "cancelled" and (shown_error(job) or "").endswith(reasons)
@@ -83,15 +90,21 @@ class _Origin(NamedTuple):
 class Membership:
     """The rules of one action, with cached reads. Each `refuse_` method returns the reason to skip a job, or None.
 
-    `find` looks up a workflow by id, and `is_included` says whether the action also changes that workflow.
+    `find` looks up a workflow by id, and `is_included` says whether the action also changes that workflow. Only
+    `refuse_purge` needs `dependents_of`.
     """
 
     def __init__(
-        self, find: Callable[[UUID], JobRecord], steps: Data, is_included: Callable[[JobRecord], bool] = lambda _: False
+        self,
+        find: Callable[[UUID], JobRecord],
+        steps: Data,
+        is_included: Callable[[JobRecord], bool] = lambda _: False,
+        dependents_of: Callable[[JobRecord], Iterable[JobRecord]] = lambda _: (),
     ) -> None:
         self._find = find
         self._steps = steps
         self._is_included = is_included
+        self._dependents_of = dependents_of
         self._origins: dict[Place, _Origin | None] = {}
 
     def refuse_retry(self, job: JobRecord) -> str | None:
@@ -117,7 +130,7 @@ class Membership:
 
     def refuse_cancel_all(self, job: JobRecord) -> str | None:
         """Cancelling a whole scope leaves nothing to run, except what the workflows and jobs that go on need."""
-        if job.kind == GUARD_KIND and REACTION_HEADER in job.headers:
+        if is_guard(job):
             return GUARDS if any(map(self._goes_on, job.waits_for)) else None
         if job.kind not in (SIGNAL_KIND, WAKE_KIND) and not is_deferred(job):
             return None
@@ -127,7 +140,9 @@ class Membership:
         return None
 
     def refuse_purge(self, job: JobRecord) -> str | None:
-        """A finished job holds its outcome until the workflow has stored that."""
+        """A finished job holds its outcome until its workflow has stored that, and its guard has read it."""
+        if self._awaits_guard(job):
+            return GUARDED
         if (
             (place := place_of(job)) is None
             or (origin := self._origin(place, job.job_id)) is None
@@ -146,6 +161,15 @@ class Membership:
         # The step of a `start` or `defer` does not count its one job.
         is_known = origin.step and place.position < _integer(origin.step, "enqueued", 1)
         return None if is_known or origin.workflow.state is JobState.COMPLETED else ENQUEUED_AGAIN
+
+    def _awaits_guard(self, job: JobRecord) -> bool:
+        """A cancellation gets no `on_dead` job, so a purge may follow it at once."""
+        if job.state is not JobState.DEAD or not job.has_dependents or job.dead_reason == "cancelled":
+            return False
+        try:
+            return any(is_guard(other) and other.state not in FINISHED_STATES for other in self._dependents_of(job))
+        except _UNREADABLE:
+            return False
 
     def _goes_on(self, job_id: UUID) -> bool:
         try:

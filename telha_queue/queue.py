@@ -896,8 +896,8 @@ class Queue(QueueBase):
         a whole id or an idempotency key. A retry skips the losers of `flow.first`, and other children that a workflow
         has replaced or given up on. A cancellation skips the control jobs and deferred jobs of workflows that go on.
         It skips all other deferred jobs too, unless the filter has only a scope and a state.
-        A purge skips children whose outcomes a remaining workflow has not collected. None of these count against
-        `limit`.
+        A purge skips children whose outcomes a remaining workflow has not collected, and failed jobs whose `on_dead`
+        guards have not run. None of these count against `limit`.
 
         Jobs are changed in atomic batches of up to 1,000; jobs enqueued meanwhile are ignored. If an error interrupts
         the call, earlier batches stay applied and repeating the call processes the rest.

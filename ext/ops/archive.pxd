@@ -318,7 +318,7 @@ cdef inline bint _should_purge(Store* store, const DueJob* due, int64_t now_us) 
     cdef Bytes key = due.job.idempotency_key
     return (
         _has_reached(due, _purge_age_us(store, _is_sooner(store, due)), now_us)
-        and not _has_blocked_dependents(store, &due.job)
+        and not _dependent_needs(store, &due.job, counts_guards=True)
         and (is_nil(key) or not is_uncollected(store, due.row, key.data, key.size))
     )
 
@@ -497,7 +497,7 @@ cdef inline Status _archive_or_purge_one(
         out.status = status_rejected(CODE_INVALID_TRANSITION, 0, key_state(out.row.key()))
     if not out.status.ok():
         return out.status if out.status.code == CODE_STORAGE else Status()
-    if request.is_purge and _has_blocked_dependents(store, &job):
+    if request.is_purge and _dependent_needs(store, &job, counts_guards=False):
         out.status = status_of(CODE_AWAITED)
         return Status()
     if request.is_purge:
@@ -522,15 +522,15 @@ cdef inline bint _is_finished(const Row& row) noexcept nogil:
     return key_state(row.key()) == COMPLETED or key_state(row.key()) == DEAD
 
 
-cdef inline bint _has_blocked_dependents(Store* store, const RecordView* job) noexcept nogil:
-    """Whether the job is dead and still blocks a dependent. Also true if the lookup fails.
+cdef inline bint _dependent_needs(Store* store, const RecordView* job, bint counts_guards) noexcept nogil:
+    """Whether the job is dead and a dependent still needs it. Also true if the lookup fails.
 
-    Such a job must not be purged, because only retrying it can release the dependent.
+    Only retrying the job can release a blocked dependent, and an unfinished guard has yet to read why it died.
     """
-    cdef bint is_blocking = True
+    cdef bint is_needed = True
     if job.has_dependents < 0 or job.state != DEAD:
         return False
-    return not is_awaited(store, job.job_id.data, &is_blocking).ok() or is_blocking
+    return not is_awaited(store, job.job_id.data, counts_guards, &is_needed).ok() or is_needed
 
 
 cdef inline void _encode_idempotency_row(const char* key, const RecordView* job, string* row_key) noexcept nogil:

@@ -15,7 +15,7 @@ from record.command cimport SETTLE, Command
 from record.keys cimport (
     COMPLETED, DEAD, ID_TEXT_BYTES, JOB_ID_BYTES, KEY_BYTES, LEASED, PENDING, encode_key, format_job_id, key_state,
 )
-from record.record cimport Bytes, RecordView, Row, archived_row_of, encode_row, is_nil, nil, row_of
+from record.record cimport Bytes, RecordView, Row, archived_row_of, encode_row, equal, is_nil, nil, row_of, text
 from record.transitions cimport POLICY_CANCEL, POLICY_PROCEED, set_has_dependents, set_waits_for
 from storage.rocksdb cimport Slice, WriteBatch
 from storage.storage cimport ARCHIVE, CODE_NOT_FOUND, JOBS, LINKS, Status, status_of
@@ -96,12 +96,13 @@ cdef inline Status find_without_lock(Store* store, const char* job_id, Row* out)
     return Status()
 
 
-cdef inline Status is_awaited(Store* store, const char* job_id, bint* out) noexcept nogil:
-    """Set `out` if any pending job is blocked on this job."""
+cdef inline Status is_awaited(Store* store, const char* job_id, bint counts_guards, bint* out) noexcept nogil:
+    """Set `out` if any pending job is blocked on this job or, with `counts_guards`, if it has an unfinished guard."""
     cdef List[string] dependents
     cdef Row row
     cdef RecordView job
     cdef size_t i = 0
+    cdef bint is_blocked
     cdef Status status
     out[0] = False
     while status.ok() and not out[0]:
@@ -116,9 +117,10 @@ cdef inline Status is_awaited(Store* store, const char* job_id, bint* out) noexc
             status = Status()
         elif status.ok() and row.is_null():
             out[0] = True  # state unknown: it may be a blocked job that is changing priority
-        elif status.ok() and key_state(row.key()) == PENDING:
+        elif status.ok() and key_state(row.key()) in (PENDING, LEASED):
             if decode_row(row.key(), row.value(), &job).ok():
-                out[0] = offset_of_id(job_id, job.waits_for) < job.waits_for.size
+                is_blocked = job.state == PENDING and offset_of_id(job_id, job.waits_for) < job.waits_for.size
+                out[0] = is_blocked or (counts_guards and equal(job.kind, text(b"telha.guard")))
         i += 1
     return status
 

@@ -115,9 +115,11 @@ class TaskOptions(WorkflowOptions, total=False):
     - A token needs `enqueue`, for crashes also `read:work_item`, and the permission to write for purging guards.
     - A full backlog or a missing permission is logged, and delays neither the attempt nor its outcome. A guard tries
       five times to enqueue a refused job, and is then dead until an operator retries it. Without one, that job is lost.
-    - If a job is purged before its guard has run, a crash cannot be told from a cancellation, and is only logged. A
-      reaction can repeat only if the first is purged, or its idempotency key expires, before the guard has run.
-    - Workers of release 0.4.0 add no guards and run none. A death there counts only if the job already has one.
+    - Retention and bulk purges keep a dead job until its guard has run. Purging it by id gives up the reaction to a
+      crash, with a warning in the log.
+    - A reaction can repeat only if the first is purged, or its idempotency key expires, before the guard has run.
+    - Release 0.4.0 adds no guards, runs none and keeps no job for one. A death in its worker counts only if the job
+      already has a guard.
     """
 
     process: bool

@@ -17,7 +17,7 @@ from telha_queue.cli import arguments, exits, filters, listing
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.options import limit_option, queue_options
 from telha_queue.cli.progress import ProgressBar
-from telha_queue.config import GUARD_KIND, REACTION_HEADER, SCHEDULE_KIND, WAKE_KIND
+from telha_queue.config import SCHEDULE_KIND, WAKE_KIND
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import (
     CorruptRecord,
@@ -28,7 +28,7 @@ from telha_queue.errors import (
     UnsupportedByEngine,
 )
 from telha_queue.job import FINISHED_STATES, JobRecord, JobState
-from telha_queue.membership import IMPORTED_HEADER, Membership, is_deferred
+from telha_queue.membership import IMPORTED_HEADER, Membership, is_deferred, is_guard
 from telha_queue.render.limits import covers
 from telha_queue.render.text import plural, size
 from telha_queue.search import JobFilter
@@ -72,7 +72,7 @@ def export(
         which = which._replace(before=max(now_us, queue.last_seen_us()) + 1)  # new jobs must not prolong the export
         jobs = _newest_first(queue, which) if is_search else listing.in_queue_order(queue, which, ready)
         if not is_whole:  # an import would reject a guard without its job, and a worker enqueues a new one
-            jobs = (job for job in jobs if job.kind != GUARD_KIND or REACTION_HEADER not in job.headers)
+            jobs = (job for job in jobs if not is_guard(job))
         jobs = islice(filter(_is_current, jobs), limit)
         first = list(islice(jobs, 1))  # an invalid or forbidden filter must not truncate the output file
         stream = None if dry_run else stack.enter_context(arguments.open_output(output))

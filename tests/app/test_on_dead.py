@@ -16,7 +16,7 @@ from telha_queue.cli.app import telha
 from telha_queue.config import GUARD_KIND
 from telha_queue.errors import ConfigError
 from telha_queue.facade.operations import Permission
-from telha_queue.membership import GUARDS
+from telha_queue.membership import GUARDED, GUARDS
 from telha_queue.schedules import set_schedule
 from telha_queue.server.tokens import Tokens
 from telha_queue.testing import WorkerLost, run_due
@@ -158,14 +158,45 @@ def test_other_endings_do_not_count(app, ending):
         assert (seen, queue.list(kinds=GUARD_KIND)) == ([], [])
 
 
-def test_cancellation_does_not_count_after_retention_has_purged_the_job(app, caplog):
+@pytest.mark.parametrize(("ending", "expected"), [("crash", ["poison"]), ("cancel", [])])
+def test_outage_longer_than_the_purge_age(app, ending, expected):
     task, seen = declare(app, max_attempts=1)
     with app.testing(config=QueueConfig(purge_after_secs=60)) as queue:
         handle = task.enqueue("bad")
         crash(app, queue)
-        handle.cancel()
-        queue.clock.advance(61)
+        if ending == "cancel":
+            handle.cancel()
+        else:
+            reclaim(queue)
+        queue.clock.advance(DAY_SECS)
+        assert queue.reap_expired().purged == 0
+        queue.run_due()
         assert queue.reap_expired().purged == 1
+    assert reasons(seen) == expected
+
+
+def test_bulk_purge_waits_for_the_guard_of_a_crashed_job(live_app):
+    task, seen = declare(live_app, max_attempts=1)
+    queue = live_app.queue
+    queue.pause(live_app.scope, GUARD_KIND)
+    for end in queue.reclaim, lambda lease: queue.cancel(lease.scope, lease.job_id):
+        handle = task.enqueue("bad")
+        crash(live_app, queue)
+        end(handle.record())
+    report = queue.bulk("purge", JobFilter(state=JobState.DEAD), actor="test")
+    assert (report.done, report.reasons) == (1, {GUARDED: 1})
+    queue.resume(live_app.scope, GUARD_KIND)
+    run_due(queue, live_app.tasks)
+    assert reasons(seen) == ["poison"]
+    assert queue.bulk("purge", JobFilter(state=JobState.DEAD), actor="test").done == 1
+
+
+def test_purge_by_id_gives_up_the_reaction_with_a_warning(app, caplog):
+    task, seen = declare(app, max_attempts=1)
+    with app.testing() as queue:
+        handle = task.enqueue("bad")
+        crash(app, queue)
+        queue.purge(app.scope, [reclaim(queue).job_id])
         queue.run_due()
         assert (seen, queue.list(kinds=GUARD_KIND)) == ([], [])
     assert f"job {handle.job_id} was purged before" in caplog.text

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from telha_queue import Failure, JobSpec, JobState, QueueConfig, connect
+from telha_queue.config import GUARD_KIND
 from telha_queue.engines.postgres import kept_jobs, reaping
 from telha_queue.worker import JSON, task
 from tests.postgres.traffic import reply_sizes
@@ -83,6 +84,19 @@ def test_kept_jobs_cost_each_process_one_read(queue, rival, clock, keep):
         statements, reply_bytes, entries = retention_cost(reaper)
         assert (statements <= 6, reply_bytes < 1000, entries < 10) == (True, True, True)
     assert queue.counts(ACME)[JobState.DEAD] == 200
+
+
+def test_guarded_jobs_are_read_again_only_when_their_guards_finish(queue, clock):
+    jobs = queue.enqueue_many(ACME, [JobSpec("parse")] * 200)
+    queue.enqueue_many(ACME, [JobSpec(GUARD_KIND, depends_on=[job], dependency_policy="proceed") for job in jobs])
+    leases = queue.lease_many(ACME, 200, "parse", worker_id="w")
+    queue.fail_many([Failure(lease, "down", retryable=False) for lease in leases])
+    clock.advance(101)
+    assert retention_cost(queue)[0] < 20
+    guards = queue.lease_many(ACME, 100, GUARD_KIND, worker_id="w")
+    assert retention_cost(queue)[1] < 1000
+    queue.complete_many(guards[:50])
+    assert queue.reap_expired().purged == 50
 
 
 def test_spared_ticks_are_read_once_and_purged_with_the_dead(queue, clock):

@@ -10,7 +10,7 @@ from uuid import UUID
 
 from telha_queue._internal._codec import encode_record, make_job_id
 from telha_queue._internal.clock import MAX_TIME_US
-from telha_queue.config import QueueConfig
+from telha_queue.config import GUARD_KIND, QueueConfig
 from telha_queue.engines.interface import JobUpdate
 from telha_queue.engines.memory.job_table import JobTable
 from telha_queue.engines.memory.limits import Limits
@@ -18,7 +18,7 @@ from telha_queue.engines.memory.monitor import Monitor
 from telha_queue.engines.rules import owned_rows, updates
 from telha_queue.engines.rules.store import JobKey, ReservedSlot, Store, StoredJob, get
 from telha_queue.errors import ChangesLost, ChangesNotKept, JobError
-from telha_queue.job import JobRecord, JobState, unpack_ids
+from telha_queue.job import FINISHED_STATES, JobRecord, JobState, unpack_ids
 from telha_queue.model.record import RecordFields
 from telha_queue.model.transitions import Command, Rejection, policy_for, step
 from telha_queue.reports import Changes, JobChange
@@ -173,6 +173,13 @@ class MemoryStore:
     def pending_dependents(self, job: StoredJob) -> Iterable[RecordFields]:
         dependents = (get(self, None, job_id).fields for job_id in self.dependents(job.fields.job_id))
         return (fields for fields in dependents if fields.state == JobState.PENDING)
+
+    def unfinished_guard(self, job: StoredJob) -> bytes | None:
+        for job_id in self.dependents(job.fields.job_id):
+            dependent = get(self, None, job_id).fields
+            if dependent.kind == GUARD_KIND and dependent.state not in FINISHED_STATES:
+                return job_id
+        return None
 
     def schedule_release(self, job_id: bytes, now_us: int) -> None:
         self._pending_releases[job_id] = now_us

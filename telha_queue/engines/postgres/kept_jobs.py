@@ -13,6 +13,7 @@ from collections.abc import Collection, Hashable
 from itertools import islice
 from typing import NamedTuple
 
+from telha_queue.config import GUARD_KIND
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.rules.owned_rows import FAMILY_PREFIX
 from telha_queue.engines.rules.retention import Cutoffs, Hold
@@ -35,10 +36,12 @@ MIN_REREAD_SECS = 600.0
 REREAD_SECS_PER_JOB = 0.1
 """Lengthens that interval, so that the average work does not grow with the number of jobs."""
 
+# A guard needs its job until it has finished, whether it is ready, delayed or leased.
 _CHANGED_JOBS = """
     SELECT n - 1 FROM unnest($1::bytea[], $2::smallint[]) WITH ORDINALITY AS watched (job_id, job_state, n)
     WHERE (
-        SELECT state = job_state AND NOT ready AND not_before IS NULL FROM {schema}.job WHERE id = job_id
+        SELECT CASE WHEN kind = $3 THEN state < 2 ELSE state = job_state AND NOT ready AND not_before IS NULL END
+        FROM {schema}.job WHERE id = job_id
     ) IS NOT TRUE
 """
 _STEP_ROWS = """
@@ -48,7 +51,7 @@ _STEP_ROWS = """
 
 
 class _Group(NamedTuple):
-    """The dead jobs that one job waits for, or the children of one step that are in the same state.
+    """The dead jobs that one job waits for or guards, or the children of one step that are in the same state.
 
     A workflow collects all such children or none, so the first stands for the rest.
     """
@@ -116,7 +119,7 @@ class KeptJobs:
         """Check the groups whose turn it is, and return whether any was released."""
         groups = dict(islice(self._groups.items(), count))
         watched = [group.watched_id for group in groups.values()], [group.watched_state for group in groups.values()]
-        released = {index for (index,) in self._database.read(_CHANGED_JOBS, watched)}
+        released = {index for (index,) in self._database.read(_CHANGED_JOBS, (*watched, GUARD_KIND.encode()))}
         rows = read_step_rows(self._database, [group.child for group in groups.values() if group.child])
         for index, (key, group) in enumerate(groups.items()):
             if group.child and not is_uncollected(group.child[1], group.child[0], rows.__getitem__):

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from uuid import UUID
 
 from telha_queue._internal._codec import decode_record, encode_record
+from telha_queue.config import GUARD_KIND
 from telha_queue.engines.postgres.backlogs import LockedBacklogs
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.rows import ROW_COLUMNS, Row, read_row
@@ -43,6 +44,13 @@ _LOAD_DEPENDENTS = f"""
     ) loaded
 """
 _FIRST_DEPENDENTS = "SELECT id, ARRAY(SELECT {schema}.pending_dependents_v1(id, '', 1)) FROM unnest($1::bytea[]) id"
+_UNFINISHED_GUARDS = """
+    SELECT dead_id, (
+        SELECT dependent FROM {schema}.link
+        WHERE dependency = dead_id AND (SELECT kind = $2 AND state < 2 FROM {schema}.job WHERE id = dependent)
+        ORDER BY dependent LIMIT 1
+    ) FROM unnest($1::bytea[]) dead_id
+"""
 _PAYLOAD = """
     SELECT (SELECT value FROM {schema}.blob WHERE id = $1 AND NOT is_result)
     FROM {schema}.job WHERE id = $1 AND version = $2
@@ -95,6 +103,7 @@ class WorkingSet:
         self._loaded_rows: dict[bytes, Row | None] = {}
         self._loaded_keys: dict[JobKey, bytes | None] = {}
         self._first_dependents: dict[bytes, tuple[WorkingSet, list[bytes]]] = {}
+        self._unfinished_guards: dict[bytes, bytes | None] = {}
         # The current values of the jobs and keys that the rules have used. Only these can invalidate the attempt.
         self._jobs: dict[bytes, StoredJob | None] = {}
         self._keys: dict[JobKey, bytes | None] = {}
@@ -317,11 +326,20 @@ class WorkingSet:
 
     def _load_first_dependents(self, job_id: bytes) -> None:
         """A purge reads the dependents of each dead job, so fetch the first ones of the whole batch at once."""
-        dead = {row.id for row in self._loaded_rows.values() if row is not None and row.job.state == JobState.DEAD}
-        found = self._context.database.read(_FIRST_DEPENDENTS, ([*dead | {job_id}],))
+        found = self._context.database.read(_FIRST_DEPENDENTS, ([*self._dead_ids() | {job_id}],))
         page = WorkingSet(self._context, 0)
         page.load(first for _, firsts in found for first in firsts)
         self._first_dependents = {dependency: (page, firsts) for dependency, firsts in found}
+
+    def unfinished_guard(self, job: StoredJob) -> bytes | None:
+        job_id = job.fields.job_id
+        if job_id not in self._unfinished_guards:  # one query serves the whole batch
+            parameters = [*self._dead_ids() | {job_id}], GUARD_KIND.encode()
+            self._unfinished_guards = dict(self._context.database.read(_UNFINISHED_GUARDS, parameters))
+        return self._unfinished_guards[job_id]
+
+    def _dead_ids(self) -> set[bytes]:
+        return {row.id for row in self._loaded_rows.values() if row is not None and row.job.state == JobState.DEAD}
 
     def schedule_release(self, job_id: bytes, now_us: int) -> None:
         self._write.releases[job_id] = now_us

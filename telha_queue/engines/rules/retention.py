@@ -23,7 +23,7 @@ class Hold(NamedTuple):
 
     job: StoredJob
     reason: bytes | Place | None
-    """The id of a job that waits for its retry, or its place in a workflow that has not stored its outcome.
+    """The id of its guard or of a job that waits for its retry, or its place in a workflow that needs its outcome.
 
     None for a completed job that must wait for `purge_after_secs`; see `may_purge_sooner`.
     """
@@ -109,6 +109,9 @@ def apply(
 
 
 def _reason_to_keep(store: Store, job: StoredJob, read_row: Callable[[bytes], bytes | None]) -> bytes | Place | None:
+    may_have_guard = job.fields.state == JobState.DEAD and job.fields.has_dependents
+    if may_have_guard and (guard_id := store.unfinished_guard(job)) is not None:
+        return guard_id  # it has yet to read why the job died
     if (waiting_id := dependencies.awaited_by(store, job)) is not None:
         return waiting_id
     place = place_of(job.fields)

@@ -1,0 +1,50 @@
+"""Retention keeps a dead job until its guard has finished."""
+
+import pytest
+
+from telha_queue import JobState, Scope
+from telha_queue.config import GUARD_KIND
+
+ACME = Scope.named("acme")
+
+
+def job_with_dependents(queue, *kinds):
+    job = queue.enqueue(ACME, "parse")
+    for kind in kinds:
+        queue.enqueue(ACME, kind, depends_on=[job], dependency_policy="proceed")
+    return queue.lease_next(ACME, "parse", worker_id="w")
+
+
+@pytest.mark.parametrize("archive_secs", [0, 50])
+@pytest.mark.parametrize("ending", ["complete", "cancel"])
+def test_dead_job_stays_while_its_guard_is_unfinished(queue, clock, archive_secs, ending):
+    queue.configure(archive_after_secs=archive_secs, purge_after_secs=100)
+    dead = queue.fail(job_with_dependents(queue, "mail", GUARD_KIND, "mail"), "down", retryable=False)
+    clock.advance(101)
+    assert queue.reap_expired().purged == 0
+    queue.release(queue.lease_next(ACME, GUARD_KIND, worker_id="w"), delay_secs=10)
+    assert queue.reap_expired().purged == 0
+    clock.advance(10)
+    guard = queue.lease_next(ACME, GUARD_KIND, worker_id="w")
+    assert queue.reap_expired().purged == 0
+    assert queue.get(ACME, dead.job_id).is_archived == bool(archive_secs)
+    if ending == "complete":
+        queue.complete(guard)
+    else:
+        queue.cancel(ACME, guard.job_id)
+    assert queue.reap_expired().purged == 1
+    assert queue.fsck().is_clean
+
+
+def test_other_dependents_and_completed_jobs_do_not_delay_retention(queue, clock):
+    queue.configure(purge_after_secs=100)
+    queue.fail(job_with_dependents(queue, "mail"), "down", retryable=False)
+    queue.complete(job_with_dependents(queue, GUARD_KIND))
+    clock.advance(101)
+    assert queue.reap_expired().purged == 2
+
+
+def test_guard_does_not_prevent_a_purge_by_id(queue):
+    dead = queue.fail(job_with_dependents(queue, GUARD_KIND), "down", retryable=False)
+    queue.purge(ACME, [dead.job_id])
+    assert queue.list(ACME, state=JobState.DEAD) == []
