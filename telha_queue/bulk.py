@@ -47,7 +47,7 @@ class BulkReport(NamedTuple):
     """The result of a bulk action or a dry run."""
 
     matched: int
-    """Jobs that matched the filter. Those in `reasons` do not count against the limit, so this can exceed it."""
+    """Jobs that matched the filter. It equals the limit only if the run stopped there; see `uncounted`."""
     done: int
     """Jobs that were changed; 0 in a dry run."""
     refused: int
@@ -60,6 +60,25 @@ class BulkReport(NamedTuple):
     """The first 10 matches, as they were before the action."""
     reasons: Mapping[str, int] = {}
     """The jobs that were skipped for their workflows' sake, by reason, also in a dry run. Unpacking omits this."""
+    uncounted: int = 0
+    """The jobs in `reasons`, if `matched` would reach the limit with them. `matched` and `refused` then omit them.
+
+    A loop can therefore stop at the first report whose `matched` is below the limit. Unpacking omits this.
+    """
+
+
+def fit_to_limit(report: BulkReport, limit: int) -> BulkReport:
+    """Apply the rule of `BulkReport.uncounted` to a report that counts every match."""
+    if report.matched < limit:
+        return report
+    skipped = sum(report.reasons.values())
+    return report._replace(matched=report.matched - skipped, refused=report.refused - skipped, uncounted=skipped)
+
+
+def count_all(report: BulkReport) -> BulkReport:
+    """Undo `fit_to_limit`, for display."""
+    skipped = report.uncounted
+    return report._replace(matched=report.matched + skipped, refused=report.refused + skipped, uncounted=0)
 
 
 class Action(NamedTuple):
@@ -172,9 +191,9 @@ class Bulk:
                 done += len(self._action.apply(self._engine, allowed, told, now_us))
                 tried += len(allowed)
             if len(batch) < size:
-                return self._report(matched, done, tried, None)
+                return fit_to_limit(self._report(matched, done, tried, None), max_jobs)
         after = f"{self._selection.created_before_us}.{position.hex()}"
-        return self._report(matched, done, tried, after)
+        return fit_to_limit(self._report(matched, done, tried, after), max_jobs)
 
     def _without_refused(self, batch: JobRecords, is_whole: bool) -> JobRecords:
         """Count and leave out the jobs that their workflows need left alone."""

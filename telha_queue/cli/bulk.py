@@ -9,7 +9,7 @@ from uuid import UUID
 
 import click
 
-from telha_queue.bulk import BulkReport
+from telha_queue.bulk import BulkReport, count_all
 from telha_queue.cli import arguments, filters, tables
 from telha_queue.cli.by_id import change_each
 from telha_queue.cli.connection import open_queue
@@ -69,7 +69,7 @@ class BulkRequest:
         if as_json:
             click.echo(json.dumps(self._as_json(report, names)))
         else:
-            self._print(report, names)
+            self._print(count_all(report), names)
         if warning := cancellation_warning(self.action, report):
             print_error(f"warning: {warning}")
         if report.after is not None:

@@ -14,7 +14,7 @@ from contextlib import suppress
 from typing import NamedTuple
 from uuid import UUID
 
-from telha_queue.bulk import BulkReport, action_of
+from telha_queue.bulk import BulkReport, action_of, count_all
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import InvalidArgument, JobNotFound, short_repr
 from telha_queue.search import JobFilter, Selection
@@ -76,6 +76,7 @@ class Batch(NamedTuple):
             after=self.after,
             through=self.through,
         )
+        report = count_all(report)
         expected, last = (report.matched, report.after) if self.previewed is None else (self.previewed, self.through)
         following = last and f"{self.as_of_us}~{last}"
         if dry_run:

@@ -1,5 +1,7 @@
 """Bulk actions skip only the jobs that a workflow needs left alone."""
 
+from functools import partial
+
 import pytest
 
 from telha_queue import JobState, membership
@@ -22,7 +24,7 @@ def send(calls):
 
 def bulk(queue, action, dry_run=False, limit=None, **fields):
     report = queue.bulk(action, JobFilter(ACME, **fields), actor="operator", dry_run=dry_run, limit=limit)
-    assert report.refused == sum(report.reasons.values())
+    assert report.refused + report.uncounted == sum(report.reasons.values())
     return report.done, report.reasons
 
 
@@ -122,6 +124,23 @@ def test_skipped_jobs_do_not_count_against_the_limit(queue, send, limit):
     for _ in range(limit + 1):
         queue.cancel(ACME, send.enqueue(queue, ACME, "mail").job_id)
     assert [bulk(queue, "retry", limit=limit)[0] for _ in range(3)] == [limit, 1, 0]
+
+
+@pytest.mark.parametrize("dry_run", [False, True])
+@pytest.mark.parametrize("limit", range(1, 9))
+def test_matched_equals_the_limit_until_the_last_page(queue, send, limit, dry_run):
+    losers = [child(send.options(delay_secs=600), "call")] * 4
+    Run(queue, lambda flow: flow.first("race", [child(send, "sms"), *losers]), send).result()
+    for _ in range(3):
+        queue.cancel(ACME, send.enqueue(queue, ACME, "mail").job_id)
+    retry = partial(queue.bulk, "retry", JobFilter(ACME), actor="operator", limit=limit, dry_run=dry_run)
+    pages = [retry()]
+    while pages[-1].after is not None:
+        assert pages[-1].matched == limit
+        pages.append(retry(after=pages[-1].after))
+    assert pages[-1].matched < limit
+    assert sum(page.matched - page.refused for page in pages) == 3
+    assert sum(page.matched + page.uncounted for page in pages) == 7
 
 
 @pytest.mark.parametrize("limit", [1, 2, 3, 4])
