@@ -1438,7 +1438,8 @@ class Queue(QueueBase):
     def _shared_transaction(self) -> Transaction:
         """Like `transaction`, but it may share a write with concurrent ones."""
         calls = self._shared_calls.get()
-        return self.transaction() if calls is None else calls.combiner.transaction()
+        is_overridden = getattr(self.transaction, "__func__", None) is not _OWN_TRANSACTION
+        return self.transaction() if calls is None or is_overridden else calls.combiner.transaction()
 
     def _commit(self, work: WriteSet, needs_sync: bool) -> TransactionResult:
         for scope in work.groups:
@@ -1546,6 +1547,10 @@ def _enqueue_valid(
     valid = [job for job in jobs if isinstance(job, NewJob)]
     remaining = iter(engine.enqueue_many(scope, valid, atomic, now_us) if valid else ())
     return [next(remaining) if isinstance(job, NewJob) else job for job in jobs]
+
+
+_OWN_TRANSACTION = Queue.transaction
+"""An application may override or wrap that method, for example to trace it. A shared write would bypass its version."""
 
 
 @lru_cache(maxsize=16)  # building a command would add a quarter to the cost of a heartbeat

@@ -269,7 +269,7 @@ class Worker:
             worker_id=self.worker_id,
             concurrency=settings.concurrency,
             is_healthy=lambda: self.is_healthy,
-            is_draining=lambda: self._lifecycle.is_stopped or not self._slots.jobs_left,
+            is_draining=lambda: self._worker_lifecycle.is_stopped or not self._slots.jobs_left,
             on_heartbeat=self._backlog.warn_of_oversized,
         )
         self._executor: Executor = Executor(
@@ -319,7 +319,7 @@ class Worker:
 
     def _build_lifecycle(self, settings: Settings, deadline: StopDeadline, memory: MemoryLimit | None) -> None:
         """Create the components that watch and stop the worker."""
-        self._lifecycle = Lifecycle()
+        self._worker_lifecycle = Lifecycle()
         address = settings.health if settings.link is None else None
         try:
             self._health = None if address is None else HealthServer(self, address, settings.health_public)
@@ -329,7 +329,7 @@ class Worker:
         self._worker_run_loop = RunLoop(
             worker=self,
             settings=settings,
-            lifecycle=self._lifecycle,
+            lifecycle=self._worker_lifecycle,
             deadline=deadline,
             slots=self._slots,
             poller=self._poller,
@@ -362,8 +362,8 @@ class Worker:
         if self._worker_run_loop.memory is not None and not self._worker_run_loop.has_begun:
             raise ConfigError("max_memory_bytes requires Worker.run, which returns so that the process can be replaced")
         self._open_resources()
-        with self._lifecycle.lock, ExitStack() as on_error:
-            self._lifecycle.require_new()
+        with self._worker_lifecycle.lock, ExitStack() as on_error:
+            self._worker_lifecycle.require_new()
             on_error.callback(self._executor.close_resources)
             try:
                 self._poller.check_access()
@@ -384,7 +384,7 @@ class Worker:
                 component.start()
             if self._health is not None:
                 self._health.start()
-            self._lifecycle.is_started = True
+            self._worker_lifecycle.is_started = True
             on_error.pop_all()
         kinds = [*self.counters.kinds]
         more = f" and {len(kinds) - _LOGGED_KINDS} more" if len(kinds) > _LOGGED_KINDS else ""
@@ -401,8 +401,8 @@ class Worker:
     def _open_resources(self) -> None:
         """Open the lifespan's resources, unless they are open. A failure stops the worker."""
         enable_loggers()
-        with ExitStack() as on_error, self._lifecycle.lock:
-            self._lifecycle.require_new()
+        with ExitStack() as on_error, self._worker_lifecycle.lock:
+            self._worker_lifecycle.require_new()
             reserve_standard_descriptors()
             on_error.callback(self.stop)  # runs after the lock is released
             self._executor.open_resources()
@@ -424,7 +424,7 @@ class Worker:
         Handlers under a `running` or `ordered` limit get 3 s more to return. Closing the queue or exiting the program
         also stops the worker, without a grace period.
         """
-        state = self._lifecycle
+        state = self._worker_lifecycle
         with state.lock:
             is_first, state.is_stopped = not state.is_stopped, True
         if not state.is_started:
@@ -444,11 +444,11 @@ class Worker:
 
     def _on_queue_closing(self) -> None:
         """Release all jobs without a grace period. If their leases expired instead, each would count as a crash."""
-        if os.getpid() != self._lifecycle.process_id:  # a fork from C runs no fork handler
+        if os.getpid() != self._worker_lifecycle.process_id:  # a fork from C runs no fork handler
             return
         self.hurry()
-        if not self._lifecycle.is_stopped:
-            self._lifecycle.has_lost_queue = True
+        if not self._worker_lifecycle.is_stopped:
+            self._worker_lifecycle.has_lost_queue = True
         # The thread bounds the wait: the server may be unreachable, or the caller may be a signal handler that
         # interrupted the holder of one of the worker's locks.
         thread = threading.Thread(target=self.stop, args=(0,), name="telha-stop", daemon=True)
@@ -462,7 +462,7 @@ class Worker:
     def _prepare_exit(self, code: int) -> ExitPlan:
         """Apply the deadline of `stop` to closing the queue too. For a command that exits next, with `code`."""
         self.queue._limit_close(self._stop_sequence.deadline.remaining_secs())
-        if self.abandoned or (self._lifecycle.is_started and not self._lifecycle.is_drained):
+        if self.abandoned or (self._worker_lifecycle.is_started and not self._worker_lifecycle.is_drained):
             return ExitPlan(code, time.monotonic(), has_abandoned_work=True)
         # A cancelled coroutine may have left a hung call in a pool of its own.
         may_wait = code == EXIT_DRAINED and self._worker_run_loop.has_run_out and not self._executor.has_cancelled
@@ -499,10 +499,10 @@ class Worker:
         if (found := self._backlog.find()) is None:
             return False
         job, reasons = found
-        while not self._lifecycle.has_stopped.wait(DONE_CHECK_SECS) and time.monotonic() < deadline:
+        while not self._worker_lifecycle.has_stopped.wait(DONE_CHECK_SECS) and time.monotonic() < deadline:
             if (
                 not reasons
-                or self._lifecycle.is_stopped
+                or self._worker_lifecycle.is_stopped
                 or self._should_abort()
                 or self._backlog.reasons(job) != reasons
             ):
@@ -543,7 +543,7 @@ class Worker:
         if max_jobs is not None:
             if type(max_jobs) is not int or max_jobs < 1:
                 raise ConfigError(f"max_jobs must be a positive integer, not {max_jobs!r}")
-            self._lifecycle.require_new()
+            self._worker_lifecycle.require_new()
             self._slots.limit_leases(max_jobs)
         if wait_for_limits:
             if not until_idle:
@@ -582,7 +582,7 @@ class Worker:
         Too many means `concurrency` handlers, or as many cancelled calls of `asyncio.to_thread` as its pool has
         threads: `concurrency` + min(32, usable CPUs + 4). Until then, hung threads are replaced.
         """
-        state = self._lifecycle
+        state = self._worker_lifecycle
         components = (self._poller, self._writer, self._monitor)
         threads_ok = state.is_stopped or not state.is_started or all(component.is_alive for component in components)
         return threads_ok and not (
@@ -592,7 +592,7 @@ class Worker:
     @property
     def is_ready(self) -> bool:
         """True if the worker is currently accepting jobs."""
-        state = self._lifecycle
+        state = self._worker_lifecycle
         is_leasing = state.is_started and not state.is_stopped and not state.is_recycling
         return is_leasing and self.is_healthy and self.store_error is None
 

@@ -8,11 +8,12 @@ from unittest.mock import Mock
 
 import pytest
 
-from telha_queue import App, Flow, JobSpec, Queue, Scope
+from telha_queue import App, Flow, JobSpec, Queue, Scope, connect
 from telha_queue.errors import IdempotencyConflict
 from telha_queue.testing import memory_queue, run_due
 from telha_queue.worker import Permanent, Worker, task
 from telha_queue.workflows import TaskSpec
+from tests.polling import TIMEOUT_SECS
 
 ACME = Scope.named("acme")
 
@@ -61,6 +62,14 @@ def test_completing_uses_a_wrapped_transaction(endings):
     assert endings == ["committed", "total"]
 
 
+def test_completing_uses_a_wrapped_transaction_where_writes_are_shared(postgres_url, endings):
+    with connect(postgres_url) as queue:
+        job = queue.enqueue(ACME, "complete", b"fail", max_attempts=1)
+        with Worker(queue, tasks=[complete]):
+            queue.wait(ACME, job.job_id, timeout_secs=TIMEOUT_SECS)
+    assert "total" in endings
+
+
 def test_step_uses_a_wrapped_transaction(app, endings):
     @app.workflow
     def calculate(flow: Flow) -> int:
@@ -89,9 +98,10 @@ def test_serialized_spec_keeps_only_the_applications_own_decoder(app):
     assert [[*filter(callable, spec.__getstate__().values())] for spec in specs] == [[json.loads], []]
 
 
-def test_subclass_may_define_a_run_loop():
+def test_subclass_may_define_a_run_loop_and_a_lifecycle():
     class Service(Worker):
         def _run_loop(self):
+            self._lifecycle = "running"
             return self.run(until_idle=True)
 
     with memory_queue() as queue:

@@ -125,7 +125,7 @@ def test_child_leaves_the_jobs_of_its_parents_worker_alone(postgres_url):
         def exits():
             _stop_all()
             queue.close()
-            assert not worker._lifecycle.is_stopped
+            assert not worker._worker_lifecycle.is_stopped
 
         in_child(exits)
         finish.set()
