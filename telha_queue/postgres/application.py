@@ -85,13 +85,16 @@ class _TransactionalEngine:
         return lambda *args: self._run(partial(self._write, name, *args))
 
     def _write(self, method: str, *args: Any) -> Any:
-        scopes = [group.scope for group in args[1]] if method == "transact" else [args[0]]
+        if method == "transact":
+            changes, groups = args[:2]
+            self._engine.updated_by_application.extend([change.job_id for change in changes])
+            scopes = [group.scope for group in groups]
+        else:
+            scopes = [args[0]]
         for scope in scopes:
             if (name := self.new_names.get(scope)) is not None and self._engine.store_scope_name(scope, name):
                 self._named_scopes.add(scope)
                 self.new_names.pop(scope, None)
-        if method == "transact":
-            self._engine.updated_by_application.extend([change.job_id for change in args[0]])
         return getattr(self._engine, method)(*args)
 
 
