@@ -23,6 +23,14 @@ def test_restart_delay_doubles_until_a_process_is_stable():
     assert list(delays)[1:] == [0.1, 0.2, 0.4, 0.8, 1.6, 3.2, 6.4, 12.8, 25.6, 30, 30, 0.1, 0.2]
 
 
+def test_full_limits_are_added_up():
+    group, status = GroupStatus(), status_after("a", 0)
+    group.update(1, 101, status | {"full_limits": {"processes": 2}})
+    group.update(2, 102, status | {"full_limits": {"processes": 2, "in lane mail": 1}})
+    group.update(3, 103, status)
+    assert group.full_limits() == {"processes": 4, "in lane mail": 1}
+
+
 def test_counters_include_exited_processes_and_gauges_do_not():
     group, single = GroupStatus(), status_after("a", 3)
     group.update(1, 101, single)

@@ -7,6 +7,7 @@ import selectors
 import threading
 from contextlib import ExitStack, closing, suppress
 from dataclasses import dataclass, field
+from typing import Any
 
 from telha_queue.errors import JobError
 from telha_queue.worker.execution.stop_deadline import StopDeadline
@@ -51,7 +52,7 @@ class RunLoop:
             selectors.DefaultSelector() as selector,
         ):
             if link is not None and not link.announce(
-                worker, settings.health, settings.health_public, worker.grace_secs
+                self._status_for_supervisor, settings.health, settings.health_public, worker.grace_secs
             ):
                 worker.stop()
                 return EXIT_DRAINED
@@ -70,6 +71,9 @@ class RunLoop:
             return EXIT_NOT_DRAINED
         is_recycled = self.lifecycle.is_recycling and is_requested and not signals.is_received
         return EXIT_RECYCLED if is_recycled else EXIT_DRAINED
+
+    def _status_for_supervisor(self) -> dict[str, Any]:
+        return {**self.worker.status(), "full_limits": self.slots.full_limits()}
 
     def _watch(
         self,

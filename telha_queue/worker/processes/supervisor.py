@@ -83,7 +83,7 @@ class Supervisor:
         """The latest restart delay of each process number that has been restarted."""
         self._has_loaded = False
         self._status = GroupStatus()
-        self._status_line = StatusLine(self._status)
+        self._status_line = StatusLine(self._status, self._status.full_limits)
         self._health: HealthServer | None = None
         self._selector = selectors.PollSelector()
         self._is_hurried = False

@@ -4,7 +4,7 @@ The worker sends lines of JSON, each an object with one key:
 
     loaded     the worker is built, has opened its resources and waits for one byte, START or START_REPORTING
     lock_file  the path of its lock file, in which the supervisor records how the process ended
-    status     its `Worker.status`, periodically after START_REPORTING
+    status     its `Worker.status` and its `full_limits`, periodically after START_REPORTING
     rejected   the server does not let it lease, which a restart would not fix
     recycled   it has exceeded its memory limit and finished its jobs; the value is how many it has leased in all
 
@@ -20,14 +20,15 @@ import os
 import signal
 import socket
 import threading
+from collections.abc import Callable
 from contextlib import suppress
 from contextvars import ContextVar
+from typing import Any
 
 from telha_queue._internal.parent_sockets import close_in_forks
 from telha_queue._internal.platform import IS_LINUX, MSG_NOSIGNAL
 from telha_queue.worker.execution.stop_deadline import StopDeadline
 from telha_queue.worker.logs import PROCESS_VARIABLE
-from telha_queue.worker.monitoring.status import WorkerView
 
 LINK_VARIABLE = "TELHA_WORKER_LINK"
 """Holds the socket's descriptor, the supervisor's PID and the number of processes."""
@@ -71,14 +72,16 @@ class SupervisorLink:
         """Block until this process may load the application. Returns False if it must exit instead."""
         return os.environ.pop(WAIT_VARIABLE, None) is None or self._receive() == LOAD
 
-    def announce(self, worker: WorkerView, health: str | None, is_health_public: bool, grace_secs: float) -> bool:
+    def announce(
+        self, status: Callable[[], dict[str, Any]], health: str | None, is_health_public: bool, grace_secs: float
+    ) -> bool:
         """Report that the worker is built, and wait for the supervisor. Returns whether the worker may start."""
         self.is_announced = True
         self._send(loaded={"health": health, "health_public": is_health_public, "grace_secs": grace_secs})
         reply = self._receive()
         if reply == START_REPORTING:
             finished = threading.Event()  # created only now, after any monkey-patching by the application
-            thread = threading.Thread(target=self._report, args=(worker, finished), name="telha-report", daemon=True)
+            thread = threading.Thread(target=self._report, args=(status, finished), name="telha-report", daemon=True)
             thread.start()
             self._reporter = thread, finished
         return bool(reply)
@@ -98,11 +101,11 @@ class SupervisorLink:
             deadline.join(thread, _LAST_REPORT_SECS)  # a status includes the pauses, so a stuck server delays it
         self._sock.close()
 
-    def _report(self, worker: WorkerView, finished: threading.Event) -> None:
+    def _report(self, status: Callable[[], dict[str, Any]], finished: threading.Event) -> None:
         is_last = False
         while not is_last:
             is_last = finished.wait(REPORT_INTERVAL_SECS)
-            self._send(status=worker.status())
+            self._send(status=status())
 
     def _receive(self) -> bytes:
         try:
