@@ -525,7 +525,7 @@ cdef inline bint _is_finished(const Row& row) noexcept nogil:
 cdef inline bint _dependent_needs(Store* store, const RecordView* job, bint counts_guards) noexcept nogil:
     """Whether the job is dead and a dependent still needs it. Also true if the lookup fails.
 
-    Only retrying the job can release a blocked dependent, and an unfinished guard has yet to read why it died.
+    Only retrying the job can release a blocked dependent, and an incomplete guard has yet to read why it died.
     """
     cdef bint is_needed = True
     if job.has_dependents < 0 or job.state != DEAD:

@@ -97,7 +97,7 @@ cdef inline Status find_without_lock(Store* store, const char* job_id, Row* out)
 
 
 cdef inline Status is_awaited(Store* store, const char* job_id, bint counts_guards, bint* out) noexcept nogil:
-    """Set `out` if any pending job is blocked on this job or, with `counts_guards`, if it has an unfinished guard."""
+    """Set `out` if any pending job is blocked on this job or, with `counts_guards`, if it has an incomplete guard."""
     cdef List[string] dependents
     cdef Row row
     cdef RecordView job
@@ -117,7 +117,7 @@ cdef inline Status is_awaited(Store* store, const char* job_id, bint counts_guar
             status = Status()
         elif status.ok() and row.is_null():
             out[0] = True  # state unknown: it may be a blocked job that is changing priority
-        elif status.ok() and key_state(row.key()) in (PENDING, LEASED):
+        elif status.ok() and key_state(row.key()) != COMPLETED:
             if decode_row(row.key(), row.value(), &job).ok():
                 is_blocked = job.state == PENDING and offset_of_id(job_id, job.waits_for) < job.waits_for.size
                 out[0] = is_blocked or (counts_guards and equal(job.kind, text(b"telha.guard")))

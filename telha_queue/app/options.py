@@ -114,10 +114,10 @@ class TaskOptions(WorkflowOptions, total=False):
       and pauses that cover all kinds apply to it, and a bulk cancellation skips it while its job goes on.
     - A token needs `enqueue`, for crashes also `read:work_item`, and the permission to write for purging guards.
     - A full backlog or a missing permission is logged, and delays neither the attempt nor its outcome. A guard tries
-      five times to enqueue a refused job, and is then dead until an operator retries it. Without one, that job is lost.
-    - Retention and bulk purges keep a dead job until its guard has run. Purging it by id gives up the reaction to a
-      crash, with a warning in the log.
-    - A reaction can repeat only if the first is purged, or its idempotency key expires, before the guard has run.
+      five times to enqueue a refused job, and is then dead until an operator retries it. Without a guard, a
+      refused job is lost.
+    - Retention keeps a dead job until its guard has completed or is purged, and a bulk purge skips it while the guard
+      is pending or leased. Purging it by id gives up the reaction to a crash, with a warning in the log.
     - Release 0.4.0 adds no guards, runs none and keeps no job for one. A death in its worker counts only if the job
       already has a guard.
     """

@@ -2,7 +2,8 @@
 
 A worker that stores the final failure enqueues the reaction in the same transaction. A crashed worker stores nothing,
 so a job that a crash could end first gets a *guard*: a dependent job, which runs once the job has ended and enqueues
-the reaction if that is due. Both use one idempotency key per death. docs/internals/format.md specifies these jobs.
+the reaction if that is due. Both use one idempotency key per death. That key may be purged before a late guard runs, so
+the transaction also *dismisses* the guard. docs/internals/format.md specifies these jobs.
 """
 
 from __future__ import annotations
@@ -15,7 +16,7 @@ from typing import Any
 from uuid import UUID
 
 from telha_queue._internal._codec import decode_record
-from telha_queue.config import GUARD_KIND, REACTION_HEADER
+from telha_queue.config import GUARD_KIND, REACTION_HEADER, QueueConfig
 from telha_queue.errors import BacklogFull, ConfigError, CorruptionError, IdempotencyConflict, JobError, JobNotFound
 from telha_queue.facade.arguments import failure_info
 from telha_queue.job import Failure, JobRecord, JobSpec, JobState, Unique, explained_error
@@ -30,6 +31,7 @@ from telha_queue.worker.task import AnyTask, task
 log = logging.getLogger("telha_queue.worker")
 
 _LEASE_HEADER = "telha-lease"
+_DISMISSED_HEADER = "telha-dismissed"
 _GUARD_ATTEMPTS = 5
 """Few, because under an ordered limit a retrying guard holds back the jobs that would make room in a full backlog."""
 _UNKNOWN = "unknown"
@@ -52,7 +54,11 @@ def store_failure(queue: Queue, reaction: JobSpec | None, failure: Failure) -> J
         return stored
     death = Death(record.job_id, reason, failure.error)
     try:
-        return _fail_with(queue, failure, _job_for(reaction, death, record, record.lease_generation))
+        job = _job_for(reaction, death, record, record.lease_generation)
+        if _crash_may_end(record, queue.config):
+            with suppress(BacklogFull):  # if a full backlog has refused the guard, its dismissal is a new job
+                return _fail_with(queue, failure, job, _guard_of(record, reaction))
+        return _fail_with(queue, failure, job, None)
     except _REFUSALS as error:
         stored = queue.fail(record, failure.error, **_options_of(failure))
         _log_refusal(record, error)
@@ -67,18 +73,27 @@ def _predict_dead_reason(queue: Queue, record: JobRecord, failure: Failure) -> s
     return None if isinstance(failed, Rejection) else failed.dead_reason
 
 
-def _fail_with(queue: Queue, failure: Failure, reaction: JobSpec) -> JobRecord:
-    """If the job survives after all, the dependency holds the reaction back until it is cancelled."""
+def _fail_with(queue: Queue, failure: Failure, reaction: JobSpec, guard_spec: JobSpec | None) -> JobRecord:
+    """Store a final failure, enqueue its reaction and dismiss its guard, in one write.
+
+    If the job survives after all, the dependency holds the reaction back until it is cancelled.
+    """
     scope, job_id = failure.lease.scope, failure.lease.job_id
     with queue.transaction() as tx:
         tx.fail(failure.lease, failure.error, **_options_of(failure))
         tx.enqueue_many(scope, [reaction._replace(depends_on=[job_id], dependency_policy="proceed")])
-    stored, enqueued = tx.jobs
+        if guard_spec is not None:
+            headers = {**(guard_spec.headers or {}), _DISMISSED_HEADER: "1"}
+            tx.enqueue_many(scope, [guard_spec._replace(payload=b"", headers=headers)])
+    stored, enqueued = tx.jobs[:2]
     if stored.state is not JobState.DEAD:
         try:
             queue.cancel(scope, enqueued.job_id, "the failed job will be retried")
         except JobError as error:
             log.error("job %s did not die, but its on_dead job %s remains: %s", job_id, enqueued.job_id, error)
+        if guard_spec is not None:
+            with suppress(JobError):  # the next attempt restores the guard too
+                queue.enqueue(scope, **guard_spec._asdict())
     return stored
 
 
@@ -106,11 +121,15 @@ def add_guards(jobs: Iterable[Job]) -> None:
 
 
 def needs_guard(job: Job) -> bool:
+    """Whether `add_guards` would enqueue a guard for a job."""
+    return _crash_may_end(job.record, job.queue.config)
+
+
+def _crash_may_end(record: JobRecord, config: QueueConfig) -> bool:
     """Whether a crash could end the job in this attempt or, if it has failed before, in the next.
 
     That next attempt may crash before its handler starts, or run in a release that adds no guard.
     """
-    record, config = job.record, job.queue.config
     crashes_left = (record.max_attempts or config.max_attempts) - record.attempts
     if config.max_crashes:
         crashes_left = min(crashes_left, config.max_crashes - record.crashes)
@@ -160,6 +179,8 @@ guard.limits.is_guard = True
 
 def _find_death(guard_job: Job, job_id: UUID, first_lease: int) -> tuple[Death, int] | None:
     """Return a job's first death since a lease, and the generation of the lease that ended in it."""
+    if _DISMISSED_HEADER in guard_job.headers:
+        return None
     settled = next((event for event in reversed(guard_job.record.events) if event.transition == "settled"), None)
     if settled is not None and (settled.detail or "").endswith(" completed"):
         return None

@@ -191,6 +191,31 @@ def test_bulk_purge_waits_for_the_guard_of_a_crashed_job(live_app):
     assert queue.bulk("purge", JobFilter(state=JobState.DEAD), actor="test").done == 1
 
 
+@pytest.mark.parametrize("name", ["bad", "bad" * 2000], ids=["inline", "large"])
+def test_late_guard_does_not_repeat_a_purged_reaction(live_app, name):
+    task, seen = declare(live_app, max_attempts=1)
+    queue = live_app.queue
+    queue.pause(live_app.scope, GUARD_KIND)
+    handle = task.enqueue(name)
+    run_due(queue, live_app.tasks)
+    queue.retry(live_app.scope, handle.job_id)
+    run_due(queue, live_app.tasks)
+    assert queue.bulk("purge", JobFilter(kinds="mark_failed"), actor="test").done == 2
+    queue.resume(live_app.scope, GUARD_KIND)
+    assert [job.kind for job in run_due(queue, live_app.tasks)] == [GUARD_KIND] * 2
+    assert [each[0] for each in seen] == [name] * 2
+
+
+def test_reaction_needs_no_room_for_a_guard(app):
+    task, seen = declare(app, max_attempts=1)
+    with app.testing() as queue:
+        queue.set_limit("full", kinds=GUARD_KIND, waiting=1)
+        queue.enqueue(app.scope, GUARD_KIND, delay_secs=DAY_SECS)
+        task.enqueue("bad")
+        queue.run_due()
+    assert reasons(seen) == ["attempts"]
+
+
 def test_purge_by_id_gives_up_the_reaction_with_a_warning(app, caplog):
     task, seen = declare(app, max_attempts=1)
     with app.testing() as queue:

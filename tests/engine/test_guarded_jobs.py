@@ -1,4 +1,4 @@
-"""Retention keeps a dead job until its guard has finished."""
+"""Retention keeps a dead job until its guard has completed or is purged."""
 
 import pytest
 
@@ -16,8 +16,8 @@ def job_with_dependents(queue, *kinds):
 
 
 @pytest.mark.parametrize("archive_secs", [0, 50])
-@pytest.mark.parametrize("ending", ["complete", "cancel"])
-def test_dead_job_stays_while_its_guard_is_unfinished(queue, clock, archive_secs, ending):
+@pytest.mark.parametrize("ending", ["complete", "die"])
+def test_dead_job_stays_while_its_guard_may_run(queue, clock, archive_secs, ending):
     queue.configure(archive_after_secs=archive_secs, purge_after_secs=100)
     dead = queue.fail(job_with_dependents(queue, "mail", GUARD_KIND, "mail"), "down", retryable=False)
     clock.advance(101)
@@ -30,9 +30,14 @@ def test_dead_job_stays_while_its_guard_is_unfinished(queue, clock, archive_secs
     assert queue.get(ACME, dead.job_id).is_archived == bool(archive_secs)
     if ending == "complete":
         queue.complete(guard)
+        assert queue.reap_expired().purged == 1
     else:
-        queue.cancel(ACME, guard.job_id)
-    assert queue.reap_expired().purged == 1
+        queue.fail(guard, "the backlog is full", retryable=False)
+        for secs in 60, 39:
+            clock.advance(secs)
+            assert queue.reap_expired().purged == 0
+        clock.advance(1)
+        assert queue.reap_expired().purged + queue.reap_expired().purged == 2
     assert queue.fsck().is_clean
 
 

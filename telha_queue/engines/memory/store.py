@@ -18,7 +18,7 @@ from telha_queue.engines.memory.monitor import Monitor
 from telha_queue.engines.rules import owned_rows, updates
 from telha_queue.engines.rules.store import JobKey, ReservedSlot, Store, StoredJob, get
 from telha_queue.errors import ChangesLost, ChangesNotKept, JobError
-from telha_queue.job import FINISHED_STATES, JobRecord, JobState, unpack_ids
+from telha_queue.job import JobRecord, JobState, unpack_ids
 from telha_queue.model.record import RecordFields
 from telha_queue.model.transitions import Command, Rejection, policy_for, step
 from telha_queue.reports import Changes, JobChange
@@ -174,10 +174,10 @@ class MemoryStore:
         dependents = (get(self, None, job_id).fields for job_id in self.dependents(job.fields.job_id))
         return (fields for fields in dependents if fields.state == JobState.PENDING)
 
-    def unfinished_guard(self, job: StoredJob) -> bytes | None:
+    def incomplete_guard(self, job: StoredJob) -> bytes | None:
         for job_id in self.dependents(job.fields.job_id):
             dependent = get(self, None, job_id).fields
-            if dependent.kind == GUARD_KIND and dependent.state not in FINISHED_STATES:
+            if dependent.kind == GUARD_KIND and dependent.state != JobState.COMPLETED:
                 return job_id
         return None
 

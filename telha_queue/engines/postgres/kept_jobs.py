@@ -36,11 +36,11 @@ MIN_REREAD_SECS = 600.0
 REREAD_SECS_PER_JOB = 0.1
 """Lengthens that interval, so that the average work does not grow with the number of jobs."""
 
-# A guard needs its job until it has finished, whether it is ready, delayed or leased.
+# A guard needs its job until it has completed, whatever other states it passes through.
 _CHANGED_JOBS = """
     SELECT n - 1 FROM unnest($1::bytea[], $2::smallint[]) WITH ORDINALITY AS watched (job_id, job_state, n)
     WHERE (
-        SELECT CASE WHEN kind = $3 THEN state < 2 ELSE state = job_state AND NOT ready AND not_before IS NULL END
+        SELECT CASE WHEN kind = $3 THEN state <> 2 ELSE state = job_state AND NOT ready AND not_before IS NULL END
         FROM {schema}.job WHERE id = job_id
     ) IS NOT TRUE
 """

@@ -44,10 +44,10 @@ _LOAD_DEPENDENTS = f"""
     ) loaded
 """
 _FIRST_DEPENDENTS = "SELECT id, ARRAY(SELECT {schema}.pending_dependents_v1(id, '', 1)) FROM unnest($1::bytea[]) id"
-_UNFINISHED_GUARDS = """
+_INCOMPLETE_GUARDS = """
     SELECT dead_id, (
         SELECT dependent FROM {schema}.link
-        WHERE dependency = dead_id AND (SELECT kind = $2 AND state < 2 FROM {schema}.job WHERE id = dependent)
+        WHERE dependency = dead_id AND (SELECT kind = $2 AND state <> 2 FROM {schema}.job WHERE id = dependent)
         ORDER BY dependent LIMIT 1
     ) FROM unnest($1::bytea[]) dead_id
 """
@@ -103,7 +103,7 @@ class WorkingSet:
         self._loaded_rows: dict[bytes, Row | None] = {}
         self._loaded_keys: dict[JobKey, bytes | None] = {}
         self._first_dependents: dict[bytes, tuple[WorkingSet, list[bytes]]] = {}
-        self._unfinished_guards: dict[bytes, bytes | None] = {}
+        self._incomplete_guards: dict[bytes, bytes | None] = {}
         # The current values of the jobs and keys that the rules have used. Only these can invalidate the attempt.
         self._jobs: dict[bytes, StoredJob | None] = {}
         self._keys: dict[JobKey, bytes | None] = {}
@@ -331,12 +331,12 @@ class WorkingSet:
         page.load(first for _, firsts in found for first in firsts)
         self._first_dependents = {dependency: (page, firsts) for dependency, firsts in found}
 
-    def unfinished_guard(self, job: StoredJob) -> bytes | None:
+    def incomplete_guard(self, job: StoredJob) -> bytes | None:
         job_id = job.fields.job_id
-        if job_id not in self._unfinished_guards:  # one query serves the whole batch
+        if job_id not in self._incomplete_guards:  # one query serves the whole batch
             parameters = [*self._dead_ids() | {job_id}], GUARD_KIND.encode()
-            self._unfinished_guards = dict(self._context.database.read(_UNFINISHED_GUARDS, parameters))
-        return self._unfinished_guards[job_id]
+            self._incomplete_guards = dict(self._context.database.read(_INCOMPLETE_GUARDS, parameters))
+        return self._incomplete_guards[job_id]
 
     def _dead_ids(self) -> set[bytes]:
         return {row.id for row in self._loaded_rows.values() if row is not None and row.job.state == JobState.DEAD}

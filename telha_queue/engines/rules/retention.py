@@ -110,8 +110,8 @@ def apply(
 
 def _reason_to_keep(store: Store, job: StoredJob, read_row: Callable[[bytes], bytes | None]) -> bytes | Place | None:
     may_have_guard = job.fields.state == JobState.DEAD and job.fields.has_dependents
-    if may_have_guard and (guard_id := store.unfinished_guard(job)) is not None:
-        return guard_id  # it has yet to read why the job died
+    if may_have_guard and (guard_id := store.incomplete_guard(job)) is not None:
+        return guard_id  # it has yet to read why the job died; a dead guard may be retried
     if (waiting_id := dependencies.awaited_by(store, job)) is not None:
         return waiting_id
     place = place_of(job.fields)
