@@ -1,7 +1,7 @@
 """Bulk actions: retry, cancel, archive or purge all jobs that match a filter.
 
 Memory use is bounded by one page of reads and one batch of writes. Writes are conditional: a job that changed state
-after it was read is skipped. So is one that its workflow needs left alone; see `telha_queue.membership`.
+after it was read is skipped. So is one that a workflow or `on_dead` needs; see `telha_queue.membership`.
 """
 
 from __future__ import annotations
@@ -51,7 +51,7 @@ class BulkReport(NamedTuple):
     done: int
     """Jobs that were changed; 0 in a dry run."""
     refused: int
-    """Jobs that were skipped: those in `reasons`, and others, typically because they changed before the write."""
+    """Skipped jobs: those in `reasons` unless `uncounted` has them, and others, typically changed before the write."""
     after: str | None
     """A cursor to resume from if the limit was reached, or None if all jobs were scanned."""
     groups: dict[tuple[Scope, str], int]
@@ -59,11 +59,12 @@ class BulkReport(NamedTuple):
     first: tuple[JobRecord, ...]
     """The first 10 matches, as they were before the action."""
     reasons: Mapping[str, int] = {}
-    """The jobs that were skipped for their workflows' sake, by reason, also in a dry run. Unpacking omits this."""
+    """The jobs that were skipped for workflows or `on_dead`, by reason, also in a dry run. Unpacking omits this."""
     uncounted: int = 0
-    """The jobs in `reasons`, if `matched` would reach the limit with them. `matched` and `refused` then omit them.
+    """The skipped jobs that `matched` and `refused` omit. Unpacking omits this.
 
-    A loop can therefore stop at the first report whose `matched` is below the limit. Unpacking omits this.
+    If all matches together reach the limit, these are the jobs in `reasons`; otherwise there are none. A loop can
+    therefore stop at the first report whose `matched` is below the limit.
     """
 
 

@@ -892,7 +892,7 @@ class Queue(QueueBase):
         "retry" applies to dead jobs, "cancel" to pending and leased jobs, and "archive" and "purge" to finished jobs.
         Retry and purge also apply to archived jobs, if the filter selects them.
 
-        Some jobs of workflows are skipped, and counted in the report's `reasons`, unless the filter has
+        Some jobs of workflows and `on_dead` are skipped, and counted in the report's `reasons`, unless the filter has
         a whole id or an idempotency key. A retry skips the losers of `flow.first`, and other children that a workflow
         has replaced or given up on. A cancellation skips the control jobs and deferred jobs of workflows that go on.
         It skips all other deferred jobs too, unless the filter has only a scope and a state.

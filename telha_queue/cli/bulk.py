@@ -93,6 +93,7 @@ class BulkRequest:
             "done": report.done,
             "refused": report.refused,
             **({"reasons": report.reasons} if report.reasons else {}),
+            **({"uncounted": report.uncounted} if report.uncounted else {}),
             "after": report.after,
             "groups": [
                 {**scopes.as_json(names[scope]), "kind": kind, "jobs": count}

@@ -177,7 +177,7 @@ def test_preview_with_a_limit_reaches_past_the_losers(client, queue, clock):
     for _ in range(3):
         queue.cancel(ACME, queue.enqueue(ACME, "charge").job_id)
     preview = client.post("/v1/bulk/retry", json={"all": True, "limit": 2, "dry_run": True}).json()
-    assert (preview["matched"], preview["skipped"], [*preview["reasons"].values()]) == (2, 0, [9])
+    assert (preview["matched"], preview["skipped"], preview["uncounted"]) == (2, 0, 9)
     for done in 2, 0:
         result = client.post("/v1/bulk/retry", json={"all": True, "preview": preview["preview"]}).json()
         assert (result["done"], result["skipped"]) == (done, 11 - done)

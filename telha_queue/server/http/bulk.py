@@ -91,6 +91,7 @@ def _run(session: Session, action: str, body: BulkRequest) -> JSONResponse:
             "done": report.done,
             "skipped": result.skipped - report.uncounted,
             **({"reasons": report.reasons} if report.reasons else {}),
+            **({"uncounted": report.uncounted} if report.uncounted else {}),
             "preview": result.preview,
             "next": result.next,
             "groups": [

@@ -150,10 +150,11 @@ class BulkResult(BaseModel):
     """The result of one request for a bulk action."""
 
     dry_run: bool
-    matched: int = Field(description="Jobs that matched the filter. Those in `reasons` do not count against `limit`.")
+    matched: int = Field(description="Jobs that matched the filter, except those in `uncounted`.")
     done: int = Field(description="Jobs that were changed; 0 in a dry run.")
     skipped: int = Field(description="Previewed or matching jobs that had changed, or could not be changed.")
-    reasons: dict[str, int] = Field({}, description="The jobs skipped for their workflows' sake, by reason, if any.")
+    reasons: dict[str, int] = Field({}, description="The jobs skipped for workflows or on_dead, by reason, if any.")
+    uncounted: int = Field(0, description="The jobs in `reasons` that `matched` and `skipped` omit, to fit `limit`.")
     preview: str | None = Field(description="The token that confirms this dry run; null if it was not a dry run.")
     next: str | None = Field(description="Cursor to pass as `after` if `limit` was reached; null when finished.")
     groups: list[BulkGroup] = Field(description="The matches by scope and kind, for the first 1,000 such pairs.")
