@@ -99,7 +99,7 @@ class TaskOptions(WorkflowOptions, total=False):
     """The options of `App.task`: those that `WorkflowOptions` describes, `on_dead` and `process`."""
 
     on_dead: Callable[..., Any] | None
-    """A task of the same app that gets one job when an error, a timeout or a crash ends a job of this task.
+    """A task of the same app that gets one job when an error, a timeout or a crash ends a started job of this task.
 
     That job has the dead job's scope and arguments, and `Job.death` describes the failure. Its task must have the same
     parameters and codec, and supplies the priority, attempts, cost and default arguments. The group and headers are not
@@ -110,6 +110,9 @@ class TaskOptions(WorkflowOptions, total=False):
     of kind "telha.guard" with a copy of the payload. It does so before the last attempt, before a retry that precedes
     it, and for a job that can expire; `max_crashes` counts like `max_attempts`.
 
+    - A worker can die after leasing a job and before starting it. A worker of the same task on that machine then adds
+      the guard as it reclaims the lease. If the lease expires instead, a job with no attempt left and no earlier guard
+      dies unstarted, without a reaction. With `max_attempts` of 3 or more, that takes two such crashes in a row.
     - A guard runs when its job has ended, in any worker of the app, without middleware. It then purges itself. Limits
       and pauses that cover all kinds apply to it, and a bulk cancellation skips it while its job goes on.
     - A token needs `enqueue`, for crashes also `read:work_item`, and the permission to write for purging guards.
@@ -117,7 +120,8 @@ class TaskOptions(WorkflowOptions, total=False):
       five times to enqueue a refused job, and is then dead until an operator retries it. Without a guard, a
       refused job is lost.
     - Retention keeps a dead job until its guard has completed or is purged, and a bulk purge skips it while the guard
-      is pending or leased. Purging it by id gives up the reaction to a crash, with a warning in the log.
+      is pending or leased. A job that is purged by id, or retried and then purged, before its guard runs gets no
+      reaction to a crash. That is logged.
     - Release 0.4.0 adds no guards, runs none and keeps no job for one. A death in its worker counts only if the job
       already has a guard.
     """

@@ -10,7 +10,7 @@ from __future__ import annotations
 
 import json
 import logging
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from typing import Any
 from uuid import UUID
@@ -19,7 +19,7 @@ from telha_queue._internal._codec import decode_record
 from telha_queue.config import GUARD_KIND, REACTION_HEADER, QueueConfig
 from telha_queue.errors import BacklogFull, ConfigError, CorruptionError, IdempotencyConflict, JobError, JobNotFound
 from telha_queue.facade.arguments import failure_info
-from telha_queue.job import Failure, JobRecord, JobSpec, JobState, Unique, explained_error
+from telha_queue.job import Failure, JobRecord, JobSpec, JobState, Lease, Unique, explained_error
 from telha_queue.model.transitions import Rejection, policy_for, step
 from telha_queue.queue import Queue
 from telha_queue.worker.deaths import Death
@@ -118,6 +118,16 @@ def add_guards(jobs: Iterable[Job]) -> None:
             job.queue.enqueue(job.scope, **_guard_of(job.record, job._task.limits.on_dead)._asdict())
         except JobError as error:
             log.error("job %s (%s): on_dead will not follow a crash of this attempt: %s", job.job_id, job.kind, error)
+
+
+def guard_before_reclaim(queue: Queue, lease: Lease, reactions: Mapping[str, JobSpec]) -> None:
+    """Add the guard that a worker omitted because it died before starting the job. `reactions` is indexed by kind."""
+    try:
+        record = queue.get(lease.scope, lease.job_id)
+        if record.kind in reactions and record.state is JobState.LEASED and _crash_may_end(record, queue.config):
+            queue.enqueue(lease.scope, **_guard_of(record, reactions[record.kind])._asdict())
+    except _REFUSALS as error:
+        log.error("job %s: if its task has on_dead, that may not follow this crash: %s", lease.job_id, error)
 
 
 def needs_guard(job: Job) -> bool:

@@ -291,7 +291,7 @@ class Worker:
         )
         self._cancellations = CancellationWatcher(queue, self._slots, self._executor.interrupt)
         recovery = LeaseRecovery(queue, scope, tasks) if settings.reaper and policy.recovers_leases else None
-        self._reclaimer = Reclaimer(queue, settings.reaper, recovery.note_reclaimed if recovery else None)
+        self._reclaimer = Reclaimer(queue, settings.reaper, recovery.note_reclaimed if recovery else None, tasks)
         self._suspects = Suspects(
             queue, tasks, start=self._executor.start, put_outcome=self._writer.put, poll_again=self._slots.notify
         )

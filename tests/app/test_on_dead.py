@@ -394,19 +394,42 @@ def parse(name: str) -> None:
     os._exit(9)
 
 if __name__ == "__main__":
-    app.worker().run(until_idle=True)
+    options = {"concurrency": 1, "prefetch": 8} if os.environ["MODE"] == "prefetch" else {}
+    app.worker(**options).run(until_idle=True)
 """
+
+
+@pytest.fixture
+def work(postgres_url, tmp_path):
+    """A function that runs `PROGRAM` and returns its exit code."""
+
+    def run(mode, source=ROOT):
+        environment = os.environ | {"QUEUE": postgres_url, "MODE": mode, "PYTHONPATH": str(source)}
+        return subprocess.run([sys.executable, "program.py"], cwd=tmp_path, env=environment, check=False).returncode
+
+    (tmp_path / "program.py").write_text(PROGRAM)
+    return run
+
+
+@pytest.mark.matrix
+def test_reclaimer_guards_the_jobs_that_a_dead_worker_had_not_started(postgres_url, work):
+    names = [letter * 5000 for letter in "abcd"]
+    with closing(App(postgres_url)) as app:
+        task, seen = declare(app, max_attempts=1)
+        for name in names:
+            task.enqueue(name)
+        assert work("prefetch") == 9
+        assert len(app.queue.list(kinds=GUARD_KIND)) == 1
+        with app.worker() as worker:
+            wait_until(lambda: len(seen) == len(names))
+            assert worker.wait_idle(TIMEOUT_SECS)
+    assert sorted((each[0], each[3]) for each in seen) == [(name, "poison") for name in names]
 
 
 @pytest.mark.matrix
 @pytest.mark.timeout(600)  # it may compile release 0.4.0
 @pytest.mark.parametrize("case", ["process", "early reclaim", "0.4.0 reaper", "0.4.0 worker"])
-def test_real_crashes(postgres_url, tmp_path, case):
-    def work(mode, source=ROOT):
-        environment = os.environ | {"QUEUE": postgres_url, "MODE": mode, "PYTHONPATH": str(source)}
-        return subprocess.run([sys.executable, "program.py"], cwd=tmp_path, env=environment, check=False).returncode
-
-    (tmp_path / "program.py").write_text(PROGRAM)
+def test_real_crashes(postgres_url, work, case):
     with closing(App(postgres_url)) as app:
         task, seen = declare(app, max_attempts=1)
         handle = task.enqueue("a")

@@ -34,6 +34,8 @@ from telha_queue.worker.leasing.lock_file import (
     schedule_search,
 )
 from telha_queue.worker.leasing.stop_reports import report_stop
+from telha_queue.worker.reactions import guard_before_reclaim
+from telha_queue.worker.task import AnyTask
 
 log = logging.getLogger("telha_queue.worker")
 
@@ -46,8 +48,15 @@ _STOP_TIMEOUT_SECS = 1.0
 class Reclaimer:
     """Owns the worker's lock file, and a thread that looks for those of dead workers. Does nothing before `open`."""
 
-    def __init__(self, queue: Queue, reclaims_others: bool, on_reclaimed: Callable[[JobRecord], None] | None) -> None:
+    def __init__(
+        self,
+        queue: Queue,
+        reclaims_others: bool,
+        on_reclaimed: Callable[[JobRecord], None] | None,
+        tasks: Sequence[AnyTask] = (),
+    ) -> None:
         self._queue = queue
+        self._reactions = {task.kind: task.limits.on_dead for task in tasks if task.limits.on_dead}
         self._reclaims_others = reclaims_others
         self._on_reclaimed = on_reclaimed
         self._directory: LockDirectory | None = None
@@ -168,6 +177,8 @@ class Reclaimer:
             report_stop(self._queue, job, lease.lease_generation, is_workflow=any(rows.scan(rows.steps, page_rows=1)))
 
     def _end_lease(self, lease: Lease, note: str) -> None:
+        if self._reactions:
+            guard_before_reclaim(self._queue, lease, self._reactions)
         self._queue.stats(lease, note)
         job = self._queue.reclaim(lease)
         if job.dead_reason is not None:
