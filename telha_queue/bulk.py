@@ -68,7 +68,7 @@ class BulkReport(NamedTuple):
     """
 
 
-def fit_to_limit(report: BulkReport, limit: int) -> BulkReport:
+def _fit_to_limit(report: BulkReport, limit: int) -> BulkReport:
     """Apply the rule of `BulkReport.uncounted` to a report that counts every match."""
     if report.matched < limit:
         return report
@@ -77,7 +77,7 @@ def fit_to_limit(report: BulkReport, limit: int) -> BulkReport:
 
 
 def count_all(report: BulkReport) -> BulkReport:
-    """Undo `fit_to_limit`, for display."""
+    """Return the report with its `uncounted` jobs included in `matched` and `refused`."""
     skipped = report.uncounted
     return report._replace(matched=report.matched + skipped, refused=report.refused + skipped, uncounted=0)
 
@@ -192,9 +192,9 @@ class Bulk:
                 done += len(self._action.apply(self._engine, allowed, told, now_us))
                 tried += len(allowed)
             if len(batch) < size:
-                return fit_to_limit(self._report(matched, done, tried, None), max_jobs)
+                return _fit_to_limit(self._report(matched, done, tried, None), max_jobs)
         after = f"{self._selection.created_before_us}.{position.hex()}"
-        return fit_to_limit(self._report(matched, done, tried, after), max_jobs)
+        return _fit_to_limit(self._report(matched, done, tried, after), max_jobs)
 
     def _without_refused(self, batch: JobRecords, is_whole: bool) -> JobRecords:
         """Count and leave out the jobs that their workflows need left alone."""

@@ -47,8 +47,8 @@ class Batch(NamedTuple):
     through: str | None = None
     previewed: int | None = None
     """The number of jobs that the preview showed, up to its limit, or None if there was no preview."""
-    extra: int = 0
-    """The number that it showed beyond its limit, which is possible because skipped jobs do not count against it."""
+    extra: int | None = None
+    """If the preview had `uncounted` jobs, the number of matches beyond its limit, which `previewed` then holds."""
 
     def run(
         self,
@@ -76,14 +76,16 @@ class Batch(NamedTuple):
             after=self.after,
             through=self.through,
         )
-        report = count_all(report)
-        expected, last = (report.matched, report.after) if self.previewed is None else (self.previewed, self.through)
+        whole = count_all(report)
+        if self.previewed is not None and self.extra is None:  # a confirmation counts the same jobs as its preview
+            report = whole
+        expected, last = (whole.matched, report.after) if self.previewed is None else (self.previewed, self.through)
         following = last and f"{self.as_of_us}~{last}"
         if dry_run:
-            jobs = f"{limit}~{report.matched - limit}" if report.matched > limit else report.matched
+            jobs = f"{limit}~{whole.matched - limit}" if report.uncounted else report.matched
             token = f"{self.as_of_us}~{self.after or ''}~{last or ''}~{jobs}"
-            return BatchResult(report, report.refused, token, following)
-        return BatchResult(report, expected + self.extra - report.done, None, following)
+            return BatchResult(report, whole.refused, token, following)
+        return BatchResult(report, expected + (self.extra or 0) - report.done, None, following)
 
     def run_on(
         self, session: Session, action: str, job_ids: Collection[UUID], *, dry_run: bool, actor: str, reason: str
@@ -117,7 +119,7 @@ def batch_of(session: Session, preview: str | None, cursor: str | None) -> Batch
         if not (match := _PREVIEW.fullmatch(preview)):
             raise InvalidArgument(f"preview must be the 'preview' value of a dry run, not {short_repr(preview)}")
         jobs = min(int(match["jobs"]), MAX_JOBS)
-        extra = int(match["extra"] or 0)
+        extra = int(match["extra"]) if match["extra"] else None
         return Batch(min(int(match["as_of"]), now_us), match["after"] or None, match["through"] or None, jobs, extra)
     if cursor is None:
         return Batch(now_us)

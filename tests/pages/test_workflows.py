@@ -168,7 +168,8 @@ def test_losers_neither_hide_failures_nor_are_retried(client, queue, clock, make
     assert (result["done"], result["skipped"], [*result["reasons"].values()]) == (1, 9, [9])
 
 
-def test_preview_with_a_limit_reaches_past_the_losers(client, queue, clock):
+@pytest.mark.parametrize(("limit", "counts"), [(2, (2, 0, 9)), (5, (3, 0, 9)), (12, (3, 0, 9)), (13, (12, 9, 0))])
+def test_preview_with_a_limit_reaches_past_the_losers(client, queue, clock, limit, counts):
     run = Run(queue, lambda flow: flow.first("race", [JobSpec("quote")] * 10)[0])
     run.run()
     queue.complete(queue.lease_next(ACME, "quote", worker_id="w"))
@@ -176,8 +177,10 @@ def test_preview_with_a_limit_reaches_past_the_losers(client, queue, clock):
     clock.advance(1)
     for _ in range(3):
         queue.cancel(ACME, queue.enqueue(ACME, "charge").job_id)
-    preview = client.post("/v1/bulk/retry", json={"all": True, "limit": 2, "dry_run": True}).json()
-    assert (preview["matched"], preview["skipped"], preview["uncounted"]) == (2, 0, 9)
-    for done in 2, 0:
-        result = client.post("/v1/bulk/retry", json={"all": True, "preview": preview["preview"]}).json()
-        assert (result["done"], result["skipped"]) == (done, 11 - done)
+    preview = client.post("/v1/bulk/retry", json={"all": True, "limit": limit, "dry_run": True}).json()
+    confirmation = {"all": True, "preview": preview["preview"]}
+    first, repeated = (client.post("/v1/bulk/retry", json=confirmation).json() for _ in range(2))
+    for reply in preview, first:
+        assert (reply["matched"], reply["skipped"], reply.get("uncounted", 0)) == counts
+    assert (first["done"], repeated["done"]) == (min(limit, 3), 0)
+    assert repeated["skipped"] + repeated.get("uncounted", 0) == 9 + first["done"]

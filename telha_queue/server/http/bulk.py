@@ -8,7 +8,6 @@ from fastapi import APIRouter
 from pydantic import Field
 from starlette.responses import JSONResponse
 
-from telha_queue.bulk import fit_to_limit
 from telha_queue.errors import InvalidArgument
 from telha_queue.render import describe, scopes
 from telha_queue.server.http import models
@@ -81,9 +80,7 @@ def _run(session: Session, action: str, body: BulkRequest) -> JSONResponse:
     batch = batch_of(session, body.preview, body.after)
     which = body.filter.job_filter(session, body.filter.kind, batch.as_of_us)
     result = batch.run(session, action, which, limit=body.limit, dry_run=body.dry_run, reason=body.reason)
-    # A confirmation need not repeat the limit of its preview.
-    is_larger_batch = batch.previewed is not None and batch.previewed > body.limit
-    report = result.report if is_larger_batch else fit_to_limit(result.report, body.limit)
+    report = result.report
     return JSONResponse(
         {
             "dry_run": body.dry_run,

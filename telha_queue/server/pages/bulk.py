@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any, NamedTuple
 from uuid import UUID
 
-from telha_queue.bulk import ACTIONS
+from telha_queue.bulk import ACTIONS, count_all
 from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.errors import InvalidArgument, short_repr
 from telha_queue.job import JobRecords
@@ -125,7 +125,7 @@ def _run(ctx: PageContext, *, dry_run: bool) -> _Run:
     which, limit = filter_of(ctx, query, batch.as_of_us), MAX_JOBS if count is None else min(count, MAX_JOBS)
     reason = ctx.typed("reason")
     result = batch.run(ctx.session, action, which, limit=limit, dry_run=dry_run, actor=ACTOR, reason=reason)
-    return _Run(action, query, which, batch, result)
+    return _Run(action, query, which, batch, result._replace(report=count_all(result.report)))
 
 
 def _run_selected(ctx: PageContext, *, dry_run: bool) -> tuple[str, list[UUID], BatchResult]:
