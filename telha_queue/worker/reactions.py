@@ -10,7 +10,7 @@ from __future__ import annotations
 
 import json
 import logging
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from typing import Any
 from uuid import UUID
@@ -120,14 +120,14 @@ def add_guards(jobs: Iterable[Job]) -> None:
             log.error("job %s (%s): on_dead will not follow a crash of this attempt: %s", job.job_id, job.kind, error)
 
 
-def guard_before_reclaim(queue: Queue, lease: Lease, reactions: Mapping[str, JobSpec]) -> None:
-    """Add the guard that a worker omitted because it died before starting the job. `reactions` is indexed by kind."""
+def guard_before_reclaim(queue: Queue, lease: Lease, reaction: JobSpec) -> None:
+    """Add the guard that a worker omitted because it died before starting the job."""
     try:
         record = queue.get(lease.scope, lease.job_id)
-        if record.kind in reactions and record.state is JobState.LEASED and _crash_may_end(record, queue.config):
-            queue.enqueue(lease.scope, **_guard_of(record, reactions[record.kind])._asdict())
+        if record.state is JobState.LEASED and _crash_may_end(record, queue.config):
+            queue.enqueue(lease.scope, **_guard_of(record, reaction)._asdict())
     except _REFUSALS as error:
-        log.error("job %s: if its task has on_dead, that may not follow this crash: %s", lease.job_id, error)
+        log.error("job %s: on_dead may not follow this crash: %s", lease.job_id, error)
 
 
 def needs_guard(job: Job) -> bool:

@@ -177,9 +177,9 @@ class Reclaimer:
             report_stop(self._queue, job, lease.lease_generation, is_workflow=any(rows.scan(rows.steps, page_rows=1)))
 
     def _end_lease(self, lease: Lease, note: str) -> None:
-        if self._reactions:
-            guard_before_reclaim(self._queue, lease, self._reactions)
-        self._queue.stats(lease, note)
+        noted = self._queue.stats(lease, note)
+        if (reaction := self._reactions.get(noted.kind)) is not None:
+            guard_before_reclaim(self._queue, lease, reaction)
         job = self._queue.reclaim(lease)
         if job.dead_reason is not None:
             log_dead(DeadJob(job.scope, job.job_id, job.kind, job.attempts, lease.worker_id, job.dead_reason))
