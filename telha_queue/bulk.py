@@ -51,7 +51,7 @@ class BulkReport(NamedTuple):
     done: int
     """Jobs that were changed; 0 in a dry run."""
     refused: int
-    """Skipped jobs: those in `reasons` unless `uncounted` has them, and others, typically changed before the write."""
+    """Jobs that were skipped, except those in `uncounted`. Any not in `reasons` typically changed before the write."""
     after: str | None
     """A cursor to resume from if the limit was reached, or None if all jobs were scanned."""
     groups: dict[tuple[Scope, str], int]
@@ -197,7 +197,7 @@ class Bulk:
         return _fit_to_limit(self._report(matched, done, tried, after), max_jobs)
 
     def _without_refused(self, batch: JobRecords, is_whole: bool) -> JobRecords:
-        """Count and leave out the jobs that their workflows need left alone."""
+        """Count and leave out the jobs that a workflow or `on_dead` needs."""
         if self._refuse is None:
             return batch
         keys = {job.key for job in batch}

@@ -167,7 +167,8 @@ class Membership:
         if job.state is not JobState.DEAD or not job.has_dependents or job.dead_reason == "cancelled":
             return False
         try:
-            return any(is_guard(other) and other.state not in FINISHED_STATES for other in self._dependents_of(job))
+            guards = filter(is_guard, self._dependents_of(job))
+            return any(guard.state is not JobState.COMPLETED and not self._is_included(guard) for guard in guards)
         except _UNREADABLE:
             return False
 

@@ -110,18 +110,17 @@ class TaskOptions(WorkflowOptions, total=False):
     of kind "telha.guard" with a copy of the payload. It does so before the last attempt, before a retry that precedes
     it, and for a job that can expire; `max_crashes` counts like `max_attempts`.
 
-    - A worker can die after leasing a job and before starting it. A worker of the same task on that machine then adds
-      the guard as it reclaims the lease. If the lease expires instead, a job with no attempt left and no earlier guard
-      dies unstarted, without a reaction. With `max_attempts` of 3 or more, that takes two such crashes in a row.
+    - A worker can die after leasing a job and before starting it. If a worker of the app on that machine reclaims the
+      lease, it adds the guard, so a reaction may follow a job that never started. Otherwise a job with no attempt left
+      and no earlier guard dies without one. With `max_attempts` of 3 or more, that takes two such crashes in a row.
     - A guard runs when its job has ended, in any worker of the app, without middleware. It then purges itself. Limits
       and pauses that cover all kinds apply to it, and a bulk cancellation skips it while its job goes on.
     - A token needs `enqueue`, for crashes also `read:work_item`, and the permission to write for purging guards.
     - A full backlog or a missing permission is logged, and delays neither the attempt nor its outcome. A guard tries
       five times to enqueue a refused job, and is then dead until an operator retries it. Without a guard, a
       refused job is lost.
-    - Retention keeps a dead job until its guard has completed or is purged, and a bulk purge skips it while the guard
-      is pending or leased. A job that is purged by id, or retried and then purged, before its guard runs gets no
-      reaction to a crash. That is logged.
+    - Retention and bulk purges keep a dead job until its guard has completed or is purged. A job that is purged by id,
+      or retried and then purged, before its guard runs gets no reaction to a crash. That is logged.
     - Release 0.4.0 adds no guards, runs none and keeps no job for one. A death in its worker counts only if the job
       already has a guard.
     """

@@ -46,9 +46,9 @@ class Batch(NamedTuple):
     after: str | None = None
     through: str | None = None
     previewed: int | None = None
-    """The number of jobs that the preview showed, up to its limit, or None if there was no preview."""
+    """The number of jobs that the preview showed, or its limit if `extra` is set. None without a preview."""
     extra: int | None = None
-    """If the preview had `uncounted` jobs, the number of matches beyond its limit, which `previewed` then holds."""
+    """The matches beyond the preview's limit, or None if it had no `uncounted` jobs."""
 
     def run(
         self,

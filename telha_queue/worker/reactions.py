@@ -17,9 +17,17 @@ from uuid import UUID
 
 from telha_queue._internal._codec import decode_record
 from telha_queue.config import GUARD_KIND, REACTION_HEADER, QueueConfig
-from telha_queue.errors import BacklogFull, ConfigError, CorruptionError, IdempotencyConflict, JobError, JobNotFound
+from telha_queue.errors import (
+    BacklogFull,
+    ConfigError,
+    CorruptionError,
+    IdempotencyConflict,
+    JobError,
+    JobNotFound,
+    UniqueConflict,
+)
 from telha_queue.facade.arguments import failure_info
-from telha_queue.job import Failure, JobRecord, JobSpec, JobState, Lease, Unique, explained_error
+from telha_queue.job import Failure, JobRecord, JobSpec, JobState, Unique, explained_error
 from telha_queue.model.transitions import Rejection, policy_for, step
 from telha_queue.queue import Queue
 from telha_queue.worker.deaths import Death
@@ -35,7 +43,7 @@ _DISMISSED_HEADER = "telha-dismissed"
 _GUARD_ATTEMPTS = 5
 """Few, because under an ordered limit a retrying guard holds back the jobs that would make room in a full backlog."""
 _UNKNOWN = "unknown"
-_REFUSALS = (*REJECTIONS, BacklogFull, CorruptionError, IdempotencyConflict, JobNotFound)
+_REFUSALS = (*REJECTIONS, BacklogFull, CorruptionError, IdempotencyConflict, JobNotFound, UniqueConflict)
 """Errors that may concern only the reaction, and that repeating the write would not overcome."""
 
 
@@ -56,7 +64,7 @@ def store_failure(queue: Queue, reaction: JobSpec | None, failure: Failure) -> J
     try:
         job = _job_for(reaction, death, record, record.lease_generation)
         if _crash_may_end(record, queue.config):
-            with suppress(BacklogFull):  # if a full backlog has refused the guard, its dismissal is a new job
+            with suppress(BacklogFull, UniqueConflict):  # whatever refused the guard refuses its dismissal too
                 return _fail_with(queue, failure, job, _guard_of(record, reaction))
         return _fail_with(queue, failure, job, None)
     except _REFUSALS as error:
@@ -120,11 +128,13 @@ def add_guards(jobs: Iterable[Job]) -> None:
             log.error("job %s (%s): on_dead will not follow a crash of this attempt: %s", job.job_id, job.kind, error)
 
 
-def guard_before_reclaim(queue: Queue, lease: Lease, reaction: JobSpec) -> None:
+def guard_before_reclaim(queue: Queue, lease: JobRecord, reaction: JobSpec) -> None:
     """Add the guard that a worker omitted because it died before starting the job."""
+    if not _crash_may_end(lease, queue.config):
+        return
     try:
-        record = queue.get(lease.scope, lease.job_id)
-        if record.state is JobState.LEASED and _crash_may_end(record, queue.config):
+        record = queue.get(lease.scope, lease.job_id)  # a server's reply to an update may lack the payload
+        if record.state is JobState.LEASED:
             queue.enqueue(lease.scope, **_guard_of(record, reaction)._asdict())
     except _REFUSALS as error:
         log.error("job %s: on_dead may not follow this crash: %s", lease.job_id, error)
@@ -166,7 +176,6 @@ def _guard_of(record: JobRecord, reaction: JobSpec) -> JobSpec:
     )
 
 
-@task(GUARD_KIND, priority=0, max_attempts=_GUARD_ATTEMPTS)
 def guard(job: Job) -> None:
     """Enqueue the reaction if the guarded job has died of a failed attempt, and then remove this job."""
     try:
@@ -182,9 +191,6 @@ def guard(job: Job) -> None:
         raise Retry(summarize(error)) from None
     with suppress(JobError):  # without the permission to write, it is left to retention
         job.queue.purge(job.scope, [job.job_id])
-
-
-guard.limits.is_guard = True
 
 
 def _find_death(guard_job: Job, job_id: UUID, first_lease: int) -> tuple[Death, int] | None:
@@ -218,10 +224,23 @@ def _death_in_trail(job: JobRecord, first_lease: int) -> tuple[Death, int] | Non
     return found
 
 
+def reactions_of(tasks: Iterable[AnyTask]) -> dict[str, JobSpec]:
+    """Return the `on_dead` of each kind that has one."""
+    reactions: dict[str, JobSpec] = {}
+    for each in tasks:
+        reactions |= each.limits.guarded
+        if each.limits.on_dead is not None:
+            reactions[each.kind] = each.limits.on_dead
+    return reactions
+
+
 def with_guard(tasks: Sequence[AnyTask]) -> list[AnyTask]:
-    """Return the tasks, followed by `guard` if one of them needs it. Raises ConfigError if its kind is taken."""
-    if not any(each.limits.on_dead for each in tasks) or any(each.limits.is_guard for each in tasks):
+    """Return the tasks, followed by one for guards if they need it. Raises ConfigError if its kind is taken."""
+    if not (reactions := reactions_of(tasks)):
         return [*tasks]
-    if any(each.kind == GUARD_KIND for each in tasks):
+    others = [each for each in tasks if not each.limits.guarded]
+    if any(each.kind == GUARD_KIND for each in others):
         raise ConfigError(f"on_dead needs the kind {GUARD_KIND!r}, which a task has; give that task another kind")
-    return [*tasks, guard]
+    guard_task = task(GUARD_KIND, priority=0, max_attempts=_GUARD_ATTEMPTS)(guard)
+    guard_task.limits.guarded = reactions
+    return [*others, guard_task]

@@ -85,7 +85,7 @@ class Limits:
     """A task's timeouts, concurrency limit and execution mode. A worker uses a copy that includes its `Policy`."""
 
     __slots__ = (
-        "backoff", "batch", "batch_wait_secs", "concurrency", "default_max_attempts", "is_async", "is_guard",
+        "backoff", "batch", "batch_wait_secs", "concurrency", "default_max_attempts", "guarded", "is_async",
         "is_process", "is_stopping", "is_workflow", "late", "on_cancel", "on_dead", "progress_secs", "retries_timeout",
         "rules", "timeout_secs",
     )  # fmt: skip
@@ -129,7 +129,6 @@ class Limits:
         self.is_async = is_async
         self.is_process = is_process
         self.is_workflow = False
-        self.is_guard = False
         self.batch = batch
         self.batch_wait_secs = batch_wait_secs
         self.default_max_attempts: int | None = None
@@ -142,6 +141,8 @@ class Limits:
         """Overrides the queue's backoff."""
         self.on_dead: JobSpec | None = None
         """The kind and options of the job that follows a death; see reactions.py."""
+        self.guarded: dict[str, JobSpec] = {}
+        """Set only for the task of guards: `on_dead` by kind, including the kinds that a worker does not select."""
 
 
 class _Task(Generic[R]):
@@ -213,7 +214,7 @@ class _Task(Generic[R]):
     @property
     def _is_internal(self) -> bool:
         """Whether the handler belongs to the queue itself."""
-        return self.kind in CONTROL_KINDS or self.limits.is_guard
+        return self.kind in CONTROL_KINDS or bool(self.limits.guarded)
 
     def _arguments(self, job: Job) -> dict[str, Any]:
         """Decode the handler's arguments from the payload."""

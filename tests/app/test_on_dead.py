@@ -10,7 +10,7 @@ from contextlib import closing, contextmanager
 import pytest
 from click.testing import CliRunner
 
-from telha_queue import App, Flow, JobState, QueueConfig, Scope, current_job
+from telha_queue import App, Flow, JobState, QueueConfig, Scope, Unique, current_job
 from telha_queue.bulk import JobFilter
 from telha_queue.cli.app import telha
 from telha_queue.config import GUARD_KIND
@@ -204,6 +204,25 @@ def test_late_guard_does_not_repeat_a_purged_reaction(live_app, name):
     queue.resume(live_app.scope, GUARD_KIND)
     assert [job.kind for job in run_due(queue, live_app.tasks)] == [GUARD_KIND] * 2
     assert [each[0] for each in seen] == [name] * 2
+
+
+def test_bulk_purge_keeps_the_job_of_a_dead_guard_unless_it_purges_both(app):
+    task, _ = declare(app, max_attempts=1)
+    with app.testing() as queue:
+        task.enqueue("bad")
+        crash(app, queue)
+        reclaim(queue)
+        queue.fail(queue.lease_next(app.scope, GUARD_KIND, worker_id="w"), "the backlog is full", retryable=False)
+        assert queue.bulk("purge", JobFilter(kinds="parse"), actor="test").reasons == {GUARDED: 1}
+        assert queue.bulk("purge", JobFilter(), actor="test").done == 2
+
+
+def test_another_job_with_the_key_of_a_guard_blocks_no_reaction(app):
+    task, seen = declare(app, max_attempts=1)
+    with app.testing() as queue:
+        queue.enqueue(app.scope, "other", unique=Unique(f"guard 0 of {task.enqueue('bad').job_id}"))
+        queue.run_due()
+    assert reasons(seen) == ["attempts"]
 
 
 def test_reaction_needs_no_room_for_a_guard(app):
@@ -420,7 +439,7 @@ def test_reclaimer_guards_the_jobs_that_a_dead_worker_had_not_started(postgres_u
             task.enqueue(name)
         assert work("prefetch") == 9
         assert len(app.queue.list(kinds=GUARD_KIND)) == 1
-        with app.worker() as worker:
+        with app.worker(only="mark_failed") as worker:
             wait_until(lambda: len(seen) == len(names))
             assert worker.wait_idle(TIMEOUT_SECS)
     assert sorted((each[0], each[3]) for each in seen) == [(name, "poison") for name in names]

@@ -34,7 +34,7 @@ from telha_queue.worker.leasing.lock_file import (
     schedule_search,
 )
 from telha_queue.worker.leasing.stop_reports import report_stop
-from telha_queue.worker.reactions import guard_before_reclaim
+from telha_queue.worker.reactions import guard_before_reclaim, reactions_of
 from telha_queue.worker.task import AnyTask
 
 log = logging.getLogger("telha_queue.worker")
@@ -56,7 +56,7 @@ class Reclaimer:
         tasks: Sequence[AnyTask] = (),
     ) -> None:
         self._queue = queue
-        self._reactions = {task.kind: task.limits.on_dead for task in tasks if task.limits.on_dead}
+        self._reactions = reactions_of(tasks)
         self._reclaims_others = reclaims_others
         self._on_reclaimed = on_reclaimed
         self._directory: LockDirectory | None = None
@@ -179,7 +179,7 @@ class Reclaimer:
     def _end_lease(self, lease: Lease, note: str) -> None:
         noted = self._queue.stats(lease, note)
         if (reaction := self._reactions.get(noted.kind)) is not None:
-            guard_before_reclaim(self._queue, lease, reaction)
+            guard_before_reclaim(self._queue, noted, reaction)
         job = self._queue.reclaim(lease)
         if job.dead_reason is not None:
             log_dead(DeadJob(job.scope, job.job_id, job.kind, job.attempts, lease.worker_id, job.dead_reason))
