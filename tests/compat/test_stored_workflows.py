@@ -114,6 +114,13 @@ def test_stored_deaths_are_reported(app):
     assert sorted(effects) == [("crashed", "lease of test expired"), ("failed", "ValueError: failed")]
 
 
+@pytest.mark.parametrize("app", ["format_1_dismissal"], indirect=True)
+def test_stored_dismissed_guard_enqueues_nothing(app):
+    stored_deaths.declare(app, effects := [])
+    assert [job.kind for job in run_due(app.queue, app.tasks)] == ["telha.guard"]
+    assert (effects, [job.kind for job in app.queue.list()]) == ([], ["parse"])
+
+
 def test_clean_up_waits_only_for_the_stored_handler_that_has_not_stopped(tmp_path):
     stored_clean_up.declare(app := App("unused"), effects := [])
     directory = shutil.copytree(stored_clean_up.RECORDING / "queue", tmp_path / "queue")
