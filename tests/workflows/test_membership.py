@@ -24,7 +24,7 @@ def send(calls):
 
 def bulk(queue, action, dry_run=False, limit=None, **fields):
     report = queue.bulk(action, JobFilter(ACME, **fields), actor="operator", dry_run=dry_run, limit=limit)
-    assert report.refused + report.uncounted == sum(report.reasons.values())
+    assert report.refused == sum(report.reasons.values())
     return report.done, report.reasons
 
 
@@ -123,7 +123,10 @@ def test_skipped_jobs_do_not_count_against_the_limit(queue, send, limit):
     Run(queue, lambda flow: flow.first("race", [child(send, "sms"), *losers]), send).result()
     for _ in range(limit + 1):
         queue.cancel(ACME, send.enqueue(queue, ACME, "mail").job_id)
-    assert [bulk(queue, "retry", limit=limit)[0] for _ in range(3)] == [limit, 1, 0]
+    reports = [queue.bulk("retry", JobFilter(ACME), actor="operator", limit=limit) for _ in range(3)]
+    assert [report.done for report in reports] == [limit, 1, 0]
+    for report in reports:
+        assert (report.refused, report.uncounted, sum(report.reasons.values())) == (0, 4, 4)
 
 
 @pytest.mark.parametrize("dry_run", [False, True])
