@@ -10,6 +10,7 @@ import pytest
 
 from telha_queue import App, Flow, JobSpec, Queue, Scope, connect
 from telha_queue.errors import IdempotencyConflict
+from telha_queue.facade.shared_calls import shared_calls
 from telha_queue.testing import memory_queue, run_due
 from telha_queue.worker import Permanent, Worker, task
 from telha_queue.workflows import TaskSpec
@@ -64,6 +65,7 @@ def test_completing_uses_a_wrapped_transaction(endings):
 
 def test_completing_uses_a_wrapped_transaction_where_writes_are_shared(postgres_url, endings):
     with connect(postgres_url) as queue:
+        shared_calls(queue)  # as an App does; until then, handlers share no writes
         job = queue.enqueue(ACME, "complete", b"fail", max_attempts=1)
         with Worker(queue, tasks=[complete]):
             queue.wait(ACME, job.job_id, timeout_secs=TIMEOUT_SECS)
