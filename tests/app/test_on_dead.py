@@ -109,6 +109,20 @@ def test_only_jobs_near_their_last_attempt_cost_a_guard_and_it_skips_middleware(
     assert (seen, wrapped) == ([], ["parse"] * 2)
 
 
+@pytest.mark.parametrize(("max_attempts", "expected"), [(2, [0, 1]), (3, [0, 1, 1]), (4, [0, 0, 1, 1])])
+def test_job_that_has_failed_is_guarded_one_attempt_before_its_last(app, max_attempts, expected):
+    def count_guards(name: str) -> None:
+        guards.append(len(queue.list(kinds=GUARD_KIND)))
+        raise OSError("unreadable")
+
+    guards = []
+    task, _ = declare(app, count_guards, max_attempts=max_attempts)
+    with app.testing() as queue:
+        task.enqueue("bad")
+        queue.advance(DAY_SECS)
+    assert guards == expected
+
+
 def test_permanent_error_is_stored_with_its_reaction(app):
     task, seen = declare(app)
     with app.testing() as queue:

@@ -143,6 +143,18 @@ def test_wait_is_bounded_across_attempts_and_workers(queue, clock, start_worker,
     assert ending(queue, job) == expected
 
 
+def test_manual_retry_restarts_the_wait(queue, clock, start_worker, request):
+    [job] = crashed(queue, times=0, max_attempts=2)
+    release(queue, clock, suspects.MAX_WAIT_SECS)
+    queue.cancel(ACME, job.job_id)
+    queue.retry(ACME, job.job_id)
+    [lease] = queue.lease_many(ACME, 1, ["quick"], worker_id="other")
+    queue.fail(lease, "its process died", cause="crash", delay_secs=0)  # unlike a reaping, this marks no start
+    request.getfixturevalue("end_turn")
+    start_worker(quick)
+    assert ending(queue, job) == "released"
+
+
 def test_waiting_suspect_keeps_its_place_in_an_ordered_group(queue, start_worker, end_turn):
     queue.set_limit("order", by="group", running=1, ordered=True)
     first, second = crashed(queue, count=2, group="one")
