@@ -1,5 +1,7 @@
 """Describe the public Python API, the command line and the HTTP API as a set of one-line facts.
 
+The Python names are those of the API reference in docs/api/.
+
 `python -m tests.compat.public_api` adds the current facts to `public_api.txt`. Run it for each release. Never remove a
 line: the file is the API of 0.2.0 to 0.5.0, and of both releases of 0.1.0 (77ce2e4 and 99142fb).
 """
@@ -11,6 +13,7 @@ import re
 from argparse import ArgumentParser
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from typing import is_typeddict
 
 import click
 
@@ -22,45 +25,33 @@ from telha_queue.testing import memory_queue
 from tests.compat.http_api import http_facts
 
 RELEASED = Path(__file__).with_suffix(".txt")
-MODULES = (
-    *("", ".bulk", ".causes", ".client", ".errors", ".limits"),
-    *(".postgres", ".schedules", ".search", ".server", ".testing", ".worker"),
-)
+REFERENCE = Path(__file__).parents[2] / "docs" / "api"
+DIRECTIVE = re.compile(r"^\.\. auto(?P<type>\w+):: (?P<name>\S+)\n(?P<options>(?: +:.*\n)*)", re.MULTILINE)
+CONTRIB = "telha_queue.contrib"
+# Public names that cannot be derived from docs/api/: constants outside `__all__`, and the old paths of moved names.
 OTHER_NAMES = {
-    "app": "AppTask BoundTask Handle InlineQueue Workflow WorkflowHandle",
     "arguments": "MAX_ATTEMPTS MAX_KINDS",
-    "client.async_queue": "AsyncData AsyncKeeper AsyncTransaction Connecting",
     "config": """HARD_PAYLOAD_BYTES MAX_BATCH_BYTES MAX_BATCH_JOBS MAX_CONTINUATION_BYTES MAX_DETAIL_BYTES
         MAX_GROUP_BYTES MAX_HEADERS MAX_HEADERS_BYTES MAX_IDEMPOTENCY_KEY_BYTES MAX_KIND_BYTES MAX_SECS
         MAX_UNIQUE_KEY_BYTES MAX_WORKER_ID_BYTES""",
-    "data": "Data MAX_FAMILY_BYTES MAX_KEY_BYTES MAX_SCAN",
+    "data": "MAX_FAMILY_BYTES MAX_KEY_BYTES MAX_SCAN",
     "engines.rocks": "MAX_PATH_BYTES",
-    "job": "DeadJob KindArgument Outcomes Recovered",
-    "keeper": "Held LeaseKeeper",
     "limits": "MAX_LIMIT_JOBS MAX_LIMIT_NAME_BYTES MAX_LIMITS MAX_RATE_COUNT MAX_WEIGHT",
     "model.transitions": "TRAIL_BYTES TRAIL_EVENTS",
     "pause": "Pause MAX_ACTOR_BYTES MAX_PAUSES",
     "queue": "MAX_LIST",
     "reading": "MAX_LIST",
-    "reaper": "Reaper",
-    "render.schedules": "LastRun ScheduleStatus schedules",
-    "render.workers": "UnservedKind unserved_kinds",
-    "reports": """Changes Finding FindingKind FsckReport JobChange Pause RestoreReport SnapshotReport WorkerInfo
-        WorkerSchedule MAX_ACTOR_BYTES MAX_PAUSES""",
+    "reports": """DRAINING_KIND MAX_ACTOR_BYTES MAX_FINDINGS MAX_PAUSES MAX_WORKERS MAX_WORKERS_PER_SCOPE
+        WORKER_EXPIRY_SECS WORKER_HEARTBEAT_SECS""",
     "server.settings": "MAX_CONNECTIONS",
-    "transaction": "Transaction",
     "transitions": "TRAIL_BYTES TRAIL_EVENTS",
-    "worker.hooks": "Middleware ResourceFactory",
-    "worker.logs": "JsonFormatter KeyValueFormatter",
-    "worker.metrics": "WorkerCollector exposition",
-    "worker.slots": "Load",
-    "workflows": "ChildFailed InvalidStep StepMismatch",
 }
 # Programs receive instances of these classes but do not construct them.
 PRIVATE_CONSTRUCTORS = {
     *("AsyncData", "AsyncKeeper", "AsyncQueue", "AsyncTransaction", "BatchTask", "Bulk", "BytesBatchTask", "BytesTask"),
     *("Connecting", "Data", "Held", "Job", "JobRecord", "LeaseKeeper", "Queue", "Reaper", "Task", "TelhaBackend"),
     *("AppTask", "BoundTask", "Handle", "InlineQueue", "Transaction", "Workflow", "WorkflowHandle"),
+    *("AsyncAppTask", "AsyncWorkflow", "Completing"),
 }
 PROTOCOLS = {f"__{name}__" for name in ("aenter", "aiter", "await", "bool", "call", "enter", "iter", "len")}
 # Members that only the library calls.
@@ -99,6 +90,10 @@ def class_facts(path, cls):
     if issubclass(cls, enum.Enum):
         yield from (f"{path}.{member.name} = {member.value!r}" for member in cls)
         return
+    if is_typeddict(cls):
+        yield from (f"{path} has key {key}" for key in cls.__required_keys__ | cls.__optional_keys__)
+        yield f"{path} requires keys ({', '.join(sorted(cls.__required_keys__))})"
+        return
     if issubclass(cls, Exception):
         bases = [base.__name__ for base in cls.__mro__[1:] if issubclass(base, Exception)]
         yield from (f"{path} extends {base}" for base in bases if not base.startswith("_"))
@@ -116,10 +111,25 @@ def class_facts(path, cls):
             yield from signature_facts(f"{path}.{name}", member) if callable(member) else [f"{path}.{name}"]
 
 
-def exported_names(suffix):
-    module = pkgutil.resolve_name(f"telha_queue{suffix}")
-    errors = [name for name, value in vars(module).items() if inspect.isclass(value) and issubclass(value, Exception)]
-    return [f"{module.__name__}:{name}" for name in getattr(module, "__all__", errors) if name[0] != "_"]
+def exported_names(module_name, options):
+    """What `automodule` lists: the module's `__all__`, or else its own classes and functions that `options` leaves."""
+    module = pkgutil.resolve_name(module_name)
+    excluded = re.findall(r"\w+", options.partition(":exclude-members:")[2].partition("\n")[0])
+    own = [name for name, value in vars(module).items() if getattr(value, "__module__", None) == module_name]
+    names = getattr(module, "__all__", set(own) - set(excluded))
+    return [f"{module_name}:{name}" for name in names if name[0] != "_"]
+
+
+def documented_names(*, is_contrib):
+    """The names in the API reference, either those of the frameworks or all others."""
+    for page in REFERENCE.glob("*.rst"):
+        for entry in DIRECTIVE.finditer(page.read_text()):
+            if entry["name"].startswith(CONTRIB) != is_contrib:
+                continue
+            if entry["type"] == "module":
+                yield from exported_names(entry["name"], entry["options"])
+            else:
+                yield ":".join(entry["name"].rsplit(".", 1))
 
 
 def name_facts(paths):
@@ -135,8 +145,7 @@ def name_facts(paths):
 
 def python_facts():
     """The names that the API reference must list."""
-    for suffix in MODULES:
-        yield from name_facts(exported_names(suffix))
+    yield from name_facts(documented_names(is_contrib=False))
     for module, names in OTHER_NAMES.items():
         yield from name_facts(f"telha_queue.{module}:{name}" for name in names.split())
 
@@ -144,7 +153,8 @@ def python_facts():
 def instance_facts():
     """Attributes that a class does not list, because its constructor sets them."""
     instances = {f"worker:{name}": getattr(worker, name) for name in ("JSON", "MSGPACK", "TYPED")}
-    for path in [*exported_names(".errors"), "telha_queue.worker:Released", "telha_queue.worker:Retry"]:
+    errors = [path for path in documented_names(is_contrib=False) if path.startswith("telha_queue.errors:")]
+    for path in [*errors, "telha_queue.worker:Released", "telha_queue.worker:Retry"]:
         cls = pkgutil.resolve_name(path)
         if inspect.isfunction(cls.__init__):
             parameters = inspect.signature(cls).parameters.values()
@@ -167,7 +177,7 @@ def contrib_facts():
     from telha_queue.contrib.django.management.commands.telha_worker import Command
     from telha_queue.contrib.django.options import _TYPES
 
-    yield from name_facts(exported_names(".contrib.celery") + exported_names(".contrib.django"))
+    yield from name_facts(documented_names(is_contrib=True))
     defaults = Options.parse({})
     for name in ("lease_ttl_secs", "max_attempts", "patience_secs"):
         yield f"celery option {name}={getattr(defaults, name):g}"
