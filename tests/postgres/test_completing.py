@@ -258,6 +258,30 @@ def test_lost_lease_rolls_the_rows_back(app, connect, ledger, loss):
     assert (record.dead_reason, ledger.amounts()) == ("cancelled" if loss == "cancel" else "poison", [])
 
 
+@pytest.mark.parametrize("runner", ["worker", "run_due"])
+def test_completion_under_a_later_lease_is_not_adopted(app, connect, runner):
+    jobs = SimpleQueue()
+
+    @app.task
+    def charge() -> int:
+        job, connection = current_job(), connect()
+        with job.completing(using=connection, value=1):
+            pass
+        connection.rollback()
+        app.queue.release(job.record)
+        app.queue.complete(app.queue.lease_next(job.scope, worker_id="another"), result=b"2")
+        jobs.put(job)
+
+    handle = charge.enqueue()
+    if runner == "run_due":
+        run_due(app.queue, app.tasks)
+    else:
+        with app.worker(concurrency=1, prefetch=0, **NO_REAPER) as worker:
+            wait_until(lambda: not jobs.empty())
+        assert (worker.counters.total("lost"), worker.counters.total("completed")) == (1, 0)
+    assert (jobs.get_nowait().is_completed, handle.result(0)) == (False, 2)
+
+
 def test_cancellation_waits_for_the_commit(app, postgres, connect):
     connection, outcome = connect(), SimpleQueue()
 
