@@ -24,16 +24,22 @@ cpdef enum Phase:  # described in _worker.pyi
     FINISHING = 3
 
 
+cpdef enum Ending:  # described in _worker.pyi
+    OPEN = 0
+    RELEASING = 1
+    WRITTEN = 2
+    RELEASED = 3
+    COMPLETED = 4
+
+
 cdef class JobBase:
     """The attributes of `telha_queue.worker.Job`. Those that few handlers use are None until then."""
 
     cdef public JobRecord record
     """The job's record at the time of the lease."""
-    cdef public bint is_completed
-    """True after `completing` has committed. The handler's return value or exception then has no effect."""
-    cdef public JobRecord _completed
-    cdef public JobRecord _released
-    cdef public object _release_ended
+    cdef readonly Ending _ending
+    cdef readonly JobRecord _ending_record
+    cdef public object _release_done
     cdef public object _queue
     cdef public object _task
     cdef public object _lost
@@ -44,13 +50,36 @@ cdef class JobBase:
     def __init__(self, JobRecord record not None, queue=None, task=None):
         self.record, self._queue, self._task = record, queue, task
 
+    def _advance_ending(self, int ending, JobRecord record=None):
+        with cython.critical_section(self):
+            if ending >= self._ending:
+                if record is not None:  # first, for a thread that reads the two without a lock
+                    self._ending_record = record
+                self._ending = <Ending>ending
+
+    @property
+    def is_completed(self):
+        """True after `completing` has committed. The handler's return value or exception then has no effect."""
+        return self._ending == Ending.COMPLETED
+
+    @is_completed.setter
+    def is_completed(self, bint is_completed):
+        if is_completed:
+            self._advance_ending(Ending.COMPLETED)
+        elif self._ending == Ending.COMPLETED:  # the only step back, which the worker never takes
+            self._ending = Ending.OPEN if self._ending_record is None else Ending.WRITTEN
+
+    @property
+    def _has_written_outcome(self):
+        return self._ending >= Ending.WRITTEN
+
     @property
     def _has_committed(self):
         return has_committed(self)
 
 
 cdef inline bint has_committed(JobBase job) noexcept:
-    return job.is_completed or job._released is not None
+    return job._ending > Ending.WRITTEN
 
 
 cdef class RunningJobBase(JobBase):

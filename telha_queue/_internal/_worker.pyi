@@ -9,6 +9,8 @@ from typing import Any, Self, TypeVar, final
 from typing_extensions import disjoint_base
 
 from telha_queue.job import JobRecord
+from telha_queue.queue import Queue
+from telha_queue.worker.task import AnyTask
 
 _Job = TypeVar("_Job", bound=RunningJobBase)
 
@@ -23,42 +25,64 @@ class Phase(IntEnum):
     FINISHING = 3
     """The handler has returned or was skipped. A `RunningBatch` enters this phase in place of its members."""
 
+class Ending(IntEnum):
+    """How far a handler has got in ending its own job. A state is left only for a later one."""
+
+    OPEN = 0
+    """The handler's return value or exception decides the outcome."""
+    RELEASING = 1
+    """`releasing` has begun to commit. If that fails, the job keeps this state, and ends like an open one."""
+    WRITTEN = 2
+    """`completing` has written into the application's transaction, which may or may not commit."""
+    RELEASED = 3
+    COMPLETED = 4
+
 @disjoint_base
 class JobBase:
     """The handler's side of a job. Its fields are changed by the thread that runs the handler, or calls the `Job`.
 
-    The exception is `_lost`, which any thread may create and set.
+    The exceptions are `_lost`, which any thread may create and set, and `_ending`, which the writer advances too.
     """
 
     record: JobRecord
     """The job's record at the time of the lease."""
     is_completed: bool
     """True after `completing` has committed. The handler's return value or exception then has no effect."""
-    _completed: JobRecord | None
-    """The record that `completing` has written. Unless `is_completed`, its transaction is the application's."""
-    _released: JobRecord | None
-    """The record that `releasing` has committed."""
-    _release_ended: Event | None
-    """Exists once `releasing` has begun to commit, and is set when that commit has ended."""
-    _queue: Any
-    _task: Any
+    @property
+    def _ending(self) -> Ending: ...
+    @property
+    def _ending_record(self) -> JobRecord | None:
+        """The record that `completing` or `releasing` has written. Assigning `is_completed` provides none."""
+    _release_done: Event
+    """Exists from `RELEASING` on, and is set when that commit has returned or raised."""
+    _queue: Queue
+    """None in a task's process, where `Job.queue` raises."""
+    _task: AnyTask
+    """None only in a `Job` that the application has constructed."""
     _lost: Any
     _resources: Any
     _workflow: Any
     """The `Replay` of a running workflow."""
     _output: Any
     """The writer of the job's output, while a handler that declares output runs."""
-    def __init__(self, record: JobRecord, queue: Any = None, task: Any = None) -> None: ...
+    def __init__(self, record: JobRecord, queue: Queue | None = None, task: AnyTask | None = None) -> None: ...
+    def _advance_ending(self, ending: Ending, record: JobRecord | None = None) -> None:
+        """Enter a state and keep its record, if any, unless the job is already past it. Atomic."""
+
+    @property
+    def _has_written_outcome(self) -> bool:
+        """Whether `_ending` has reached `WRITTEN`, so that no other write may follow under this lease."""
+
     @property
     def _has_committed(self) -> bool:
-        """Whether the handler has stored its own outcome, with `completing` or `releasing`."""
+        """Whether `_ending` is past `WRITTEN`, so that the handler's return value or exception has no effect."""
 
 @disjoint_base
 class RunningJobBase(JobBase):
     """The worker's side of a job, grouped by the threads that change it. `Slots` defines their roles."""
 
     # The leaser, before the job has a slot.
-    task: Any
+    task: AnyTask
     held: Any
     share: Any
 

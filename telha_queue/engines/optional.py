@@ -6,8 +6,9 @@ through one, even for a runtime-checkable protocol since Python 3.12.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from typing import TYPE_CHECKING, Any, Protocol, TypeGuard
+from collections import deque
+from collections.abc import Collection, Sequence
+from typing import TYPE_CHECKING, Any, ClassVar, Protocol, TypeGuard
 
 from telha_queue.job import LAST_ID, JobRecord, LeaseStatus
 
@@ -39,7 +40,10 @@ class DatabaseEngine(Protocol):
     """Stores the queue in PostgreSQL."""
 
     database: Any
+    updated_by_application: ClassVar[deque[bytes]]
 
+    def release_dependents(self, job_ids: Collection[bytes]) -> None: ...
+    def notify_finished(self) -> None: ...
     def size_bytes(self) -> int: ...
     def xmin_age(self) -> int: ...
 

@@ -17,7 +17,7 @@ from operator import methodcaller
 from typing import Any, Protocol
 from uuid import UUID
 
-from telha_queue._internal._worker import JobBase
+from telha_queue._internal._worker import Ending, JobBase
 from telha_queue._internal.times import to_secs
 from telha_queue.errors import ConfigError, InvalidArgument, JobError, JobNotFound, LeaseConflict, UnsupportedByEngine
 from telha_queue.facade.arguments import progress
@@ -247,8 +247,7 @@ class Job(JobBase):
     @property
     def queue(self) -> Queue:
         """The job's queue, for enqueuing follow-up jobs. Raises JobError in a task with `process=True`."""
-        queue: Queue = self._queue
-        return queue
+        return self._queue
 
     def completing(self, *, result: bytes | None = None, value: object = _NO_VALUE, using: object = None) -> Completing:
         """Open a `Transaction` that completes this job atomically with the other operations in the block.
@@ -284,7 +283,7 @@ class Job(JobBase):
             raise JobError("completing(using=...) is not available in a workflow or its steps; call it in a child task")
         if using is None or getattr(queue, "_ignores_using", False):
             self._require_no_external_commit("completing() without using")
-            return Completing(queue, add_completion, self._flush, self._note_committed)
+            return Completing(queue, add_completion, self._flush, partial(self._advance_ending, Ending.COMPLETED))
         return CompletingInTransaction(using, queue, add_completion, self._flush, self._note_written)
 
     def _encode_result(self, value: object, result: bytes | None) -> bytes | None:
@@ -292,23 +291,14 @@ class Job(JobBase):
             raise InvalidArgument("completing() takes either value or result, not both")
         if not self._task.keeps_result:
             raise ConfigError(f"task {self.kind!r} keeps no result; omit value, or declare it with keeps_result=True")
-        encoded: bytes | None = self._task.encoded(value)
-        return encoded
+        return self._task.encoded(value)
 
     def _note_written(self, completed: JobRecord) -> None:
-        self._completed = completed
+        self._advance_ending(Ending.WRITTEN, completed)
         self._report_progress(None)  # also keeps the outcome off the worker's fast path, which would complete the job
 
-    def _note_committed(self, completed: JobRecord) -> None:
-        self._completed, self.is_completed = completed, True
-
-    @property
-    def _has_written_outcome(self) -> bool:
-        """Like `_has_committed`, but also true of a completion in the application's transaction, whatever its fate."""
-        return self._completed is not None or self._has_committed
-
     def _require_no_external_commit(self, call: str) -> None:
-        if self._completed is not None and not self.is_completed:
+        if self._ending is Ending.WRITTEN:
             raise JobError(f"{call} is not available after completing(using=...); call it before that block")
 
     @contextmanager
@@ -328,8 +318,9 @@ class Job(JobBase):
                 yield tx
                 tx.release(self.record, delay_secs=to_secs(delay_secs))
                 self._flush()
-                self._release_ended = ended
-            self._released = tx.jobs[-1]
+                self._release_done = ended
+                self._advance_ending(Ending.RELEASING)
+            self._advance_ending(Ending.RELEASED, tx.jobs[-1])
         finally:
             ended.set()
 
@@ -377,7 +368,7 @@ class Job(JobBase):
 
     def _on_conflict(self) -> None:
         """Note that the queue has rejected a write under this lease."""
-        if not self._has_written_outcome and self._release_ended is None:
+        if self._ending is Ending.OPEN:
             self._mark_lost()
 
     def _mark_lost(self) -> None:
@@ -407,7 +398,7 @@ class Job(JobBase):
             raise InvalidArgument("progress text requires a fraction, as in job.progress(0.5, text)")
         update = None if fraction is None else (float(fraction), text)
         is_held_back = update is not None and self._workflow is not None and not self._workflow.filter_progress(update)
-        self._report_progress(None if is_held_back or self._completed is not None else update)
+        self._report_progress(None if is_held_back or self._has_written_outcome else update)
 
     def report_cost(self, cost: int) -> None:
         """Replace this attempt's `cost` in each `cost_rate` with the actual cost, from 0 to 10^12.
@@ -418,7 +409,7 @@ class Job(JobBase):
         A batch task calls this on each of its jobs. If the API returns only a total, divide it among them.
         """
         valid_cost = reported_cost(cost)
-        if self._completed is None:
+        if not self._has_written_outcome:
             self._report_cost(valid_cost)
 
     def _report_cost(self, cost: int) -> None:

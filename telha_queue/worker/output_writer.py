@@ -112,7 +112,7 @@ class OutputWriter:
     def extend(self, items: Sequence[bytes]) -> None:
         """Buffer items. Does not block."""
         workflow = self._job._workflow
-        if self._stopped.is_set() or self._job._completed is not None or (workflow is not None and workflow.is_muted):
+        if self._stopped.is_set() or self._job._has_written_outcome or (workflow is not None and workflow.is_muted):
             return
         with self._buffer_lock:
             if workflow is not None and (step := _step.get()) is not None and step.silenced is self:

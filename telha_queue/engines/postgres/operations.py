@@ -124,6 +124,10 @@ class Operations(EngineBase):
         except JobError as error:
             _log.warning("could not release dependent jobs; the next reaper pass will: %s", error)
 
+    def notify_finished(self) -> None:
+        """Wake the callers that wait for a result, which a commit of the application's transaction does not do."""
+        self.database.notify(finished=True)
+
     def _run(
         self,
         rule: Callable[[WorkingSet], T],

@@ -387,7 +387,7 @@ class Executor:
         if job._has_committed:
             log_ignored_error(job, outcome)
             outcome = DONE
-        elif job._completed is not None:
+        elif job._has_written_outcome:
             outcome = unless_committed(outcome)
         elif job.task.output is not None and job.lost:
             outcome = Requeued()  # rejected, whereas a late completion would lack the dropped items

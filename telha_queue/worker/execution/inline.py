@@ -11,6 +11,7 @@ from contextlib import ExitStack
 from datetime import timedelta
 
 from telha_queue._internal._facade import token
+from telha_queue._internal._worker import Ending
 from telha_queue._internal.skip_locked import skipping_locked
 from telha_queue.config import SCHEDULE_KIND
 from telha_queue.engines.lease_status import status_of
@@ -150,12 +151,12 @@ def _run_handler(invoker: Invoker, loop: InlineLoop, task: AnyTask, jobs: Sequen
 
 
 def _settle_handled(invoker: Invoker, job: Job, outcome: Outcome) -> JobRecord:
-    if job._completed is not None and not job.is_completed:
+    if job._ending is Ending.WRITTEN:
         outcome = unless_committed(outcome)
         stored = skipping_locked(_settle, job, with_backoff(outcome, job))  # no other thread would end the transaction
         invoker.telemetry.end(job, Done() if job.is_completed else outcome)
         return stored
-    if (committed := job._completed or job._released) is None:
+    if (committed := job._ending_record) is None:
         if job._task.output is not None and job.lost:  # as in a worker, it must not complete late
             outcome = Requeued()
         invoker.telemetry.end(job, limit_result_size(outcome, job.queue.config.max_payload_bytes))

@@ -215,13 +215,13 @@ class Invoker:
         # An awaited handler has run, whatever it returns. That says nothing about the items of a batch.
         if type(value) in _UNSTARTED_TYPES and (not task.limits.is_async or task.limits.batch is not None):
             return _unstarted_failure(value)
-        if not task.keeps_result or value is _NO_VALUE or job._released is not None:
+        if not task.keeps_result or value is _NO_VALUE:
+            return DONE
+        if job._ending_record is not None:  # the handler has ended its job, so the value is ignored
             return DONE
         try:
             result = task.encoded(value)
         except Exception as rejection:  # noqa: BLE001  # the codec and the value are user code
-            if job._completed is not None:  # the value is ignored
-                return DONE
             return failure_of(rejection, retryable=False).prefixed("the return value cannot be stored: ")
         except BaseException as interruption:  # noqa: BLE001  # SystemExit and its like say nothing about the value
             return self._outcome(task, job, error=interruption)

@@ -81,7 +81,7 @@ class RunningJob(RunningJobBase, Job):
             self._throttle.report(*update)
 
     def _flush_progress(self) -> None:
-        if self._throttle is not None and self._completed is None:
+        if self._throttle is not None and not self._has_written_outcome:
             self._throttle.flush()
 
 

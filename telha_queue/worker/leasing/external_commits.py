@@ -7,12 +7,11 @@ committed, succeeds after a rollback, and meets a locked row while the transacti
 
 from __future__ import annotations
 
-from typing import Any
-
+from telha_queue._internal._worker import Ending
 from telha_queue._internal.skip_locked import skipping_locked
 from telha_queue.engines.optional import has_database
 from telha_queue.errors import JobNotFound, LeaseConflict
-from telha_queue.job import JobRecord, JobState
+from telha_queue.job import JobState
 from telha_queue.worker.execution.invoker import log_ignored_error
 from telha_queue.worker.execution.outcome import Done, Failed, Outcome
 from telha_queue.worker.job import Job
@@ -32,16 +31,16 @@ def adopt_completion(job: Job, outcome: Outcome, rejection: object) -> bool:
 
     The application's transaction releases no dependents and wakes no waiters. Raises if the job cannot be read.
     """
-    engine: Any = job.queue._engine
-    if not _shows_completion(job, rejection) or not has_database(job.queue._engine):
+    engine = job.queue._engine
+    if not _shows_completion(job, rejection) or not has_database(engine):
         return False
-    if job._completed is None and job.job_id.bytes not in engine.updated_by_application.copy():
+    if job._ending_record is None and job.job_id.bytes not in engine.updated_by_application.copy():
         return False  # another caller has used this lease, so the handler has lost it, as on the other engines
-    record: JobRecord = job._completed or job.queue.get(job.scope, job.job_id)
-    job._note_committed(record)
+    record = job._ending_record or job.queue.get(job.scope, job.job_id)
+    job._advance_ending(Ending.COMPLETED, record)
     if record.has_dependents:
         skipping_locked(engine.release_dependents, [record.job_id.bytes])
-    engine.database.notify(finished=True)
+    engine.notify_finished()
     if isinstance(outcome, Failed) and outcome.error != _NOT_COMMITTED.error:
         log_ignored_error(job, outcome)
     return True
@@ -49,7 +48,7 @@ def adopt_completion(job: Job, outcome: Outcome, rejection: object) -> bool:
 
 def _shows_completion(job: Job, rejection: object) -> bool:
     if isinstance(rejection, JobNotFound):  # retention may purge a completed job before its handler ends
-        return job._completed is not None and job.lost.reason != "cancelled"
+        return job._ending_record is not None and job.lost.reason != "cancelled"
     if not isinstance(rejection, LeaseConflict):
         return False
     return rejection.state == JobState.COMPLETED and rejection.held == rejection.presented

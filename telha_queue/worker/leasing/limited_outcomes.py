@@ -12,7 +12,7 @@ import threading
 from collections.abc import Callable
 from contextlib import suppress
 
-from telha_queue._internal._worker import Phase
+from telha_queue._internal._worker import Ending, Phase
 from telha_queue.errors import JobError, StorageError, UnsupportedByEngine
 from telha_queue.facade.throttling import LimitSpec, record_limit_key
 from telha_queue.queue import Queue
@@ -72,7 +72,9 @@ class LimitedOutcomes:
     def put(self, holder: RunningJob, outcomes: dict[RunningJob, Outcome]) -> None:
         """Submit the claimed outcomes of a holder's jobs, or withhold them if the handler occupies a limit."""
         running = [
-            job for job in outcomes if job.started_ns and job.phase is not Phase.STARTING and job._released is None
+            job
+            for job in outcomes
+            if job.started_ns and job.phase is not Phase.STARTING and job._ending is not Ending.RELEASED
         ]
         limited = self._limited(running) if running else []
         for job, outcome in outcomes.items():
@@ -94,7 +96,7 @@ class LimitedOutcomes:
     def give_up(self, job: RunningJob) -> None:
         """Submit a job's withheld outcome, if any, although its handler has not returned."""
         are_limits_unknown = self._is_stopping and self._last_limits is None
-        if self.submit(job) and not are_limits_unknown and job._released is None:
+        if self.submit(job) and not are_limits_unknown and job._ending is not Ending.RELEASED:
             log.error(
                 "job %s (%s): freeing its slot under a running or ordered limit, although its handler still runs",
                 job.record.job_id, job.task.kind,

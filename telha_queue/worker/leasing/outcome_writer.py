@@ -21,7 +21,7 @@ from contextvars import copy_context
 from queue import SimpleQueue
 from typing import Any
 
-from telha_queue._internal._worker import set_write_results, split_completions, split_stored
+from telha_queue._internal._worker import Ending, set_write_results, split_completions, split_stored
 from telha_queue._internal.skip_locked import LOCKED_RETRY_SECS, skipping_locked
 from telha_queue.engines.optional import has_database
 from telha_queue.errors import (
@@ -237,12 +237,12 @@ class OutcomeWriter:
                     adopt_completion(job, job.outcome, job.write_result)
             if job.is_completed and type(job.write_result) is not JobRecord:
                 job.set_outcome(DONE)  # the handler's completion has committed; ignore any later error or timeout
-                job.write_result = job._completed or self._read_back(job)
-            if job._release_ended is not None and isinstance(job.write_result, LeaseConflict):
-                job._release_ended.wait()  # a commit of `Job.releasing` that has yet to return may be the cause
-            if job._released is not None:
+                job.write_result = job._ending_record or self._read_back(job)
+            if job._ending is Ending.RELEASING and isinstance(job.write_result, LeaseConflict):
+                job._release_done.wait()  # a commit of `Job.releasing` that has yet to return may be the cause
+            if job._ending is Ending.RELEASED:
                 job.set_outcome(Requeued())
-                job.write_result = job._released
+                job.write_result = job._ending_record
             if isinstance(job.write_result, REJECTIONS):
                 job.set_outcome(rejection_failure(job.outcome, job.write_result))
                 self._write_endings([job])
