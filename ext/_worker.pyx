@@ -28,8 +28,9 @@ cpdef enum Ending:  # described in _worker.pyi
     OPEN = 0
     RELEASING = 1
     WRITTEN = 2
-    RELEASED = 3
-    COMPLETED = 4
+    DEFERRED = 3
+    RELEASED = 4
+    COMPLETED = 5
 
 
 cdef class JobBase:
@@ -40,6 +41,7 @@ cdef class JobBase:
     cdef readonly Ending _ending
     cdef readonly JobRecord _ending_record
     cdef public object _release_done
+    cdef public object _completion
     cdef public object _queue
     cdef public object _task
     cdef public object _lost

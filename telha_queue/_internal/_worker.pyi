@@ -10,6 +10,7 @@ from typing_extensions import disjoint_base
 
 from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
+from telha_queue.worker.completing import Completion
 from telha_queue.worker.task import AnyTask
 
 _Job = TypeVar("_Job", bound=RunningJobBase)
@@ -34,8 +35,10 @@ class Ending(IntEnum):
     """`releasing` has begun to commit. If that fails, the job keeps this state, and ends like an open one."""
     WRITTEN = 2
     """`completing` has written into the application's transaction, which may or may not commit."""
-    RELEASED = 3
-    COMPLETED = 4
+    DEFERRED = 3
+    """That transaction has committed inside the block, so the worker stores the completion after the handler."""
+    RELEASED = 4
+    COMPLETED = 5
 
 @disjoint_base
 class JobBase:
@@ -55,6 +58,8 @@ class JobBase:
         """The record that `completing` or `releasing` has written. Assigning `is_completed` provides none."""
     _release_done: Event
     """Exists from `RELEASING` on, and is set when that commit has returned or raised."""
+    _completion: Completion | None
+    """Set before a block of `completing` advances `_ending`."""
     _queue: Queue
     """None in a task's process, where `Job.queue` raises."""
     _task: AnyTask

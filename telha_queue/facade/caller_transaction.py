@@ -10,6 +10,7 @@ from telha_queue.errors import InvalidArgument
 ENDED = "the transaction ended during the call; await the call before you commit or roll back"
 _IDLE = 0
 """libpq's status of a connection without a transaction."""
+_CLOSED = 4
 
 
 class CallerTransaction:
@@ -42,6 +43,19 @@ class CallerTransaction:
         if self._transaction is not None:
             return not self._transaction.is_active
         return self._is_idle() and not self._was_idle
+
+    def is_open(self) -> bool:
+        """Return whether any transaction is open now, even a failed one."""
+        if self._is_sqlalchemy():
+            if self._blocking.in_transaction():
+                return True
+            # A session may have joined the transaction of a connection, which outlasts its own.
+            bind: Any = getattr(self._blocking, "bind", None)
+            return hasattr(bind, "in_transaction") and bind.in_transaction()
+        if hasattr(self._driver, "pgconn"):
+            return self._driver.pgconn.transaction_status not in (_IDLE, _CLOSED)
+        driver = getattr(self._driver, "_con", self._driver)  # asyncpg's proxy has none once it is back in its pool
+        return driver is not None and not driver.is_closed() and driver.is_in_transaction()
 
     def require_current(self) -> None:
         """Raise InvalidArgument if `has_ended`."""

@@ -17,11 +17,13 @@ from telha_queue.engines.postgres.database import CLUSTER_ID, IDENTITY_COLUMNS, 
 from telha_queue.engines.postgres.session import Session
 from telha_queue.errors import InvalidArgument, InvalidType, UnsupportedByEngine
 from telha_queue.facade.repeated_keys import Holder
+from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 
 T = TypeVar("T")
 Runner = Callable[[Callable[[], Any]], Any]
+TransactionId = tuple[int, bytes]
 AnyConnection = psycopg.Connection[Any] | psycopg.AsyncConnection[Any]
 
 NO_TRANSACTION = (
@@ -30,7 +32,15 @@ NO_TRANSACTION = (
 )
 _IDENTIFY_SECS = 1.0
 _SETTINGS = f"SELECT {IDENTITY_COLUMNS}, current_setting('transaction_isolation')"
-_TRANSACTION_START = "SELECT timestamptz_send(transaction_timestamp())"
+_STATUS_SECS = 2.0
+# After a restart or a failover, a server may give the ID of a lost transaction to another. Its start time tells.
+_TRANSACTION_ID = "SELECT pg_current_xact_id()::text::bigint, timestamptz_send(pg_postmaster_start_time())"
+_TRANSACTION_STATUS = """
+    SELECT CASE
+        WHEN timestamptz_send(pg_postmaster_start_time()) <> $2::bytea THEN 'unknown'
+        WHEN id = pg_current_xact_id_if_assigned() THEN 'current'
+        ELSE coalesce(pg_xact_status(id), 'unknown')
+    END FROM CAST($1::bigint::text AS xid8) id"""
 _ONLY_WRITES = "using() supports enqueue, enqueue_many, enqueue_chained and transaction; use the queue for other calls"
 
 
@@ -45,6 +55,7 @@ class TransactionalQueue(Queue):
         self._named_scopes = queue._named_scopes
         self._shared_calls = PerProcess()  # stays empty, because its writes belong to the application's transaction
         self._queue = queue
+        self._database: Database = self._engine._engine.database
 
     def close(self) -> None:
         """Do nothing: the queue and the connection stay open."""
@@ -60,10 +71,32 @@ class TransactionalQueue(Queue):
         holder: Holder | None = self._engine._run(partial(self._queue._key_holder, scope, key))
         return holder
 
-    def _transaction_start(self) -> bytes:
-        """Check the connection, and return a value that tells its transaction from the earlier and later ones."""
-        [(started_at,)] = self._engine._run(partial(self._engine._engine.database.read, _TRANSACTION_START))
-        return bytes(started_at)
+    def _join(self, job: JobRecord) -> TransactionId:
+        """Check the connection, and identify its transaction. Also cache the job's scope, which a handler may read."""
+
+        def join() -> TransactionId:
+            _ = job.scope
+            [(number, started_at)] = self._database.read(_TRANSACTION_ID)
+            return number, bytes(started_at)
+
+        transaction: TransactionId = self._engine._run(join)
+        return transaction
+
+    def _status(self, transaction: TransactionId) -> str:
+        """Return "current" for the connection's transaction, or "committed", "aborted", "in progress" or "unknown"."""
+        status: str = self._engine._run(partial(self._read_status, transaction))
+        return status
+
+    def _status_elsewhere(self, transaction: TransactionId, *, may_wait: bool) -> str:
+        """Like `_status`, on the queue's own connection. Unless it `may_wait` for one, it may return "unknown"."""
+        if may_wait:
+            return self._read_status(transaction)
+        status = _in_background(partial(self._read_status, transaction))
+        return status.result() if wait([status], _STATUS_SECS).done else "unknown"
+
+    def _read_status(self, transaction: TransactionId) -> str:
+        status: str = self._database.read(_TRANSACTION_STATUS, transaction)[0][0]
+        return status
 
     def _unsupported(self, *args: object, **kwargs: object) -> NoReturn:
         raise UnsupportedByEngine(_ONLY_WRITES)
@@ -198,15 +231,21 @@ def _is_new_primary(database: Database, session: Session, started_at: bytes) -> 
     Only the queue's own connection can tell that server from a restored copy. But a pooler may have none to give until
     the application's transaction ends, so after a short wait it is enough that the cluster is the same.
     """
-    own: Future[bytes] = Future()
-
-    def identify() -> None:
-        try:
-            own.set_result(database.identify()[1])
-        except BaseException as error:  # noqa: BLE001  # the caller raises it
-            own.set_exception(error)
-
-    threading.Thread(target=identify, name="telha-identify", daemon=True).start()
+    own = _in_background(database.identify)
     if database.cluster_id and not wait([own], _IDENTIFY_SECS).done:
         return session.execute(CLUSTER_ID) == database.cluster_id
-    return own.result() == started_at
+    return own.result()[1] == started_at
+
+
+def _in_background(read: Callable[[], T]) -> Future[T]:
+    """Start a read on the queue's own connection, for a caller that cannot wait for it indefinitely."""
+    future: Future[T] = Future()
+
+    def run() -> None:
+        try:
+            future.set_result(read())
+        except BaseException as error:  # noqa: BLE001  # the caller raises it
+            future.set_exception(error)
+
+    threading.Thread(target=run, name="telha-read", daemon=True).start()
+    return future

@@ -7,14 +7,35 @@ from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ContextDecorator
 from functools import partial
-from typing import Any
+from typing import Any, NamedTuple
 
+from telha_queue._internal._worker import Ending
 from telha_queue.errors import InvalidArgument
+from telha_queue.facade.buffered_reports import commit_with_reports
 from telha_queue.facade.caller_transaction import CallerTransaction
 from telha_queue.facade.connecting import load_run_using
 from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
 from telha_queue.transaction import Transaction, WriteSet
+
+OnEnd = Callable[[Ending, JobRecord | None, WriteSet | None, WriteSet | None], None]
+"""Receives the job's new state and record, then the `reports` and `work` of its `Completion`."""
+
+_ENDED = (
+    "the connection's transaction ended inside the block of completing(), so the job cannot commit with its rows; "
+    "commit or roll back after the block"
+)
+
+
+class Completion(NamedTuple):
+    """What a block of `Job.completing` leaves for the worker."""
+
+    has_value: bool
+    """Whether the block was given a value or a result."""
+    reports: WriteSet | None
+    """The progress and output that were still buffered, and that the application's transaction may not store."""
+    work: WriteSet | None
+    """The operations of a deferred block."""
 
 
 class Completing(ContextDecorator):
@@ -76,6 +97,11 @@ class Completing(ContextDecorator):
 class CompletingInTransaction(Completing):
     """Writes on the application's connection. Entering checks it, before the block can commit rows on an unusable one.
 
+    The end of the block depends on the transaction in which it began. If that is still open, it takes the completion.
+    If it has committed, a retry would repeat its rows, so the completion is deferred to the worker. Otherwise the block
+    raises. None of this waits for a second connection while the application has a transaction open: a pooler may have
+    none to give until that ends.
+
     The methods that take a view run while the connection is lent to the queue; see `Queue.using`.
     """
 
@@ -83,12 +109,17 @@ class CompletingInTransaction(Completing):
         self,
         connection: object,
         queue: Queue,
+        lease: JobRecord,
         add_completion: Callable[[Transaction], None],
-        flush: Callable[[], None],
-        on_written: Callable[[JobRecord], None],
+        buffered_reports: Callable[[], WriteSet | None],
+        on_end: OnEnd,
     ) -> None:
-        super().__init__(queue, add_completion, flush, on_written)
         self._connection = connection
+        self._queue = queue
+        self._lease = lease
+        self._add_completion = add_completion
+        self._buffered_reports = buffered_reports
+        self._on_end = on_end
         self._view: Any = queue.using(connection)  # raises unless the queue is in PostgreSQL
 
     def __enter__(self) -> Transaction:
@@ -99,24 +130,61 @@ class CompletingInTransaction(Completing):
         await self._lend(self._begin)
         return self._tx
 
-    async def _write_async(self) -> None:
-        await self._lend(self._write_through)
-
     def _begin(self, view: Any) -> None:
-        self._transaction_start = view._transaction_start()
+        self._first = view._join(self._lease)
+        self._status = ""
+        """That of the first transaction at the end of the block, once it is known."""
+        self._has_transaction = True
         self._open(Transaction(self._commit, self._queue._now_us, self._queue._max_payload_bytes))
 
+    def _write(self) -> None:
+        try:
+            self._require_transaction()
+            self._write_through(self._view)
+        except Exception as error:  # each driver has its own for a failed transaction
+            if not self._defer(self._status or self._ask_elsewhere(), error):
+                raise
+
+    async def _write_async(self) -> None:
+        try:
+            self._require_transaction()
+            await self._lend(self._write_through)
+        except Exception as error:
+            if not self._defer(self._status or await asyncio.to_thread(self._ask_elsewhere), error):
+                raise
+
+    def _require_transaction(self) -> None:
+        """A statement would begin another transaction, which nothing might end."""
+        self._has_transaction = CallerTransaction(self._connection).is_open()
+        if not self._has_transaction:
+            raise InvalidArgument(_ENDED)
+
     def _write_through(self, view: Any) -> None:
-        self._view = view
-        self._write()
+        self._view, self._status = view, view._status(self._first)
+        if self._status != "current":
+            raise InvalidArgument(_ENDED)
+        self._block.__exit__(None, None, None)
+        self._on_end(Ending.WRITTEN, self._tx.jobs[0], self._reports, None)
+
+    def _ask_elsewhere(self) -> str:
+        """Read the status on the queue's connection, because the application's is idle, closed or unusable."""
+        status: str = self._view._status_elsewhere(self._first, may_wait=not self._has_transaction)
+        return status
+
+    def _defer(self, status: str, error: Exception) -> bool:
+        """Leave the block to the worker, and return True, if its first transaction has committed. Or discard it."""
+        if status == "committed":
+            self._block.__exit__(None, None, None)
+        else:
+            self._block.__exit__(type(error), error, error.__traceback__)
+        return status == "committed"
 
     def _commit(self, work: WriteSet) -> Any:
-        if self._view._transaction_start() != self._transaction_start:
-            raise InvalidArgument(
-                "the connection's transaction ended inside the block of completing(), so the job cannot commit with "
-                "its rows; commit or roll back after the block"
-            )
-        return self._view._commit(work, False)
+        self._reports = self._buffered_reports()
+        if self._status == "current":
+            return commit_with_reports(self._view, work, self._reports)
+        self._on_end(Ending.DEFERRED, None, self._reports, work)
+        return None, []  # `Transaction.jobs` then raises that it is not committed
 
     async def _lend(self, work: Callable[[Queue], None]) -> None:
         # A shared pool could queue the call behind others that wait for its locks. The second thread cancels the first.

@@ -14,19 +14,20 @@ from contextlib import AbstractContextManager, contextmanager, suppress
 from datetime import timedelta
 from functools import partial
 from operator import methodcaller
-from typing import Any, Protocol
+from typing import Any, Protocol, cast
 from uuid import UUID
 
 from telha_queue._internal._worker import Ending, JobBase
 from telha_queue._internal.times import to_secs
 from telha_queue.errors import ConfigError, InvalidArgument, JobError, JobNotFound, LeaseConflict, UnsupportedByEngine
 from telha_queue.facade.arguments import progress
+from telha_queue.facade.buffered_reports import reports_of
 from telha_queue.facade.limit_arguments import reported_cost
 from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
-from telha_queue.transaction import Transaction
-from telha_queue.worker.completing import Completing, CompletingInTransaction
+from telha_queue.transaction import Transaction, WriteSet
+from telha_queue.worker.completing import Completing, CompletingInTransaction, Completion
 from telha_queue.worker.deaths import Death
 
 log = logging.getLogger("telha_queue.worker")
@@ -162,6 +163,13 @@ class JobOutput(Protocol):
         """Drop further items."""
 
 
+class _QueueOutput(JobOutput, Protocol):
+    """The writer in a process that has the queue, and can therefore use `Job.completing`."""
+
+    def unwritten(self) -> list[tuple[bytes, bytes]]:
+        """Return the rows that would store the buffered items. Does not block."""
+
+
 class Job(JobBase):
     """A leased job, as seen by its handler. The worker renews the lease automatically."""
 
@@ -258,24 +266,32 @@ class Job(JobBase):
         `value` is stored as the result through the task's codec, and `result` as it is. On an event loop, use
         `async with`.
 
-        The block allows no other operation on this job. Afterwards, the return value is ignored, an exception is only
-        logged, and neither middleware nor the rest of a batch can undo the completion.
+        The block allows no other operation on this job. Afterwards, an exception is only logged, and neither middleware
+        nor the rest of a batch can undo the completion. The return value is ignored, with one warning per kind unless
+        it is None or the block has a `value` or `result`.
 
         `using` is a PostgreSQL connection or session, as for a task's `using`; an async one needs `async with`. The end
         of the block then writes into its transaction, and the job is completed if and when that commits:
         - Commit after the block, in the handler or its middleware, and let the block's exceptions roll back. Entering
-          the block begins the transaction if the driver has yet to. Ending it inside the block raises InvalidArgument.
+          the block begins the transaction if the driver has yet to, and assigns it a transaction ID.
+        - If that transaction commits inside the block, and the block ends normally, the worker completes the job after
+          the handler, whatever else happens in it, and warns once per kind. This is not atomic: a crash before then
+          repeats the rows. `tx.jobs` is not available, and a rejected operation of `tx` makes the job dead.
+        - If it rolls back inside the block, the end of the block raises InvalidArgument.
         - After a rollback, the attempt fails with the handler's exception, or with a retryable error if there is none.
           The handler may instead repeat the block in a new transaction.
         - Dependents are released once the handler and its middleware have ended, or by a reaper if the worker dies.
         - A transaction that is still open then delays only this job's outcome, whether or not the job has timed out
           or its worker is stopping. A cancellation waits for it too.
+        - The block, with its progress and output, needs no other connection. `checkpoint`, `stats` and `report_cost`
+          do, so behind a pooler call them before the transaction begins.
         - After the block, progress, output and costs are dropped. `checkpoint`, `stats`, `releasing` and a block
           without `using` raise JobError, because they could wait forever for the handler's own lock.
         - A workflow and its steps cannot use it; gather a task that does. `App.testing` ignores the connection, and
           completes the job at the end of the block. Any other queue outside PostgreSQL raises UnsupportedByEngine.
         """
         queue = self.queue
+        on_end = partial(self._note_completion, value is not _NO_VALUE or result is not None)
         if value is not _NO_VALUE:
             result = self._encode_result(value, result)
         add_completion = methodcaller("complete", self.record, result=result, late=self._task.limits.late)
@@ -283,8 +299,11 @@ class Job(JobBase):
             raise JobError("completing(using=...) is not available in a workflow or its steps; call it in a child task")
         if using is None or getattr(queue, "_ignores_using", False):
             self._require_no_external_commit("completing() without using")
-            return Completing(queue, add_completion, self._flush, partial(self._advance_ending, Ending.COMPLETED))
-        return CompletingInTransaction(using, queue, add_completion, self._flush, self._note_written)
+            return Completing(queue, add_completion, self._flush, partial(on_end, Ending.COMPLETED))
+        if self._ending is Ending.DEFERRED:
+            raise JobError("completing() cannot be repeated, because its first block has committed the job's rows")
+        self._stop_waiting_for_progress()
+        return CompletingInTransaction(using, queue, self.record, add_completion, self._buffered_reports, on_end)
 
     def _encode_result(self, value: object, result: bytes | None) -> bytes | None:
         if result is not None:
@@ -293,12 +312,26 @@ class Job(JobBase):
             raise ConfigError(f"task {self.kind!r} keeps no result; omit value, or declare it with keeps_result=True")
         return self._task.encoded(value)
 
-    def _note_written(self, completed: JobRecord) -> None:
-        self._advance_ending(Ending.WRITTEN, completed)
-        self._report_progress(None)  # also keeps the outcome off the worker's fast path, which would complete the job
+    def _note_completion(
+        self,
+        has_value: bool,
+        ending: Ending,
+        record: JobRecord | None,
+        reports: WriteSet | None = None,
+        work: WriteSet | None = None,
+    ) -> None:
+        self._completion = Completion(has_value, reports, work)
+        self._advance_ending(ending, record)
+        if ending is Ending.WRITTEN:  # progress keeps the outcome off the worker's fast path, which would complete it
+            self._report_progress(None)
+
+    def _buffered_reports(self) -> WriteSet | None:
+        """Return what `_flush` would write. Does not block."""
+        output = [] if self._output is None else cast(_QueueOutput, self._output).unwritten()
+        return reports_of(self.record, self._buffered_progress(), output)
 
     def _require_no_external_commit(self, call: str) -> None:
-        if self._ending is Ending.WRITTEN:
+        if self._ending in (Ending.WRITTEN, Ending.DEFERRED):
             raise JobError(f"{call} is not available after completing(using=...); call it before that block")
 
     @contextmanager
@@ -427,6 +460,12 @@ class Job(JobBase):
 
     def _flush_progress(self) -> None:
         """Write the buffered progress, if any."""
+
+    def _buffered_progress(self) -> tuple[float, str | None] | None:
+        return None
+
+    def _stop_waiting_for_progress(self) -> None:
+        """Keep `progress` from waiting for a connection, because the handler may hold the last that a pooler has."""
 
     def __repr__(self) -> str:
         return f"<Job {self.job_id} ({self.kind}), attempt {self.record.attempts + 1}>"

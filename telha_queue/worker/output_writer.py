@@ -174,6 +174,13 @@ class OutputWriter:
             if self._stored_bytes > MAX_OUTPUT_BYTES:
                 self._delete(self._oldest_rows(position))
 
+    def unwritten(self) -> list[_Row]:
+        """Return the rows of a flush, for a transaction that ends the job. They stay, since it may roll back."""
+        rows, position = self._unwritten_rows()
+        if rows:
+            rows.append((self._keys.head, _HEAD.pack(position, self._stored_bytes + sum(map(_size_bytes, rows)))))
+        return rows
+
     def finalize(self, tx: Transaction, position: int) -> None:
         """Flush, and make a marked position final if a transaction commits."""
         if position:
@@ -241,7 +248,7 @@ class OutputWriter:
 
     def _flush_periodically(self) -> None:
         idle_flushes = 0
-        while not self._stopped.wait(FLUSH_SECS):
+        while not self._stopped.wait(FLUSH_SECS) and not self._job._has_written_outcome:
             with self._buffer_lock:
                 idle_flushes = 0 if self._items or self._unwritten else idle_flushes + 1
                 if idle_flushes == _IDLE_FLUSHES:

@@ -4,7 +4,7 @@ from contextlib import closing
 
 import pytest
 
-from telha_queue import App, Scope, current_job
+from telha_queue import App, JobState, Scope, current_job, current_jobs
 from telha_queue.errors import JobFailed
 from telha_queue.facade.operations import Permission
 from telha_queue.server.tokens import Tokens
@@ -42,3 +42,22 @@ def test_a_servers_worker_can_store_a_value_but_not_join_a_transaction(served_di
             assert stored.result(TIMEOUT_SECS) == 5
             with pytest.raises(JobFailed, match="needs a queue in the application's database"):
                 refused.result(TIMEOUT_SECS)
+
+
+@pytest.mark.parametrize("batch", [None, 2])
+@pytest.mark.parametrize(
+    ("options", "returned", "count"),
+    [({}, 0, 1), ({}, None, 0), ({"value": None}, 0, 0), ({"value": 1}, 0, 0), ({"result": b"1"}, 0, 0)],
+)
+def test_an_ignored_value_gets_one_warning(app, caplog, options, returned, count, batch):
+    @app.task(batch=batch)
+    def refund():
+        for job in current_jobs():
+            with job.completing(**options):
+                pass
+        return [returned] * len(current_jobs()) if batch else returned
+
+    with app.testing() as queue:
+        refund.enqueue(), refund.enqueue()
+        assert [job.state for job in queue.run_due()] == [JobState.COMPLETED] * 2
+    assert ["completing(value=...)" in message for message in caplog.messages] == [True] * count

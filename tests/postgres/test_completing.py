@@ -352,7 +352,7 @@ def test_invalid_use(app, connect, ledger):
         with pytest.raises(errors.InvalidType, match="must be a psycopg"), job.completing(using="postgresql://"):
             pass
         with pytest.raises(errors.InvalidArgument, match="ended inside"), job.completing(using=connection):
-            connection.commit()
+            connection.rollback()
         with pytest.raises(errors.InvalidArgument, match="not both"):
             job.completing(value=1, result=b"1")
         with pytest.raises(errors.InvalidType):

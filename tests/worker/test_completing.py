@@ -128,3 +128,35 @@ def test_timeout_after_commit_counts_as_completed(queue, clock, start_worker, wa
     clock.advance(secs=6)
     wait_until(lambda: worker.counters.total("completed") == 1)
     assert completed_jobs(queue)[0].attempts == 0
+
+
+@pytest.mark.parametrize("is_completed", [True, False])
+def test_a_handler_may_assign_is_completed(queue, start_worker, wait_until, is_completed):
+    @task("split", keeps_result=True)
+    def own(job: Job) -> bytes:
+        job.is_completed = True
+        job.is_completed = is_completed
+        if is_completed:
+            queue.complete(job.record, result=b"own")
+        return b"returned"
+
+    worker = start_worker(own)
+    queue.enqueue(ACME, "split")
+    wait_until(lambda: worker.counters.total("completed") == 1)
+    assert completed_jobs(queue)[0].result == (b"own" if is_completed else b"returned")
+
+
+def complete_in_process(job: Job) -> None:
+    with job.completing(using=object()):
+        raise AssertionError("the block could write rows")
+
+
+in_process = task("split", process=True)(complete_in_process)
+
+
+@pytest.mark.matrix
+def test_a_process_task_is_refused_before_its_block_runs(queue, start_worker, wait_until):
+    job = queue.enqueue(ACME, "split", max_attempts=1)
+    start_worker(in_process)
+    wait_until(lambda: queue.get(ACME, job.job_id).state is JobState.DEAD)
+    assert "not available with process=True" in queue.get(ACME, job.job_id).last_error

@@ -13,6 +13,7 @@ from datetime import timedelta
 from telha_queue._internal._facade import token
 from telha_queue._internal._worker import Ending
 from telha_queue._internal.skip_locked import skipping_locked
+from telha_queue._internal.warn_once import WarnOnce
 from telha_queue.config import SCHEDULE_KIND
 from telha_queue.engines.lease_status import status_of
 from telha_queue.errors import ConfigError, JobNotFound, LeaseConflict
@@ -34,7 +35,12 @@ from telha_queue.worker.execution.outcome import (
 )
 from telha_queue.worker.hooks import Lifespan, Middleware, ResourceFactory, validate_hooks
 from telha_queue.worker.job import Job
-from telha_queue.worker.leasing.external_commits import adopt_completion, unless_committed
+from telha_queue.worker.leasing.external_commits import (
+    adopt_completion,
+    complete_deferred,
+    store_reports,
+    unless_committed,
+)
 from telha_queue.worker.leasing.lease_recovery import LeaseRecovery
 from telha_queue.worker.leasing.outcome_writer import requeue, to_failure
 from telha_queue.worker.leasing.stop_reports import report_stop
@@ -156,6 +162,10 @@ def _settle_handled(invoker: Invoker, job: Job, outcome: Outcome) -> JobRecord:
         stored = skipping_locked(_settle, job, with_backoff(outcome, job))  # no other thread would end the transaction
         invoker.telemetry.end(job, Done() if job.is_completed else outcome)
         return stored
+    if job._ending is Ending.DEFERRED:
+        log_ignored_error(job, outcome)
+        invoker.telemetry.end(job, Done())
+        return skipping_locked(_settle_deferred, job, invoker.warnings)
     if (committed := job._ending_record) is None:
         if job._task.output is not None and job.lost:  # as in a worker, it must not complete late
             outcome = Requeued()
@@ -164,6 +174,13 @@ def _settle_handled(invoker: Invoker, job: Job, outcome: Outcome) -> JobRecord:
     invoker.telemetry.end(job, Done())
     log_ignored_error(job, outcome)
     return committed
+
+
+def _settle_deferred(job: Job, warnings: WarnOnce) -> JobRecord:
+    try:
+        return complete_deferred(job, warnings)
+    except (LeaseConflict, *REJECTIONS) as error:  # after a conflict, the failure is rejected too
+        return _write_outcome(job, rejection_failure(Done(), error))
 
 
 def _settle(job: Job, outcome: Outcome) -> JobRecord:
@@ -180,6 +197,7 @@ def _write_outcome(job: Job, outcome: Outcome) -> JobRecord:
         if isinstance(outcome, Done):
             return queue.complete(record, result=outcome.result, late=limits.late)
         if isinstance(outcome, Failed):
+            store_reports(job)
             return store_failure(queue, limits.on_dead, to_failure(job, outcome))
         return requeue(queue, record, outcome)
     except LeaseConflict as conflict:

@@ -18,6 +18,8 @@ from contextvars import Context, copy_context
 from types import AsyncGeneratorType, CoroutineType, GeneratorType
 from typing import Any, TypeVar
 
+from telha_queue._internal._worker import Ending
+from telha_queue._internal.warn_once import WarnOnce
 from telha_queue.config import HARD_PAYLOAD_BYTES
 from telha_queue.worker.execution.batch_call import Attempt, fail_remaining, retry_if_shared, run_batch_handler
 from telha_queue.worker.execution.event_loop import LoopThread
@@ -41,6 +43,10 @@ _NULL = Done(b"null")
 _NO_VALUE = object()
 """Replaces the value of a handler that did not return, when middleware has suppressed the exception."""
 _LOST_BEFORE_START = "the lease ended before the handler started"
+_IGNORED_VALUE = (
+    "job %s (%s): the handler's return value is ignored after completing(), so the job has no result; "
+    "store one with completing(value=...)"
+)
 
 
 class Invoker:
@@ -54,6 +60,7 @@ class Invoker:
         self._loop = loop
         self._boundary = ForkBoundary()
         self.lifespan = Lifespan(hooks, loop)
+        self.warnings = WarnOnce(log)
 
     def call(self, task: AnyTask, jobs: Sequence[Job]) -> list[Outcome]:
         """Run a synchronous handler in the calling thread, and return one outcome per job."""
@@ -217,7 +224,9 @@ class Invoker:
             return _unstarted_failure(value)
         if not task.keeps_result or value is _NO_VALUE:
             return DONE
-        if job._ending_record is not None:  # the handler has ended its job, so the value is ignored
+        if job._has_written_outcome:
+            if value is not None and job._completion is not None and not job._completion.has_value:
+                self.warnings.warn(("value", task.kind), _IGNORED_VALUE, job.job_id, task.kind)
             return DONE
         try:
             result = task.encoded(value)
@@ -230,9 +239,10 @@ class Invoker:
 
 def log_ignored_error(job: Job, outcome: Outcome) -> None:
     """Log the exception, if any, of a handler that has already committed `Job.completing` or `Job.releasing`."""
-    if isinstance(outcome, Done) or (outcome is CANCELLED and not job.is_completed):
+    is_released = job._ending is Ending.RELEASED
+    if isinstance(outcome, Done) or (outcome is CANCELLED and is_released):
         return
-    action, error = "completing" if job.is_completed else "releasing", getattr(outcome, "error", "Released")
+    action, error = "releasing" if is_released else "completing", getattr(outcome, "error", "Released")
     log.error("job %s (%s): handler raised after %s the job: %s", job.job_id, job.kind, action, error)
 
 

@@ -1,29 +1,70 @@
-"""Recognizes a completion that the application has committed in its own PostgreSQL transaction.
+"""Ends a job whose completion depends on the application's own PostgreSQL transaction.
 
 The worker does not ask whether that transaction has committed, because the answer could change before it acts. It
 writes the attempt's outcome, which after `Job.completing` is a failure. That write is rejected if the completion has
 committed, succeeds after a rollback, and meets a locked row while the transaction is open.
+
+A transaction that has committed inside the block lacks the completion, which the worker then writes as the outcome.
 """
 
 from __future__ import annotations
 
 from telha_queue._internal._worker import Ending
 from telha_queue._internal.skip_locked import skipping_locked
+from telha_queue._internal.warn_once import WarnOnce
 from telha_queue.engines.optional import has_database
-from telha_queue.errors import JobNotFound, LeaseConflict
-from telha_queue.job import JobState
+from telha_queue.errors import InvalidArgument, JobError, JobLocked, JobNotFound, LeaseConflict, StorageError, TooBusy
+from telha_queue.facade.buffered_reports import commit_with_reports
+from telha_queue.job import JobRecord, JobState
 from telha_queue.worker.execution.invoker import log_ignored_error
-from telha_queue.worker.execution.outcome import Done, Failed, Outcome
+from telha_queue.worker.execution.outcome import Done, Failed, Outcome, summarize
 from telha_queue.worker.job import Job
 
 _NOT_COMMITTED = Failed(
     "the transaction of completing(using=...) did not commit; commit it before the handler or its middleware ends"
+)
+_NOT_ATOMIC = (
+    "job %s (%s): the transaction was committed inside the block of completing(using=...), so the completion is not "
+    "atomic with its rows, and a crash could repeat them; commit after the block"
 )
 
 
 def unless_committed(outcome: Outcome) -> Outcome:
     """Return the outcome to write for a job whose completion is in the application's transaction."""
     return _NOT_COMMITTED if isinstance(outcome, Done) else outcome
+
+
+def complete_deferred(job: Job, warnings: WarnOnce) -> JobRecord:
+    """Write the block of a job whose ending is `DEFERRED`.
+
+    Raises InvalidArgument if one of its operations is rejected. That fails the job for good, as a rejected result does,
+    so its rows are not repeated.
+    """
+    completion = job._completion
+    assert completion is not None
+    assert completion.work is not None
+    warnings.warn(("commit", job.kind), _NOT_ATOMIC, job.job_id, job.kind)
+    try:
+        [record, *_], _ = commit_with_reports(job.queue, completion.work, completion.reports)
+    except (JobLocked, LeaseConflict, StorageError, TooBusy):
+        raise
+    except JobError as error:
+        raise InvalidArgument(
+            f"the rows were committed inside completing(using=...), so a retry would repeat them: {summarize(error)}"
+        ) from None
+    job._advance_ending(Ending.COMPLETED, record)
+    return record
+
+
+def has_unstored_writes(job: Job) -> bool:
+    """Whether the job's block was deferred, or needs `store_reports`."""
+    return (completion := job._completion) is not None and (completion.reports or completion.work) is not None
+
+
+def store_reports(job: Job) -> None:
+    """Before a failure, write the progress and output that were lost with the job's completion, if any."""
+    if job._completion is not None and job._completion.reports is not None:
+        job.queue._commit(job._completion.reports, False)
 
 
 def adopt_completion(job: Job, outcome: Outcome, rejection: object) -> bool:

@@ -23,6 +23,7 @@ from typing import Any
 
 from telha_queue._internal._worker import Ending, set_write_results, split_completions, split_stored
 from telha_queue._internal.skip_locked import LOCKED_RETRY_SECS, skipping_locked
+from telha_queue._internal.warn_once import WarnOnce
 from telha_queue.engines.optional import has_database
 from telha_queue.errors import (
     CorruptionError,
@@ -42,7 +43,12 @@ from telha_queue.worker.execution.outcome import DONE, REJECTIONS, Done, Failed,
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.execution.stop_deadline import StopDeadline
 from telha_queue.worker.job import Job
-from telha_queue.worker.leasing.external_commits import adopt_completion
+from telha_queue.worker.leasing.external_commits import (
+    adopt_completion,
+    complete_deferred,
+    has_unstored_writes,
+    store_reports,
+)
 from telha_queue.worker.leasing.refills import Refill
 from telha_queue.worker.leasing.releasing import release_together
 from telha_queue.worker.reactions import store_failure
@@ -89,6 +95,7 @@ class OutcomeWriter:
         self._on_batch_done = on_batch_done
         self._on_locked = on_locked
         self._on_answer = on_answer
+        self._warnings = WarnOnce(log)
         self._writing = threading.Lock()
         self._wakeups: SimpleQueue[None] = SimpleQueue()
         self._busy_since = math.inf
@@ -232,6 +239,9 @@ class OutcomeWriter:
         for job in batch:
             if isinstance(job.outcome, Requeued) and not job._has_committed and job.write_result is None:
                 self._write([job], self._release)
+            if job._ending is Ending.DEFERRED and job.write_result is None:
+                job.set_outcome(DONE)  # the handler's rows have committed; ignore any later error or timeout
+                self._write([job], self._complete_deferred)
             if not job._has_committed:
                 with suppress(JobError):  # the rejection is reported, and a reaper releases the dependents
                     adopt_completion(job, job.outcome, job.write_result)
@@ -249,8 +259,8 @@ class OutcomeWriter:
         self._conclude(self._set_locked_aside(batch))
 
     def _write_endings(self, jobs: Sequence[RunningJob], maybe_applied: bool = False) -> None:
-        self._write([job for job in jobs if not _may_react(job)], self._finish, maybe_applied)
-        for job in filter(_may_react, jobs):
+        self._write([job for job in jobs if not _fails_alone(job)], self._finish, maybe_applied)
+        for job in filter(_fails_alone, jobs):
             self._write([job], self._fail_alone)
 
     def _set_locked_aside(self, batch: Sequence[RunningJob]) -> Sequence[RunningJob]:
@@ -278,7 +288,7 @@ class OutcomeWriter:
     def _finish(self, jobs: Sequence[RunningJob], **lease: Any) -> Sequence[JobRecord]:
         """Store the completions and failures among the jobs in one write. Returns the jobs that it has leased."""
         done, records, results, others = split_completions(jobs, Done)
-        failed = [job for job in others if type(job.outcome) is Failed and not _may_react(job)]
+        failed = [job for job in others if type(job.outcome) is Failed and not _fails_alone(job)]
         failures = [to_failure(job, job.outcome) for job in failed]
         written, leased = self._queue.finish_many(records, results, failures, late=self._late, **lease)
         if any(type(each) is not JobLocked for each in written):
@@ -289,8 +299,17 @@ class OutcomeWriter:
     def _fail_alone(self, jobs: Sequence[RunningJob]) -> None:
         [job] = jobs
         try:
+            store_reports(job)
             job.write_result = store_failure(self._queue, job.task.limits.on_dead, to_failure(job, job.outcome))
         except LeaseConflict as conflict:  # as a result, so that `_write` can tell whether an earlier try has applied
+            job.write_result = conflict
+        self._on_answer()
+
+    def _complete_deferred(self, jobs: Sequence[RunningJob]) -> None:
+        [job] = jobs
+        try:
+            job.write_result = complete_deferred(job, self._warnings)
+        except LeaseConflict as conflict:  # see `_fail_alone`
             job.write_result = conflict
         self._on_answer()
 
@@ -405,9 +424,9 @@ def _may_have_applied(error: BaseException) -> bool:
     return getattr(error, "outcome", "none") == "unknown"
 
 
-def _may_react(job: RunningJob) -> bool:
-    """Whether the outcome needs a write of its own, which may also enqueue the job of `on_dead`."""
-    return type(job.outcome) is Failed and job.task.limits.on_dead is not None
+def _fails_alone(job: RunningJob) -> bool:
+    """Whether the outcome is a failure that needs a write of its own, for `on_dead` or after `Job.completing`."""
+    return type(job.outcome) is Failed and (job.task.limits.on_dead is not None or has_unstored_writes(job))
 
 
 def to_failure(job: Job, outcome: Outcome) -> Failure:
