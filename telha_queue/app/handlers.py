@@ -12,9 +12,11 @@ from types import UnionType
 from typing import Annotated, Any, Union, get_args, get_origin
 
 from telha_queue.errors import ConfigError, JobError
+from telha_queue.membership import is_deferred
 from telha_queue.model.workflow_rows import Rows
 from telha_queue.worker.codecs import BadPayload
 from telha_queue.worker.codecs.signatures import evaluate, is_async_handler, signature_of
+from telha_queue.worker.deaths import is_reaction
 from telha_queue.worker.decorated import awaiting
 from telha_queue.worker.job import Job
 from telha_queue.worker.task import Task
@@ -81,7 +83,7 @@ def call_directly(task: Task[..., Any], function: Callable[..., Any]) -> None:
         try:
             given = arguments(job)
         except BadPayload as error:
-            given = _child_arguments(task, job, error)
+            given = _tolerated_arguments(task, job, error)
         return function(**given)
 
     vars(task)["run"] = run
@@ -121,7 +123,7 @@ def workflow_handler(function: Callable[..., Any], *, retries_before_except: boo
 
 
 def tolerate_removed_fields(task: Task[..., Any], *, is_workflow: bool) -> None:
-    """Let a workflow that has begun, or a job from one, ignore the parameters and fields that a deploy has removed."""
+    """Let a workflow that has begun, a job from one or a reaction ignore removed parameters and fields."""
     strict = task._arguments
 
     def arguments(job: Job) -> dict[str, Any]:
@@ -129,25 +131,44 @@ def tolerate_removed_fields(task: Task[..., Any], *, is_workflow: bool) -> None:
             return strict(job)
         except BadPayload as error:
             if not is_workflow:
-                return _child_arguments(task, job, error)
+                return _tolerated_arguments(task, job, error)
             if read_restart(Rows(job.queue, job.scope, job.job_id)):
                 return {}  # the run takes its arguments from that step
             if isinstance(task.codec, TypedCodec) and any(read_steps(job.queue, job.scope, job.job_id)):
                 with suppress(ValueError, TypeError):
                     return decode_arguments(task, job.payload, is_accepted=True)
-            return _child_arguments(task, job, error)
+            return _tolerated_arguments(task, job, error)
 
     vars(task)["_arguments"] = arguments
 
 
-def _child_arguments(task: Task[..., Any], job: Job, error: BadPayload) -> dict[str, Any]:
-    """Decode a payload that a workflow stored, without what a deploy has removed. Otherwise raise `error`."""
-    if is_from_workflow(job.record):
-        with suppress(ValueError, TypeError):
+def _tolerated_arguments(task: Task[..., Any], job: Job, error: BadPayload) -> dict[str, Any]:
+    """Decode a payload that a workflow or `on_dead` stored, without what a deploy has removed. Otherwise raise `error`.
+
+    A reaction or a deferred job cleans up after work that may have invalidated its arguments, for example by deleting a
+    file. It therefore skips their constraints too.
+    """
+    with suppress(Exception):  # a custom codec can raise anything
+        if is_reaction(job.record) or is_deferred(job.record):
+            arguments = _accepted_arguments(task, job.payload)
+            log.warning("job %s (%s) runs although its arguments are no longer valid: %s", job.job_id, job.kind, error)
+            return arguments
+        if is_from_workflow(job.record):
             arguments = decode_arguments(task, job.payload)
             log.warning("job %s (%s) ignores part of the payload from its workflow: %s", job.job_id, job.kind, error)
             return arguments
     raise error
+
+
+def _accepted_arguments(task: Task[..., Any], payload: bytes) -> dict[str, Any]:
+    """Decode a payload of any codec, without constraints or removed parameters."""
+    if isinstance(task.codec, TypedCodec):
+        return decode_arguments(task, payload, is_accepted=True)
+    arguments = {
+        name: value for name, value in task.codec.decode(payload).items() if name in task._signature.parameters
+    }
+    task._binder.check(arguments)
+    return arguments
 
 
 def _admits_flow(hint: Any) -> bool:

@@ -73,7 +73,8 @@ class WorkflowOptions(HandlerOptions, total=False):
     The worker applies pydantic's usual conversions, such as "3" to 3, and the handler's defaults. A mismatch, an
     unknown argument or an unknown dataclass field makes the job dead with BadPayload. A pydantic model follows its own
     configuration. A job that a workflow enqueued ignores unknown arguments and fields with a warning, because a deploy
-    may have removed them, unless `flow.start` gave it your own idempotency key.
+    may have removed them, unless `flow.start` gave it your own idempotency key. So does the job of an `on_dead` task.
+    That job and a deferred one also skip constraints and validators that fail, such as `FilePath` for a deleted file.
 
     A model keeps its `model_fields_set`, so a handler can apply a partial update with `exclude_unset=True`. Unset
     fields are not stored, and take the worker's defaults. A field is stored anyway, and arrives as set, if it comes

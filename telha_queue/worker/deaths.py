@@ -6,6 +6,8 @@ from collections.abc import Mapping
 from typing import NamedTuple
 from uuid import UUID
 
+from telha_queue.job import JobRecord
+
 _HEADERS = "telha-dead-job", "telha-dead-reason", "telha-dead-error"
 _MAX_ERROR_BYTES = 800
 
@@ -31,3 +33,14 @@ class Death(NamedTuple):
             return cls(UUID(job_id), reason, error)
         except (KeyError, ValueError):
             return None
+
+
+def reaction_key(job_id: UUID, lease_generation: int) -> str:
+    """Return the idempotency key of the reaction to a job's death under one lease."""
+    return f"death of {job_id} lease {lease_generation}"
+
+
+def is_reaction(job: JobRecord) -> bool:
+    """Whether `on_dead` enqueued this job. The headers do not suffice, because a handler may pass its own on."""
+    death = Death._from_headers(job.headers)
+    return death is not None and (job.idempotency_key or "").startswith(f"death of {death.job_id} ")

@@ -30,7 +30,7 @@ from telha_queue.facade.arguments import failure_info
 from telha_queue.job import Failure, JobRecord, JobSpec, JobState, Unique, explained_error
 from telha_queue.model.transitions import Rejection, policy_for, step
 from telha_queue.queue import Queue
-from telha_queue.worker.deaths import Death
+from telha_queue.worker.deaths import Death, reaction_key
 from telha_queue.worker.execution.outcome import REJECTIONS, summarize
 from telha_queue.worker.job import Job
 from telha_queue.worker.retry_classification import Permanent, Retry
@@ -111,7 +111,7 @@ def _options_of(failure: Failure) -> dict[str, Any]:
 
 def _job_for(reaction: JobSpec, death: Death, source: JobRecord, lease_generation: int) -> JobSpec:
     """Describe the reaction to a death. `source` has the payload: it is the dead job's lease, or its guard."""
-    key = f"death of {death.job_id} lease {lease_generation}"
+    key = reaction_key(death.job_id, lease_generation)
     return reaction._replace(payload=source.payload, idempotency_key=key, headers=death._to_headers())
 
 

@@ -1,0 +1,100 @@
+"""Reactions and deferred jobs run even if their arguments would no longer pass validation."""
+
+import json
+from pathlib import Path
+
+import pytest
+from pydantic import FilePath, PositiveInt
+
+from telha_queue import Flow, JobState, current_job
+from telha_queue.worker import JSON
+
+
+@pytest.fixture
+def upload(tmp_path):
+    (path := tmp_path / "upload").touch()
+    return path
+
+
+def declare_clean_up(app, style):
+    """Return a task of the given style, and a list of the arguments that it receives."""
+    seen = []
+
+    def sync(upload: FilePath) -> None:
+        seen.append(upload)
+
+    async def coroutine(upload: FilePath) -> None:
+        seen.append(upload)
+
+    def batch(upload: list[FilePath]) -> None:
+        seen.extend(upload)
+
+    def workflow(flow: Flow, upload: FilePath) -> None:
+        seen.append(upload)
+
+    if style == "workflow":
+        return app.workflow(workflow), seen
+    function = {"sync": sync, "async": coroutine, "batch": batch}[style]
+    return app.task(batch=4 if style == "batch" else None)(function), seen
+
+
+@pytest.mark.parametrize("style", ["sync", "async", "batch", "workflow"])
+def test_reaction_skips_constraints(app, upload, style):
+    clean_up, seen = declare_clean_up(app, style)
+
+    @app.task(max_attempts=1, on_dead=clean_up)
+    def parse(upload: FilePath) -> None:
+        upload.unlink()
+        raise ValueError("not a PDF")
+
+    with app.testing() as queue:
+        parse.enqueue(upload)
+        queue.run_due()
+    assert seen == [upload]
+
+
+@pytest.mark.parametrize("style", ["sync", "async", "batch", "workflow"])
+def test_deferred_job_skips_constraints_but_a_started_one_does_not(app, upload, style):
+    clean_up, seen = declare_clean_up(app, style)
+
+    @app.workflow
+    def ingest(flow: Flow, path: Path) -> None:
+        flow.defer("clean up", clean_up.spec(path))
+        flow.start("start", clean_up.spec(path))
+        path.unlink()
+
+    with app.testing() as queue:
+        ingest.enqueue(upload)
+        queue.run_due()
+        [started] = queue.list(state=JobState.DEAD)
+        assert (started.kind, started.depends_on) == (clean_up.task.kind, ())
+    assert seen == [upload]
+
+
+@pytest.mark.parametrize("options", [{}, {"codec": JSON}], ids=["typed", "json"])
+def test_reaction_ignores_a_removed_parameter_but_needs_the_others(app, options):
+    def handle(name: str) -> None:
+        seen.append((current_job().kind, name))
+
+    seen = []
+    app.task("parse", on_dead=app.task("mark_failed", **options)(handle), **options)(handle)
+    with app.testing() as queue:
+        for arguments in {"name": "a", "removed": 1}, {"removed": 1}:
+            queue.enqueue(app.scope, "parse", json.dumps(arguments).encode())
+        queue.run_due()
+        assert len(queue.list(kinds="mark_failed", state=JobState.DEAD)) == 1
+    assert seen == [("mark_failed", "a")]
+
+
+def test_job_with_the_headers_of_a_reaction_is_validated(app):
+    @app.task
+    def notify(count: PositiveInt) -> None: ...
+
+    @app.task
+    def mark_failed() -> None:
+        queue.enqueue(app.scope, "notify", b'{"count":0}', headers=current_job().headers)
+
+    with app.testing() as queue:
+        app.task("parse", max_attempts=1, on_dead=mark_failed)(lambda: 1 / 0).enqueue()
+        queue.run_due()
+        assert [job.dead_reason for job in queue.list(kinds="notify")] == ["not_retryable"]
