@@ -81,7 +81,8 @@ class WorkflowOptions(HandlerOptions, total=False):
     from a factory such as `uuid4`, its default was modified in place, or it identifies a member of a union.
 
     Annotations are evaluated on first use, in the task's module, except that of an explicit task's job. One that names
-    a local class, an import under `TYPE_CHECKING` or an unsupported type raises ConfigError then.
+    a local class, an import under `TYPE_CHECKING` or an unsupported type raises ConfigError then. A worker evaluates
+    them when it starts, and logs a warning for each task that has such a parameter or return type.
 
     `JSON` and `MSGPACK` (extra `worker`) ignore annotations, and deliver tuples as lists. `JSON` converts keys to
     strings, and `MSGPACK` keeps their types. Enqueueing raises InvalidArgument for what they cannot store, such as a

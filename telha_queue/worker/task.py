@@ -52,7 +52,7 @@ from telha_queue.worker.job import Job
 from telha_queue.worker.monitoring import tracing
 from telha_queue.worker.retry_classification import ErrorRules
 from telha_queue.worker.scheduling.cron import Recurrence
-from telha_queue.worker.typed import Typed
+from telha_queue.worker.typed import Typed, TypedCodec
 
 P = ParamSpec("P")
 R = TypeVar("R")
@@ -228,6 +228,10 @@ class _Task(Generic[R]):
                 warm_up(self.keeps_result)
             _ = self.output and self.output.format
 
+    def _annotation_problems(self) -> Iterable[str]:
+        """Describe how the handler's annotations would make its jobs fail."""
+        return ()
+
     def _spec(self, spec_class: type[S], payload: bytes) -> S:
         """Build a `JobSpec`, adding the current trace context to its headers."""
         options = tracing.with_context(self.defaults) if tracing.is_enabled() else self.defaults
@@ -297,6 +301,9 @@ class Task(_Task[R], Generic[P, R]):
 
     def _create_codec(self, factory: CodecFactory) -> Codec:
         return factory.for_handler(self.__wrapped__, self._signature.parameters.keys())
+
+    def _annotation_problems(self) -> Iterable[str]:
+        return self.codec._annotation_problems(self.keeps_result) if isinstance(self.codec, TypedCodec) else ()
 
     def _arguments(self, job: Job) -> dict[str, Any]:
         try:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import inspect
 import sys
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Iterator
 from functools import cached_property, lru_cache
 from typing import TYPE_CHECKING, Any
 
@@ -78,6 +78,18 @@ class TypedCodec:
 
     def _warm_up(self, keeps_result: bool) -> None:
         _ = self._arguments, keeps_result and self.result_format
+
+    def _annotation_problems(self, keeps_result: bool) -> Iterator[str]:
+        """Describe what the annotations prevent. Builds the formats, as the first job would."""
+        try:
+            _ = self._arguments
+        except Exception as error:  # noqa: BLE001  # an annotation is an arbitrary expression
+            yield f"cannot read its arguments: {error}"
+        try:
+            if keeps_result and self.result_format.is_never_storable:
+                yield f"cannot store its result: JSON cannot restore {short_repr(self.result_format.annotation)}"
+        except Exception as error:  # noqa: BLE001
+            yield f"cannot store its result: {error}"
 
     @property
     def _label(self) -> str:

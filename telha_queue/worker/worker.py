@@ -362,6 +362,9 @@ class Worker:
         if self._worker_run_loop.memory is not None and not self._worker_run_loop.has_begun:
             raise ConfigError("max_memory_bytes requires Worker.run, which returns so that the process can be replaced")
         self._open_resources()
+        for task in self._worker_settings.tasks:
+            for problem in task._annotation_problems():  # no error: the name may yet be defined, or the task unused
+                log.warning("task %r %s", task.kind, problem)
         with self._worker_lifecycle.lock, ExitStack() as on_error:
             self._worker_lifecycle.require_new()
             on_error.callback(self._executor.close_resources)
