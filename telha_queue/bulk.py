@@ -24,6 +24,7 @@ from telha_queue.facade import arguments as check
 from telha_queue.facade.waiting import sleep_until
 from telha_queue.job import FINISHED_STATES, ID_BYTES, KEY_BYTES, JobRecord, JobRecords, JobState, Outcomes
 from telha_queue.membership import Membership
+from telha_queue.model import postponed_rows
 from telha_queue.model.transitions import Operation
 from telha_queue.scope import SCOPE_BYTES, Scope, exact_text
 from telha_queue.search import CURSOR as SEARCH_CURSOR
@@ -160,6 +161,7 @@ class Bulk:
         self._groups: dict[tuple[Scope, str], int] = {}
         self._first: list[JobRecord] = []
         self._steps = Data(STEPS_FAMILY, engine)
+        self._postponed = Data(postponed_rows.JOBS_FAMILY, engine)
         self._refuse = _refusal_rule(action, which)
         self._reasons: Counter[str] = Counter()
         self._previewed: set[bytes] = set()
@@ -205,7 +207,7 @@ class Bulk:
         def is_included(workflow: JobRecord) -> bool:
             return workflow.key in keys or workflow.key in self._previewed or (is_whole and self._includes(workflow))
 
-        membership = Membership(self._find, self._steps, is_included, self._dependents_of)
+        membership = Membership(self._find, self._steps, is_included, self._dependents_of, self._postponed)
         reasons = [self._refuse(membership, job) for job in batch]
         self._reasons.update(filter(None, reasons))
         return [job for job, reason in zip(batch, reasons, strict=True) if reason is None]

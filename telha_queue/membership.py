@@ -18,6 +18,7 @@ from telha_queue.config import GUARD_KIND, REACTION_HEADER, SIGNAL_KIND, WAKE_KI
 from telha_queue.data import Data
 from telha_queue.errors import CorruptRecord, JobNotFound, PermissionDenied, UnsupportedByEngine
 from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec, JobState, shown_error
+from telha_queue.model.postponed_rows import PostponedKey
 from telha_queue.model.workflow_rows import Place, RowKeys, is_uncollected, place_of, step_fields
 
 # Why a workflow cancels a child. These texts are stored, so they must not change.
@@ -91,7 +92,7 @@ class Membership:
     """The rules of one action, with cached reads. Each `refuse_` method returns the reason to skip a job, or None.
 
     `find` looks up a workflow by id, and `is_included` says whether the action also changes that workflow. Only
-    `refuse_purge` needs `dependents_of`.
+    `refuse_purge` needs `dependents_of` and `postponed`, the family of postponed jobs.
     """
 
     def __init__(
@@ -100,11 +101,13 @@ class Membership:
         steps: Data,
         is_included: Callable[[JobRecord], bool] = lambda _: False,
         dependents_of: Callable[[JobRecord], Iterable[JobRecord]] = lambda _: (),
+        postponed: Data | None = None,
     ) -> None:
         self._find = find
         self._steps = steps
         self._is_included = is_included
         self._dependents_of = dependents_of
+        self._postponed = postponed
         self._origins: dict[Place, _Origin | None] = {}
 
     def refuse_retry(self, job: JobRecord) -> str | None:
@@ -164,13 +167,15 @@ class Membership:
 
     def _awaits_guard(self, job: JobRecord) -> bool:
         """A cancellation gets no `on_dead` job, so a purge may follow it at once."""
-        if job.state is not JobState.DEAD or not job.has_dependents or job.dead_reason == "cancelled":
+        if job.state is not JobState.DEAD or job.dead_reason == "cancelled":
             return False
-        try:
-            guards = filter(is_guard, self._dependents_of(job))
-            return any(guard.state is not JobState.COMPLETED and not self._is_included(guard) for guard in guards)
-        except _UNREADABLE:
-            return False
+        with suppress(*_UNREADABLE):
+            guards = filter(is_guard, self._dependents_of(job) if job.has_dependents else ())
+            if any(guard.state is not JobState.COMPLETED and not self._is_included(guard) for guard in guards):
+                return True
+            if job.crashes and self._postponed is not None:  # a worker that stores a final failure removes these rows
+                return bool(self._postponed.scan(PostponedKey(job.scope, GUARD_KIND, job.job_id).job_prefix, limit=1))
+        return False
 
     def _goes_on(self, job_id: UUID) -> bool:
         try:

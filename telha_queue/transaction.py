@@ -190,8 +190,8 @@ class Transaction:
         key must not be empty. The last write to a key wins; only a lease in the transaction excludes other workers.
         Backups include this data, and job operations and `fsck` leave it alone.
 
-        The families "telha.steps" (steps and live output), "telha.history" (the dashboard's charts) and
-        "telha.internal_scopes" are reserved.
+        The families "telha.steps" (steps and live output), "telha.history" (the dashboard's charts),
+        "telha.internal_scopes", "telha.postponed" and "telha.postponed.payloads" are reserved.
         """
         self._add_put(DataWrite(row_key(family, key), check.blob("value", value, self._max_payload_bytes)))
 

@@ -118,11 +118,14 @@ class TaskOptions(WorkflowOptions, total=False):
     - A guard runs when its job has ended, in any worker of the app, without middleware. It then purges itself. Limits
       and pauses that cover all kinds apply to it, and a bulk cancellation skips it while its job goes on.
     - A token needs `enqueue`, for crashes also `read:work_item`, and the permission to write for purging guards.
-    - A full backlog or a missing permission is logged, and delays neither the attempt nor its outcome. A guard tries
-      five times to enqueue a refused job, and is then dead until an operator retries it. Without a guard, a
-      refused job is lost.
+    - A job or guard that a full backlog refuses is stored outside the backlog, without delaying the attempt or its
+      outcome. Any worker with `on_dead` enqueues it once there is room. Through a server, that needs release 0.6.0 or a
+      token that may write all scopes. A payload of 16 MiB or more cannot be stored in that way.
+    - A missing permission is logged. A guard tries five times to enqueue a job that is refused for that reason, and is
+      then dead until an operator retries it. Without a guard, that job is lost.
     - Retention and bulk purges keep a dead job until its guard has completed or is purged. A job that is purged by id,
-      or retried and then purged, before its guard runs gets no reaction to a crash. That is logged.
+      or retried and then purged, before its guard runs gets no reaction to a crash. That is logged. Retention does not
+      wait for a guard that is still outside the backlog, so a worker must then run within `purge_after_secs`.
     - Release 0.4.0 adds no guards, runs none and keeps no job for one. A death in its worker counts only if the job
       already has a guard.
     """

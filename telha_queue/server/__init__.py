@@ -16,9 +16,12 @@ A token for particular scopes is restricted as follows:
 - `throttle` cools down only those keys, or else pauses the job's kind in its scope.
 - It sees the workers of its scopes. Of a worker that leases from all scopes, it sees no running count, and only the
   kinds and schedules that occur in its own; above 1,024 kinds, the worker's patterns that match one.
-- Of the application data, it can use only the steps and live output of its scopes: the keys in the family `telha.steps`
+- Of the application data, it can use the steps and live output of its scopes: the keys in the family `telha.steps`
   that start with the scope's 32-byte key. As for all data, reading needs `read:work_item`, and writing
   `write:work_item`.
+- Its only other data is its scopes' keys in `telha.postponed` and `telha.postponed.payloads`, which hold the jobs of
+  `on_dead` that await room in a backlog. Any token may read these with `lease`, and needs `lease` and `enqueue` to
+  write them.
 """
 
 from __future__ import annotations

@@ -39,6 +39,7 @@ from telha_queue.facade.operations import OPERATIONS, Check, Operations
 from telha_queue.facade.wakeup_queue import WakeupQueue, always_connected
 from telha_queue.job import Exact, Failure, JobRecord, JobSpec, KindArgument, Lease
 from telha_queue.limits import Limit, LimitOverride, LimitUsage, WaitReason
+from telha_queue.model import postponed_rows
 from telha_queue.queue import MAX_LIST, Queue
 from telha_queue.render import overrides
 from telha_queue.render.disk import DiskUsage, disk_usage
@@ -566,11 +567,17 @@ def _overrides_in(
 def _authorize_key(principal: Principal, permission: Permission, family: str, key: bytes) -> bytes:
     """Authorize access to a key or prefix of application data, and return it as immutable bytes.
 
-    A workflow's row belongs to the scope that its key starts with. Any other key requires all scopes.
+    The row of a workflow or a postponed job belongs to the scope that its key starts with. Any other key requires all
+    scopes.
     """
-    principal.require(permission)
+    is_postponed_job = family in postponed_rows.FAMILIES
+    if is_postponed_job and permission is Permission.WRITE:  # a worker will enqueue it, and deleting it ends it
+        principal.require(Permission.ENQUEUE)
+        principal.require(Permission.LEASE)
+    elif not (is_postponed_job and principal.has_permission(Permission.LEASE)):  # a lease would reveal as much
+        principal.require(permission)
     key, scope = blob("key", key, MAX_KEY_BYTES, is_fixed=True), None
-    if family == STEPS_FAMILY:
+    if family == STEPS_FAMILY or is_postponed_job:
         with suppress(InvalidScope):
             scope = Scope(key[:SCOPE_BYTES])
     principal.require_scope(scope)

@@ -3,15 +3,18 @@
 A worker that stores the final failure enqueues the reaction in the same transaction. A crashed worker stores nothing,
 so a job that a crash could end first gets a *guard*: a dependent job, which runs once the job has ended and enqueues
 the reaction if that is due. Both use one idempotency key per death. That key may be purged before a late guard runs, so
-the transaction also *dismisses* the guard. docs/internals/format.md specifies these jobs.
+the transaction also *dismisses* the guard.
+
+A reaction or guard that a full backlog refuses is *postponed*: the same write stores it as rows of application data,
+and postponed.py enqueues it later. follow_ups.py has both forms of these jobs.
 """
 
 from __future__ import annotations
 
 import json
 import logging
-from collections.abc import Iterable, Sequence
-from contextlib import suppress
+from collections.abc import Callable, Iterable, Sequence
+from contextlib import AbstractContextManager, suppress
 from typing import Any
 from uuid import UUID
 
@@ -24,53 +27,53 @@ from telha_queue.errors import (
     IdempotencyConflict,
     JobError,
     JobNotFound,
+    PayloadTooLarge,
+    PermissionDenied,
     UniqueConflict,
 )
 from telha_queue.facade.arguments import failure_info
-from telha_queue.job import Failure, JobRecord, JobSpec, JobState, Unique, explained_error
+from telha_queue.job import Failure, JobRecord, JobSpec, JobState, explained_error
 from telha_queue.model.transitions import Rejection, policy_for, step
 from telha_queue.queue import Queue
-from telha_queue.worker.deaths import Death, reaction_key
+from telha_queue.transaction import Transaction
+from telha_queue.worker.deaths import Death
 from telha_queue.worker.execution.outcome import REJECTIONS, summarize
+from telha_queue.worker.follow_ups import DISMISSED_HEADER, GUARD_ATTEMPTS, LEASE_HEADER, Guard, Reaction, delete_rows
 from telha_queue.worker.job import Job
 from telha_queue.worker.retry_classification import Permanent, Retry
 from telha_queue.worker.task import AnyTask, task
 
 log = logging.getLogger("telha_queue.worker")
 
-_LEASE_HEADER = "telha-lease"
-_DISMISSED_HEADER = "telha-dismissed"
-_GUARD_ATTEMPTS = 5
-"""Few, because under an ordered limit a retrying guard holds back the jobs that would make room in a full backlog."""
-_UNKNOWN = "unknown"
-_REFUSALS = (*REJECTIONS, BacklogFull, CorruptionError, IdempotencyConflict, JobNotFound, UniqueConflict)
+REFUSALS = (*REJECTIONS, BacklogFull, CorruptionError, IdempotencyConflict, JobNotFound, UniqueConflict)
 """Errors that may concern only the reaction, and that repeating the write would not overcome."""
+PURGED_WARNING = "job %s was purged before its guard ran; if it crashed, it gets no on_dead job"
+_UNKNOWN = "unknown"
 
 
-def store_failure(queue: Queue, reaction: JobSpec | None, failure: Failure) -> JobRecord:
-    """Like `Queue.fail`, and enqueue the reaction if the job dies. A refused reaction is only logged."""
+def store_failure(queue: Queue, on_dead: JobSpec | None, failure: Failure) -> JobRecord:
+    """Like `Queue.fail`, and enqueue or postpone the reaction if the job dies. A refusal of both is only logged."""
     record = failure.lease
     assert isinstance(record, JobRecord)
-    if reaction is None or (reason := _predict_dead_reason(queue, record, failure)) is None:
-        stored = queue.fail(record, failure.error, **_options_of(failure))
-        if reaction is not None and stored.dead_reason is not None:  # the settings or the time have changed
-            try:
-                death = Death(record.job_id, stored.dead_reason, failure.error)
-                queue.enqueue(record.scope, **_job_for(reaction, death, record, record.lease_generation)._asdict())
-            except JobError as error:
-                _log_refusal(record, error)
-        return stored
-    death = Death(record.job_id, reason, failure.error)
-    try:
-        job = _job_for(reaction, death, record, record.lease_generation)
-        if _crash_may_end(record, queue.config):
-            with suppress(BacklogFull, UniqueConflict):  # whatever refused the guard refuses its dismissal too
-                return _fail_with(queue, failure, job, _guard_of(record, reaction))
-        return _fail_with(queue, failure, job, None)
-    except _REFUSALS as error:
-        stored = queue.fail(record, failure.error, **_options_of(failure))
-        _log_refusal(record, error)
-        return stored
+    if on_dead is None:
+        return queue.fail(record, failure.error, **_options_of(failure))
+
+    def follow_ups(reason: str, *, has_dependents: bool = False) -> tuple[Reaction, Guard | None]:
+        """Return the reaction, and the guard that the job may have."""
+        death = Death(record.job_id, reason, failure.error)
+        guard = Guard.of(record, on_dead) if has_dependents or _crash_may_end(record, queue.config) else None
+        return Reaction(record.scope, on_dead, record.payload, death, record.lease_generation), guard
+
+    if (reason := _predict_dead_reason(queue, record, failure)) is not None:
+        with suppress(*REFUSALS):  # the failure must be stored regardless
+            return _fail_and_react(queue, failure, *follow_ups(reason))
+    stored = queue.fail(record, failure.error, **_options_of(failure))
+    if stored.dead_reason is not None:  # refused above, or the settings or the time have changed
+        try:
+            _react_afterwards(queue, *follow_ups(stored.dead_reason, has_dependents=stored.has_dependents))
+        except JobError as error:
+            log_refusal(record.job_id, error)
+    return stored
 
 
 def _predict_dead_reason(queue: Queue, record: JobRecord, failure: Failure) -> str | None:
@@ -81,63 +84,127 @@ def _predict_dead_reason(queue: Queue, record: JobRecord, failure: Failure) -> s
     return None if isinstance(failed, Rejection) else failed.dead_reason
 
 
-def _fail_with(queue: Queue, failure: Failure, reaction: JobSpec, guard_spec: JobSpec | None) -> JobRecord:
-    """Store a final failure, enqueue its reaction and dismiss its guard, in one write.
-
-    If the job survives after all, the dependency holds the reaction back until it is cancelled.
-    """
-    scope, job_id = failure.lease.scope, failure.lease.job_id
-    with queue.transaction() as tx:
-        tx.fail(failure.lease, failure.error, **_options_of(failure))
-        tx.enqueue_many(scope, [reaction._replace(depends_on=[job_id], dependency_policy="proceed")])
-        if guard_spec is not None:
-            headers = {**(guard_spec.headers or {}), _DISMISSED_HEADER: "1"}
-            tx.enqueue_many(scope, [guard_spec._replace(payload=b"", headers=headers)])
-    stored, enqueued = tx.jobs[:2]
-    if stored.state is not JobState.DEAD:
-        try:
-            queue.cancel(scope, enqueued.job_id, "the failed job will be retried")
-        except JobError as error:
-            log.error("job %s did not die, but its on_dead job %s remains: %s", job_id, enqueued.job_id, error)
-        if guard_spec is not None:
-            with suppress(JobError):  # the next attempt restores the guard too
-                queue.enqueue(scope, **guard_spec._asdict())
+def _fail_and_react(queue: Queue, failure: Failure, reaction: Reaction, guard: Guard | None) -> JobRecord:
+    """Store a failure that is predicted to be final, with its reaction. If the job survives, undo the reaction."""
+    (stored, *enqueued), is_postponed = _write_reaction(queue, reaction, guard, failure)
+    if stored.state is JobState.DEAD:
+        return stored
+    try:
+        if is_postponed:
+            with queue.transaction() as tx:
+                delete_rows(tx, reaction.key)
+        else:
+            queue.cancel(reaction.scope, enqueued[0].job_id, "the failed job will be retried")
+    except JobError as error:
+        log.error("job %s did not die, but its on_dead job remains: %s", stored.job_id, error)
+    if guard is not None:
+        with suppress(JobError):  # the next attempt restores the guard too
+            _add_guard(queue, guard)
     return stored
+
+
+def _react_afterwards(queue: Queue, reaction: Reaction, guard: Guard | None) -> None:
+    """Store the reaction to a failure that has been stored without it."""
+    try:
+        _write_reaction(queue, reaction, guard, None)
+    except PayloadTooLarge:  # a single job may be larger than a transaction
+        queue.enqueue(reaction.scope, **reaction.spec._asdict())
+
+
+def _write_reaction(
+    queue: Queue, reaction: Reaction, guard: Guard | None, failure: Failure | None
+) -> tuple[list[JobRecord], bool]:
+    """In one write, store the failure, enqueue or postpone the reaction, and dismiss the guard.
+
+    Returns the jobs of that write in this order, and whether the reaction is postponed.
+    """
+    spec = reaction.spec
+    if failure is not None:  # if the job survives after all, this holds the reaction back until it is cancelled
+        spec = spec._replace(depends_on=[reaction.death.job_id], dependency_policy="proceed")
+    postponed_guard = guard if guard is not None and guard.is_postponed(queue) else None
+
+    def write(*, postpones: bool, dismissed: Guard | None) -> tuple[list[JobRecord], bool]:
+        with queue.transaction() as tx:
+            if failure is not None:
+                tx.fail(failure.lease, failure.error, **_options_of(failure))
+            if postpones:
+                reaction.postpone(tx)
+            else:
+                tx.enqueue_many(reaction.scope, [spec])
+            if dismissed is not None:
+                tx.enqueue_many(reaction.scope, [dismissed.dismissal])
+            if postponed_guard is not None:
+                delete_rows(tx, postponed_guard.key)
+        if postpones:
+            _log_postponement(reaction)
+        return tx.jobs, postpones
+
+    # A dismissal needs room only if the guard is not in the queue, and is then unnecessary.
+    for postpones in (False, True) if guard is not None else ():
+        with suppress(BacklogFull, UniqueConflict, PermissionDenied):  # an earlier server may deny the rows
+            return write(postpones=postpones, dismissed=guard)
+    with suppress(BacklogFull):
+        return write(postpones=False, dismissed=None)
+    return write(postpones=True, dismissed=None)
+
+
+def enqueue_or_postpone(reaction: Reaction, begin: Callable[[], AbstractContextManager[Transaction]]) -> None:
+    """Add a reaction to the transaction that `begin` opens, or to a second one as rows if the backlog is full."""
+    try:
+        with begin() as tx:
+            tx.enqueue_many(reaction.scope, [reaction.spec])
+    except BacklogFull:
+        with begin() as tx:
+            reaction.postpone(tx)
+        _log_postponement(reaction)
 
 
 def _options_of(failure: Failure) -> dict[str, Any]:
     return dict(zip(Failure._fields[2:], failure[2:], strict=True))
 
 
-def _job_for(reaction: JobSpec, death: Death, source: JobRecord, lease_generation: int) -> JobSpec:
-    """Describe the reaction to a death. `source` has the payload: it is the dead job's lease, or its guard."""
-    key = reaction_key(death.job_id, lease_generation)
-    return reaction._replace(payload=source.payload, idempotency_key=key, headers=death._to_headers())
+def _log_postponement(reaction: Reaction) -> None:
+    log.warning(
+        "job %s: could not enqueue its on_dead job (%s) yet; a worker will once the backlog has room",
+        reaction.death.job_id,
+        reaction.on_dead.kind,
+    )
 
 
-def _log_refusal(record: JobRecord, error: JobError) -> None:
-    log.error("job %s (%s): could not enqueue its on_dead job: %s", record.job_id, record.kind, error)
+def log_refusal(job_id: UUID, error: JobError) -> None:
+    """Report that the queue has rejected the reaction or guard of a job."""
+    log.error("job %s: could not enqueue its on_dead job: %s", job_id, error)
 
 
 def add_guards(jobs: Iterable[Job]) -> None:
     """Enqueue or update the guards that jobs of a task with `on_dead` need. Blocks, and only logs an error."""
     for job in filter(needs_guard, jobs):
+        assert job._task.limits.on_dead is not None
         try:
-            job.queue.enqueue(job.scope, **_guard_of(job.record, job._task.limits.on_dead)._asdict())
+            _add_guard(job.queue, Guard.of(job.record, job._task.limits.on_dead))
         except JobError as error:
             log.error("job %s (%s): on_dead will not follow a crash of this attempt: %s", job.job_id, job.kind, error)
 
 
-def guard_before_reclaim(queue: Queue, lease: JobRecord, reaction: JobSpec) -> None:
+def guard_before_reclaim(queue: Queue, lease: JobRecord, on_dead: JobSpec) -> None:
     """Add the guard that a worker omitted because it died before starting the job."""
     if not _crash_may_end(lease, queue.config):
         return
     try:
         record = queue.get(lease.scope, lease.job_id)  # a server's reply to an update may lack the payload
         if record.state is JobState.LEASED:
-            queue.enqueue(lease.scope, **_guard_of(record, reaction)._asdict())
-    except _REFUSALS as error:
+            _add_guard(queue, Guard.of(record, on_dead))
+    except REFUSALS as error:
         log.error("job %s: on_dead may not follow this crash: %s", lease.job_id, error)
+
+
+def _add_guard(queue: Queue, guard: Guard) -> None:
+    try:
+        queue.enqueue(guard.scope, **guard.spec._asdict())
+    except BacklogFull:
+        queue.get(guard.scope, guard.job_id)  # a token that cannot read the job could never remove the rows
+        with queue.transaction() as tx:
+            guard.postpone(tx)
 
 
 def needs_guard(job: Job) -> bool:
@@ -157,57 +224,49 @@ def _crash_may_end(record: JobRecord, config: QueueConfig) -> bool:
     return crashes_left <= attempts_to_cover or record.expires_at is not None
 
 
-def _guard_of(record: JobRecord, reaction: JobSpec) -> JobSpec:
-    """A job has one guard per operator's retry, because an earlier guard may be due and no longer waits for it."""
-    retried_at = max((event.at for event in record.events if event.transition == "retried"), default=0)
-    options = {name: getattr(reaction, name) for name in ("kind", "priority", "max_attempts", "cost")}
-    return JobSpec(
-        GUARD_KIND,
-        record.payload,
-        priority=0,
-        max_attempts=_GUARD_ATTEMPTS,
-        headers={
-            REACTION_HEADER: json.dumps(options, ensure_ascii=False),
-            _LEASE_HEADER: f"{record.lease_generation}",
-        },
-        unique=Unique(f"guard {retried_at} of {record.job_id}", "leased", "coalesce"),
-        depends_on=[record.job_id],
-        dependency_policy="proceed",
-    )
-
-
-def guard(job: Job) -> None:
+def run_guard(job: Job) -> None:
     """Enqueue the reaction if the guarded job has died of a failed attempt, and then remove this job."""
     try:
-        reaction, first_lease = JobSpec(**json.loads(job.headers[REACTION_HEADER])), int(job.headers[_LEASE_HEADER])
+        on_dead, first_lease = JobSpec(**json.loads(job.headers[REACTION_HEADER])), int(job.headers[LEASE_HEADER])
     except (KeyError, ValueError, TypeError):
         raise Permanent(f"jobs of kind {GUARD_KIND} are enqueued only by workers, for on_dead") from None
     try:
-        deaths = [found for job_id in job.record.depends_on if (found := _find_death(job, job_id, first_lease))]
-        with job.completing() as tx:
-            for death, lease_generation in deaths:
-                tx.enqueue_many(job.scope, [_job_for(reaction, death, job.record, lease_generation)])
-    except JobError as error:  # the backlog may shrink, and another worker may have the permission
+        if (found := _find_death(job, first_lease)) is not None:
+            _complete_with(job, Reaction(job.scope, on_dead, job.payload, *found))
+        else:
+            with job.completing():
+                pass
+    except JobError as error:  # another worker may have the permission
         raise Retry(summarize(error)) from None
     with suppress(JobError):  # without the permission to write, it is left to retention
         job.queue.purge(job.scope, [job.job_id])
 
 
-def _find_death(guard_job: Job, job_id: UUID, first_lease: int) -> tuple[Death, int] | None:
-    """Return a job's first death since a lease, and the generation of the lease that ended in it."""
-    if _DISMISSED_HEADER in guard_job.headers:
+def _complete_with(guard_job: Job, reaction: Reaction) -> None:
+    try:
+        enqueue_or_postpone(reaction, guard_job.completing)
+    except PayloadTooLarge:  # a single job may be larger than a transaction
+        with guard_job.completing():
+            guard_job.queue.enqueue(reaction.scope, **reaction.spec._asdict())
+
+
+def _find_death(guard_job: Job, first_lease: int) -> tuple[Death, int] | None:
+    """Return the result of `death_in_trail` for the guarded job, without reading that if possible."""
+    if DISMISSED_HEADER in guard_job.headers or not guard_job.record.depends_on:  # an import may drop the dependency
         return None
     settled = next((event for event in reversed(guard_job.record.events) if event.transition == "settled"), None)
     if settled is not None and (settled.detail or "").endswith(" completed"):
         return None
+    job_id = guard_job.record.depends_on[0]
     try:
-        return _death_in_trail(guard_job.queue.get(guard_job.scope, job_id), first_lease)
+        return death_in_trail(guard_job.queue.get(guard_job.scope, job_id), first_lease)
     except JobNotFound:  # nothing is left to tell a crash from a cancellation or an expiry
-        log.warning("job %s was purged before its guard ran; if it crashed, it gets no on_dead job", job_id)
+        log.warning(PURGED_WARNING, job_id)
         return None
 
 
-def _death_in_trail(job: JobRecord, first_lease: int) -> tuple[Death, int] | None:
+def death_in_trail(job: JobRecord, first_lease: int) -> tuple[Death, int] | None:
+    """Return a job's first death since a lease, and the generation of the lease that ended in it."""
     found, generation = None, job.lease_generation
     for event in reversed(job.events):
         if generation < first_lease:
@@ -241,6 +300,6 @@ def with_guard(tasks: Sequence[AnyTask]) -> list[AnyTask]:
     others = [each for each in tasks if not each.limits.guarded]
     if any(each.kind == GUARD_KIND for each in others):
         raise ConfigError(f"on_dead needs the kind {GUARD_KIND!r}, which a task has; give that task another kind")
-    guard_task = task(GUARD_KIND, priority=0, max_attempts=_GUARD_ATTEMPTS)(guard)
+    guard_task = task(GUARD_KIND, priority=0, max_attempts=GUARD_ATTEMPTS)(run_guard)
     guard_task.limits.guarded = reactions
     return [*others, guard_task]

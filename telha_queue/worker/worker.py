@@ -10,6 +10,7 @@ A job passes through these components:
 Meanwhile the queue's lease keeper renews leases without the GIL, and `LeaseMonitor` reports lost leases and timeouts
 to the executor. `CancellationWatcher` finds cancelled jobs, `Reclaimer` reclaims the leases of dead workers, and
 `Announcer` keeps the worker in `Queue.workers`. `OutcomeReporter` counts and logs the written outcomes.
+`PostponedJobs` enqueues the jobs of `on_dead` that a full backlog has refused.
 
 `Settings` validates the arguments, `RunLoop` waits for a reason to stop, and `StopSequence` stops the components.
 """
@@ -76,6 +77,7 @@ from telha_queue.worker.monitoring.outcome_reporter import OutcomeReporter
 from telha_queue.worker.monitoring.status import build_status
 from telha_queue.worker.periodic import PeriodicScheduler
 from telha_queue.worker.policy import DEFAULT_LATE, resolve_policy
+from telha_queue.worker.postponed import PostponedJobs
 from telha_queue.worker.processes.forced_exit import ExitPlan
 from telha_queue.worker.processes.memory_limit import MemoryLimit
 from telha_queue.worker.processes.supervisor_link import current_link
@@ -292,6 +294,7 @@ class Worker:
         self._cancellations = CancellationWatcher(queue, self._slots, self._executor.interrupt)
         recovery = LeaseRecovery(queue, scope, tasks) if settings.reaper and policy.recovers_leases else None
         self._reclaimer = Reclaimer(queue, settings.reaper, recovery.note_reclaimed if recovery else None, tasks)
+        self._postponed = PostponedJobs(queue, scope, tasks)
         self._suspects = Suspects(
             queue, tasks, start=self._executor.start, put_outcome=self._writer.put, poll_again=self._slots.notify
         )
@@ -349,6 +352,7 @@ class Worker:
             announcer=self._announcer,
             keeper=self._keeper,
             reclaimer=self._reclaimer,
+            postponed=self._postponed,
             suspects=self._suspects,
             health=self._health,
         )
@@ -383,7 +387,7 @@ class Worker:
             if self._worker_settings.early_reclaim:
                 self._open_lock_file()
             essential = self._writer, self._monitor, self._poller
-            for component in (*essential, self._announcer, self._cancellations, self._reclaimer):
+            for component in (*essential, self._announcer, self._cancellations, self._reclaimer, self._postponed):
                 component.start()
             if self._health is not None:
                 self._health.start()
@@ -481,6 +485,7 @@ class Worker:
         `read:work_item`. Returns False on timeout or if the worker is not running.
         """
         deadline = time.monotonic() + to_secs(timeout_secs)
+        leased_at_last_pass = None
         while self._poller.is_alive and self._slots.wait_drained(deadline - time.monotonic(), self._should_abort):
             self._suspects.wait()
             jobs_leased, remaining_secs = self._slots.jobs_leased, deadline - time.monotonic()
@@ -494,7 +499,10 @@ class Worker:
             # An earlier poll may have leased a job since the slots were drained, before or after the count was read.
             is_drained = self._slots.wait_drained(0)
             if not found_jobs and is_drained and self._slots.jobs_leased == jobs_leased:
-                return self._poller.is_alive
+                if not self._postponed.is_needed or leased_at_last_pass == jobs_leased:
+                    return self._poller.is_alive
+                self._postponed.enqueue()  # poll again regardless, because its thread may have just enqueued a job
+                leased_at_last_pass = jobs_leased
         return False
 
     def _await_limited_job(self, deadline: float) -> bool:

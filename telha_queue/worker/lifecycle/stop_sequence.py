@@ -22,6 +22,7 @@ from telha_queue.worker.lifecycle.state import ControlledWorker
 from telha_queue.worker.monitoring.announcer import Announcer
 from telha_queue.worker.monitoring.failure_log import FailureLog
 from telha_queue.worker.monitoring.health import HealthServer
+from telha_queue.worker.postponed import PostponedJobs
 from telha_queue.worker.slots import Slots
 from telha_queue.worker.task import AnyTask
 
@@ -49,6 +50,7 @@ class StopSequence:
     announcer: Announcer
     keeper: LeaseKeeper
     reclaimer: Reclaimer
+    postponed: PostponedJobs
     suspects: Suspects
     health: HealthServer | None
     grace_ends_at: float = field(default=0.0, init=False)
@@ -134,6 +136,7 @@ class StopSequence:
         """The last step, and the only one for a worker that never started."""
         self.suspects.close()
         self.cancellations.stop()
+        self.postponed.stop()
         self.announcer.stop()  # first, so that closing the resources cannot use up its time
         self.keeper._close_within(self.deadline.remaining_secs())
         try:

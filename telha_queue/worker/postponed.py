@@ -1,0 +1,149 @@
+"""Enqueues the reactions and guards of `on_dead` that a full backlog has refused; see reactions.py.
+
+Any worker with `on_dead` does so for its scope. Each job is enqueued in the write that deletes its rows, and workers
+that do so at once use the same idempotency key or unique key.
+"""
+
+from __future__ import annotations
+
+import logging
+import threading
+import time
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager, suppress
+from functools import partial
+
+from telha_queue.errors import BacklogFull, JobError, JobNotFound, PermissionDenied, UnsupportedByEngine
+from telha_queue.job import FINISHED_STATES
+from telha_queue.model.postponed_rows import JOBS_FAMILY, PAYLOADS_FAMILY, PostponedKey
+from telha_queue.queue import Queue
+from telha_queue.scope import Scope
+from telha_queue.transaction import Transaction
+from telha_queue.worker.follow_ups import Guard, Reaction, delete_rows, from_row
+from telha_queue.worker.reactions import (
+    PURGED_WARNING,
+    REFUSALS,
+    death_in_trail,
+    enqueue_or_postpone,
+    log_refusal,
+    reactions_of,
+)
+from telha_queue.worker.task import AnyTask
+
+log = logging.getLogger("telha_queue.worker")
+
+MIN_PAUSE_SECS, MAX_PAUSE_SECS = 0.05, 2.0
+"""The pause between passes doubles while they change nothing."""
+_PAUSE_PER_COST = 10
+"""It is also at least this multiple of such a pass's duration, because each postponed guard costs a read."""
+_LONG_PAUSE_SECS = 60.0
+"""The bound of that, and the pause after a server of an earlier release has denied the scan."""
+_PAGE_ROWS = 32
+
+
+class PostponedJobs:
+    """A thread that makes passes over the postponed jobs. Thread-safe. It does nothing unless a task has `on_dead`."""
+
+    def __init__(self, queue: Queue, scope: Scope | None, tasks: Sequence[AnyTask]) -> None:
+        self._queue = queue
+        self._prefix = b"" if scope is None else scope.key
+        self.is_needed = bool(reactions_of(tasks))
+        self._denied_until = 0.0
+        self._stopping = threading.Event()
+
+    def start(self) -> None:
+        if self.is_needed:
+            with suppress(RuntimeError):  # out of threads; the rows wait for another worker
+                threading.Thread(target=self._run, name="telha-postponed", daemon=True).start()
+
+    def stop(self) -> None:
+        """End the thread, without waiting."""
+        self._stopping.set()
+
+    def enqueue(self) -> bool:
+        """Enqueue the postponed jobs that fit, and return whether any row has changed. Raises no JobError."""
+        has_changed = False
+        if self.is_needed and time.monotonic() >= self._denied_until:
+            try:
+                for is_removed in self._pass():
+                    has_changed |= is_removed
+            except (PermissionDenied, UnsupportedByEngine):  # the server logs each denial, and may yet be upgraded
+                self._denied_until = time.monotonic() + _LONG_PAUSE_SECS
+            except (JobError, MemoryError):
+                pass  # the poller reports outages
+        return has_changed
+
+    def _run(self) -> None:
+        pause_secs = MIN_PAUSE_SECS
+        while not self._stopping.wait(pause_secs):
+            started_at = time.monotonic()
+            if self.enqueue():
+                pause_secs = MIN_PAUSE_SECS
+            else:
+                cost_pause_secs = min(_PAUSE_PER_COST * (time.monotonic() - started_at), _LONG_PAUSE_SECS)
+                pause_secs = max(min(2 * pause_secs, MAX_PAUSE_SECS), cost_pause_secs)
+
+    def _pass(self) -> Iterator[bool]:
+        """Visit the rows in order, and yield whether each was removed."""
+        rows, after = self._queue.data(JOBS_FAMILY), None
+        without_room: set[Scope] = set()
+        while page := rows.scan(self._prefix, after=after, limit=_PAGE_ROWS):
+            for after, row in page:
+                if self._stopping.is_set():
+                    return
+                try:
+                    job = from_row(key := PostponedKey.decode(after), row)
+                except (ValueError, KeyError, TypeError):
+                    continue  # a later release may know the format
+                try:
+                    yield self._check(key, job, without_room) if isinstance(job, Guard) else self._move(key, job)
+                except (BacklogFull, PermissionDenied):  # the others of its kind would be refused too
+                    after = key.kind_end
+                    break
+                except REFUSALS as error:
+                    log_refusal(key.job_id, error)
+                    yield self._discard(key)
+
+    def _move(self, key: PostponedKey, job: Reaction | Guard) -> bool:
+        """Replace rows with their job. Returns False if another worker has removed them. Raises BacklogFull."""
+        if (payload := self._payload(key)) is None:
+            return False
+        with self._removing(key) as tx:
+            tx.enqueue_many(job.scope, [job._replace(payload=payload).spec])
+        return True
+
+    def _check(self, key: PostponedKey, guard: Guard, without_room: set[Scope]) -> bool:
+        """Do a guard's work if its job has ended, or else try to enqueue it. Returns whether its rows were removed.
+
+        It cannot wait for room, because retention keeps a dead job only for a guard that is in the queue.
+        """
+        try:
+            guarded = self._queue.get(guard.scope, guard.job_id)
+        except JobNotFound:
+            log.warning(PURGED_WARNING, guard.job_id)
+            return self._discard(key)
+        if (found := death_in_trail(guarded, guard.lease_generation)) is not None:
+            if (payload := self._payload(key)) is None:  # it has been dismissed meanwhile
+                return False
+            enqueue_or_postpone(Reaction(guard.scope, guard.on_dead, payload, *found), partial(self._removing, key))
+            return True
+        if guarded.state in FINISHED_STATES:
+            return self._discard(key)
+        if guard.scope not in without_room:
+            with suppress(BacklogFull):
+                return self._move(key, guard)
+            without_room.add(guard.scope)
+        return False
+
+    def _payload(self, key: PostponedKey) -> bytes | None:
+        return self._queue.data(PAYLOADS_FAMILY).get(key.encode())
+
+    def _discard(self, key: PostponedKey) -> bool:
+        with self._removing(key):
+            return True
+
+    @contextmanager
+    def _removing(self, key: PostponedKey) -> Iterator[Transaction]:
+        with self._queue.transaction() as tx:
+            delete_rows(tx, key)
+            yield tx
