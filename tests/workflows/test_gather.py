@@ -16,9 +16,25 @@ from telha_queue.render.workflows import listed_wait
 from telha_queue.testing import run_due
 from telha_queue.worker import JSON, Permanent, task
 from telha_queue.workflows import CONTROL_TASKS, ChildFailed, TaskSpec, child_of, parent_id, retry_from
+from telha_queue.workflows.gather import Gather
 from telha_queue.workflows.replay import Replay
 from telha_queue.workflows.status import read_status
 from tests.workflows.harness import ACME, DEATH, Calls, Run, child, crash, workflow_task
+
+on_both_paths = pytest.mark.parametrize("start", ["one write", "general"], indirect=True)
+"""Keeps the general path in the quick suite."""
+in_one_write = pytest.mark.parametrize("start", ["one write"], indirect=True)
+
+
+def use_general_path(monkeypatch):
+    monkeypatch.setattr(Gather, "_start_and_suspend", lambda self: None)
+
+
+@pytest.fixture(autouse=True, params=["one write", pytest.param("general", marks=pytest.mark.matrix)])
+def start(request, monkeypatch):
+    """Run each test with and without the shortcut that starts a gather and suspends its workflow in one write."""
+    if request.param == "general":
+        use_general_path(monkeypatch)
 
 
 @pytest.fixture
@@ -57,6 +73,64 @@ def test_results_are_in_order_and_replayed(queue, clock, calls, echo):
     clock.advance(1)
     assert (run.result(), calls) == (["a", "b", "c"], ["a", "b", "c", "a"])
     assert set(states(queue, WAKE_KIND)) == {"completed"}
+
+
+def after_call(calls, flow_function):
+    """Return a workflow function that first makes a call outside any step."""
+    return lambda flow: calls("before") and flow_function(flow)
+
+
+@on_both_paths
+def test_starting_a_gather_resets_the_attempts(queue, clock, calls, echo):
+    calls.errors["before"] = [OSError()]
+    run = Run(queue, after_call(calls, gathers(echo, "a")), echo)
+    assert run.run(tasks=[]).attempts == 1
+    clock.advance(60)
+    assert (run.run(tasks=[]).attempts, states(queue, "echo")) == (0, ["pending"])
+
+
+@on_both_paths
+def test_retry_before_a_gather_does_not_rerun_its_dead_children(queue, calls, echo):
+    calls.errors.update(before=[Permanent()], a=[Permanent()])
+    run = Run(queue, after_call(calls, gathers(echo, "a")), echo)
+    run.run()
+    run.retry()
+    assert (run.run().dead_reason, calls.count("a")) == ("not_retryable", 1)
+
+
+@in_one_write
+@pytest.mark.parametrize("count", [1, 33])
+@pytest.mark.parametrize("partial", [False, True])
+def test_both_paths_store_the_same_rows(make_queue, clock, calls, echo, monkeypatch, count, partial):
+    """Only the wake job differs, which waits for either the last child or all of them."""
+
+    def flow_function(flow):
+        return flow.gather("all", [child(echo, str(number)) for number in range(count)], partial=partial)
+
+    def stored(run):
+        record = run.run(tasks=[])
+        [step] = run.steps
+        children = [child_of(run.queue, record, step, position) for position in range(count)]
+        rows = run.queue.data(STEPS_FAMILY).scan()
+        controls = [job.kind for job in run.queue.list(ACME) if job.kind not in ("flow", "echo")]
+        return {
+            "rows": [(key.replace(run.job_id.bytes, b""), value) for key, value in rows],
+            "workflow": (record.state, record.attempts, record.crashes, record.not_before),
+            "children": [(job.kind, job.payload, job.priority, job.state, dict(job.headers)) for job in children],
+            "controls": sorted(controls),
+        }
+
+    monkeypatch.setattr("telha_queue.workflows.gather.new_generation", lambda: 7)
+    shortcut, general = runs = [Run(make_queue(), after_call(calls, flow_function), echo) for _ in range(2)]
+    for run in runs:
+        calls.errors["before"] = [Permanent()]
+        run.run()
+        run.retry()
+    clock.advance(1)
+    expected = stored(shortcut)
+    use_general_path(monkeypatch)
+    assert stored(general) == expected
+    assert len(expected["rows"]) > 1
 
 
 @pytest.mark.matrix
@@ -330,6 +404,7 @@ def test_retried_gather_does_not_inherit_the_results_of_a_removed_one(queue, cal
     assert run.result() == ["a", "b"]
 
 
+@in_one_write
 @pytest.mark.parametrize("count", [2, 40])
 def test_calls_do_not_grow_with_the_children(queue, echo, monkeypatch, count):
     made = Counter()
@@ -356,6 +431,7 @@ def test_workflow_is_replayed_once_if_its_last_child_ends_first(queue):
     assert (run.result(), run.record.lease_generation) == ([*"abc"], 2)
 
 
+@in_one_write
 @pytest.mark.parametrize("error", [JobNotFound(UUID(int=0)), PermissionDenied("no right")], ids=["purged", "denied"])
 def test_workflow_wakes_if_the_next_wake_job_is_rejected(queue, monkeypatch, error):
     run = Run(queue, lambda flow: flow.gather("all", by_hand(*"ab")))
