@@ -7,7 +7,7 @@ from unittest.mock import Mock
 
 import pytest
 
-from telha_queue import App, JobSpec, JobState, Scope, connect, current_job
+from telha_queue import App, JobSpec, JobState, Scope, Unique, connect, current_job
 from telha_queue.errors import BacklogFull, LeaseConflict, StorageFull
 from telha_queue.facade import combining
 from telha_queue.server import Server, ServerSettings
@@ -169,6 +169,19 @@ def test_lone_keyed_and_large_calls_wait_for_nobody(handlers):
     handlers.crowd()
     calls = handlers.threads.submit(complete, keyed, idempotency_key="key"), handlers.threads.submit(fan_out, large)
     assert (errors_of(calls), handlers.writes) == ([None, None], [])
+
+
+@pytest.mark.parametrize("handlers", ["postgresql"], indirect=True)
+@pytest.mark.parametrize("option", ["unique", "depends_on"])
+def test_transaction_that_refers_to_another_job_shares_no_write(handlers, option):
+    """A shared write applies all updates before any enqueue, so another handler's could change the result."""
+    job, other, *_ = handlers.jobs
+    handlers.crowd()
+    handlers.may_write.set()
+    complete(job, **{option: Unique("key") if option == "unique" else [other.job_id]})
+    assert handlers.writes == []
+    complete(other)
+    assert handlers.writes == [1]
 
 
 @pytest.mark.parametrize("handlers", ["server"], indirect=True)
