@@ -97,6 +97,7 @@ from telha_queue.job import (
 )
 from telha_queue.keeper import LeaseKeeper, create_backend
 from telha_queue.limits import MAX_LIMITS, MAX_WEIGHT, Limit, LimitOverride, LimitUsage, Rate, WaitReason
+from telha_queue.model.repeats import once_per_job
 from telha_queue.model.transitions import Command, Operation
 from telha_queue.reaper import Reaper
 from telha_queue.reports import (
@@ -1277,7 +1278,8 @@ class Queue(QueueBase):
         `actor` is recorded in each job's event trail.
         """
         detail = check.optional_audit_detail(actor)
-        return self._engine.archive_many(scope_key(scope), check.job_ids(job_ids), detail, self._now_us())
+        key, ids = scope_key(scope), check.job_ids(job_ids)
+        return once_per_job(self._engine, self._engine.archive_many, key, ids, detail, self._now_us())
 
     def purge(self, scope: Scope, job_ids: Iterable[UUID]) -> Outcomes:
         """Permanently delete up to 1,000 finished jobs, archived or not, in one write.
@@ -1286,7 +1288,7 @@ class Queue(QueueBase):
         as for `archive`, plus JobAwaited for a dead job that blocks others. A returned record shows the job before
         deletion, but a payload or result that was stored in a separate row can no longer be read from it.
         """
-        return self._engine.purge_many(scope_key(scope), check.job_ids(job_ids))
+        return once_per_job(self._engine, self._engine.purge_many, scope_key(scope), check.job_ids(job_ids))
 
     def archived_estimate(self) -> int:
         """Return the approximate number of archived jobs. On disk this is RocksDB's estimate and needs no scan."""

@@ -130,12 +130,15 @@ def wait_until_finished(wait_us: int, scope: bytes, job_id: bytes, engine: Engin
 def finished_among(engine: Engine, keys: Sequence[bytes]) -> dict[int, JobRecord | None]:
     """Implement `FinishedReader.finished_among` with one read for each job."""
     found: dict[int, JobRecord | None] = {}
+    by_job: dict[tuple[bytes, bytes], list[int]] = {}
     for index, key in enumerate(keys):
+        by_job.setdefault((key[:SCOPE_BYTES], key[-ID_BYTES:]), []).append(index)
+    for (scope, job_id), indexes in by_job.items():
         try:
-            if (record := engine.get(key[:SCOPE_BYTES], key[-ID_BYTES:])).state in FINISHED_STATES:
-                found[index] = record
+            if (record := engine.get(scope, job_id)).state in FINISHED_STATES:
+                found.update(dict.fromkeys(indexes, record))
         except (JobNotFound, CorruptRecord, PermissionDenied):
-            found[index] = None
+            found.update(dict.fromkeys(indexes))
     return found
 
 

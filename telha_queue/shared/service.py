@@ -30,14 +30,25 @@ from telha_queue._internal.unix_socket import SocketFile
 from telha_queue._internal.version import __version__
 from telha_queue.config import MAX_BATCH_BYTES
 from telha_queue.engines.interface import Kinds, kind_patterns
+from telha_queue.engines.key_owners import key_owners
 from telha_queue.engines.optional import owns_directory
 from telha_queue.engines.rocks import RocksEngine, build_info
 from telha_queue.engines.rocks.snapshots import take_snapshot
-from telha_queue.errors import InvalidPath, JobError, PermissionDenied, StorageError, TooBusy, short_repr
+from telha_queue.errors import (
+    InvalidPath,
+    JobError,
+    PayloadTooLarge,
+    PermissionDenied,
+    StorageError,
+    TooBusy,
+    short_repr,
+)
 from telha_queue.facade.arguments import blob
 from telha_queue.facade.tickets import COUNTER_MASK, TICKET_BITS, pack_ticket, unpack_time_us
 from telha_queue.facade.waiting import finished_among
 from telha_queue.facade.wakeup_queue import Waiter, WakeupQueue
+from telha_queue.job import JobRecord
+from telha_queue.model.repeats import Counted, Repeats, limiting_repeats, once_per_job
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.shared import update_calls
@@ -113,8 +124,7 @@ class Service:
             resources.callback(self._close_wakeup)
             os.set_blocking(self._wakeup, False)
             self._loop.poller.register(self._wakeup_reader, select.POLLIN)
-            thread = threading.Thread(target=self._run, name="telha-shared", daemon=True)
-            thread.start()
+            thread = self._start_thread("telha-shared", self._run)
             self._thread, self._resources = thread, resources.pop_all()
 
     def close(self, grace_secs: float = 0) -> None:
@@ -131,6 +141,12 @@ class Service:
     def clients(self) -> list[int]:
         """Return the sorted ids of the connected processes. Those in another PID namespace appear as 0."""
         return sorted(set(self._pids.copy().values()))
+
+    def _start_thread(self, name: str, serve: Callable[[], None]) -> threading.Thread:
+        args = self._queue._engine, Counted.ALL, serve
+        thread = threading.Thread(target=limiting_repeats, args=args, name=name, daemon=True)
+        thread.start()
+        return thread
 
     def _listen(self) -> socket.socket:
         with ExitStack() as on_error:
@@ -248,7 +264,7 @@ class Service:
         if inbox is None:
             inbox = SimpleQueue()
             try:
-                threading.Thread(target=self._work, args=(connection, inbox), name="telha-call", daemon=True).start()
+                self._start_thread("telha-call", partial(self._work, connection, inbox))
             except RuntimeError:
                 error = TooBusy("the queue's owner cannot start another thread; raise `ulimit -u`")
                 self._loop.reply(connection, (False, error))
@@ -279,6 +295,8 @@ class Service:
         functions: dict[str, Callable[..., object]] = {
             **{name: partial(_read_property, self._queue, name) for name in PROPERTIES},
             **{name: partial(_run, self._queue, name) for name in (*CALL_CHECKS, *NEW_JOBS, *update_calls.PARAMETERS)},
+            **{name: partial(_run_once_per_job, self._queue, name) for name in ("archive_many", "purge_many")},
+            "key_owners": lambda scope, keys: key_owners(self._queue._engine, scope, keys),
             "now_us": self._queue.now_us,
             "load_payloads": lambda ids: read_payloads(cast(RocksEngine, self._queue._engine).load_payload, ids),
             "configure": self._queue._store_settings,
@@ -345,6 +363,10 @@ def _run(queue: Queue, name: str, *args: Any) -> object:
     return getattr(queue._engine, name)(*args)
 
 
+def _run_once_per_job(queue: Queue, name: str, *args: Any) -> object:
+    return once_per_job(queue._engine, getattr(queue._engine, name), *args)
+
+
 def _snapshot(queue: Queue, directory: str) -> object:
     """Skip the limit on a path's length: the client has checked its own, and sends a longer, temporary one."""
     engine = queue._engine
@@ -354,7 +376,15 @@ def _snapshot(queue: Queue, directory: str) -> object:
 
 
 def _finished_among(queue: Queue, keys: list[bytes]) -> object:
-    return [*finished_among(queue._engine, keys).items()]
+    """A repeat that exceeds the limit is reported as unreadable, so its waiter reads the job instead of failing."""
+    found: dict[int, JobRecord | None] = finished_among(queue._engine, keys)
+    repeats = Repeats()
+    for index, job in found.items():
+        try:
+            found[index] = job and repeats.add(job)
+        except PayloadTooLarge:
+            found[index] = None
+    return [*found.items()]
 
 
 def _renew(queue: Queue, request: bytes) -> object:

@@ -13,17 +13,25 @@ from telha_queue.engines.rules.store import Store, StoredJob, get
 from telha_queue.errors import BacklogFull, CorruptRecord, IdempotencyConflict, JobNotFound, UniqueConflict
 from telha_queue.job import CANCEL, DEBOUNCE, FINISHED_STATES, RAISE, REPLACE, RETURN, JobEvent, JobRecord, JobState
 from telha_queue.model.record import RecordFields, stored_cost
+from telha_queue.model.repeats import Repeats
 from telha_queue.model.transitions import Command, Operation, is_expired
 
 
 def enqueue_many(
-    store: Store, config: QueueConfig, group: JobGroup, atomic: bool, now_us: int, backlog: Backlog | None = None
+    store: Store,
+    config: QueueConfig,
+    group: JobGroup,
+    atomic: bool,
+    now_us: int,
+    backlog: Backlog | None = None,
+    repeats: Repeats | None = None,
 ) -> Outcomes:
     """See `Engine.enqueue_many`."""
     outcomes: Outcomes = []
+    repeats = repeats or Repeats()
     for job in group.jobs:
         try:
-            outcomes.append(_enqueue(store, config, group.scope, job, now_us, outcomes, backlog))
+            outcomes.append(repeats.add(_enqueue(store, config, group.scope, job, now_us, outcomes, backlog)))
         except (IdempotencyConflict, UniqueConflict, JobNotFound, CorruptRecord, BacklogFull) as error:
             if atomic:
                 raise
@@ -41,8 +49,9 @@ def transact(
     backlog: Backlog | None = None,
 ) -> TransactionResult:
     """See `Engine.transact`."""
-    updated = updates.records(updates.update_many(store, changes, True, now_us))
-    stored = [updates.records(enqueue_many(store, config, group, True, now_us, backlog)) for group in groups]
+    repeats = Repeats()
+    updated = updates.records(updates.update_many(store, changes, True, now_us, repeats))
+    stored = [updates.records(enqueue_many(store, config, group, True, now_us, backlog, repeats)) for group in groups]
     for key, value in puts:
         store.put_data(key, value)
     return updated, stored

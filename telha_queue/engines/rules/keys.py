@@ -9,6 +9,7 @@ from telha_queue.engines.interface import NewJob
 from telha_queue.engines.rules.store import JobKey, KeyType, Store, StoredJob
 from telha_queue.errors import IdempotencyConflict, UniqueConflict
 from telha_queue.model.key_ownership import owns_idempotency_key, owns_unique_key, payload_may_have_changed
+from telha_queue.model.record import RecordFields
 
 
 def keys_of(scope: bytes, idempotency_key: str | None, unique_key: str | None) -> list[JobKey]:
@@ -23,8 +24,7 @@ def find_duplicate(store: Store, config: QueueConfig, scope: bytes, job: NewJob,
     if owner is None or not owns_idempotency_key(owner.fields, config, now_us):
         return None
     fields = owner.fields
-    payload = store.payload(fields.job_id) if fields.payload is None else fields.payload
-    if fields.kind != job.kind or (payload != job.payload and not payload_may_have_changed(fields)):
+    if fields.kind != job.kind or not (payload_may_have_changed(fields) or _has_payload(store, fields, job.payload)):
         raise IdempotencyConflict(UUID(bytes=fields.job_id))
     return owner
 
@@ -57,6 +57,13 @@ def remove(store: Store, job: StoredJob) -> None:
     for key in keys_of(job.scope, job.fields.idempotency_key, job.fields.unique_key):
         if store.key_owner(key) == job.fields.job_id:
             store.set_key_owner(key, None)
+
+
+def _has_payload(store: Store, job: RecordFields, payload: bytes) -> bool:
+    """Reads no more than the caller has sent, however often a batch repeats the key."""
+    if job.payload is not None:
+        return job.payload == payload
+    return job.payload_bytes == len(payload) and store.payload(job.job_id) == payload
 
 
 def _last_owner(store: Store, scope: bytes, key_type: KeyType, text: str | None) -> StoredJob | None:

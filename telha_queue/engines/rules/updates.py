@@ -14,15 +14,19 @@ from telha_queue.engines.rules.store import LeaseId, ReservedSlot, Store, Stored
 from telha_queue.errors import CorruptRecord, InvalidTransition, JobError, JobNotFound, LeaseConflict, UniqueConflict
 from telha_queue.job import FINISHED_STATES, DeadJob, JobRecord, JobState
 from telha_queue.model.record import RecordFields
+from telha_queue.model.repeats import Repeats
 from telha_queue.model.transitions import Command, Operation, Rejection
 
 REJECTIONS = JobNotFound, LeaseConflict, InvalidTransition, UniqueConflict, CorruptRecord
 """The errors that concern a single update."""
 
 
-def update_many(store: Store, updates: Sequence[JobUpdate], atomic: bool, now_us: int) -> Outcomes:
+def update_many(
+    store: Store, updates: Sequence[JobUpdate], atomic: bool, now_us: int, repeats: Repeats | None = None
+) -> Outcomes:
     """Apply updates in order. A rejection becomes that update's outcome, or is raised if `atomic` is set."""
     outcomes: Outcomes = []
+    repeats = repeats or Repeats()
     initial_states: dict[bytes, int] = {}
     for scope, job_id, command, result in updates:
         try:
@@ -36,7 +40,7 @@ def update_many(store: Store, updates: Sequence[JobUpdate], atomic: bool, now_us
         else:
             if result is not None and len(result) > MAX_INLINE_BYTES:
                 store.put_result(job_id, result)
-            outcomes.append(store.record(updated))
+            outcomes.append(repeats.add_update(store.record(updated)))
     return outcomes
 
 
