@@ -13,6 +13,7 @@ from telha_queue import JobRecord, JobState, Queue, Scope
 from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.contrib.celery.bindings import Bindings, Sweeper
 from telha_queue.contrib.celery.deliveries import Deliveries
+from telha_queue.contrib.celery.dispatch import Dispatcher
 from telha_queue.contrib.celery.leases import Leases, has_started, log_if_dead
 from telha_queue.contrib.celery.messages import RawMessage, kind_prefix, prefix_of, to_message
 from telha_queue.contrib.celery.options import Options
@@ -33,6 +34,7 @@ class TaskReceiver(Protocol):
     """What consumers use of `worker.Worker`."""
 
     leases: Leases
+    dispatcher: Dispatcher | None
     running: dict[int, tuple[float, bool]]
 
     @property
@@ -102,6 +104,11 @@ class Consumers:
     def delivered_tags(self) -> set[int]:
         """Return the tags of the unacknowledged messages that have reached a consumer."""
         return set(self.deliveries.tags()).difference(*(each.fetched for each, _ in self._subscriptions.values()))
+
+    def dispatch(self) -> None:
+        """Pass the worker's waiting tasks to its free processes. The next flush stores their starts."""
+        if self.worker is not None and self.worker.dispatcher is not None:
+            self.worker.dispatcher.dispatch()
 
     def has_work(self) -> bool:
         """Whether `deliver` may find a message."""

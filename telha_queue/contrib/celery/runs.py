@@ -20,6 +20,7 @@ from celery.exceptions import TaskRevokedError
 
 from telha_queue.contrib.celery import outcomes
 from telha_queue.contrib.celery.deliveries import Deliveries
+from telha_queue.contrib.celery.dispatch import Dispatcher
 from telha_queue.contrib.celery.leases import Leases, log
 from telha_queue.contrib.celery.outcomes import Outcome
 from telha_queue.contrib.celery.overflow import in_worker
@@ -39,7 +40,7 @@ class PoolOwner(Protocol):
     running: dict[int, tuple[float, bool]]
     pool: Any
     has_event_loop: bool
-    starts_on_dispatch: bool
+    dispatcher: Dispatcher | None
 
     def flush(self) -> None: ...
 
@@ -57,14 +58,16 @@ class Run:
         self._received_at = received_at
         self._tag: int = request.message.delivery_tag
         self._acks_late: bool = request.task.acks_late
-        self._is_accepted = self._is_over = False
+        self._pid: int | None = None
+        """The process that has accepted the task."""
+        self._has_timed_out = self._is_over = False
         self._events: dict[str, dict[str, Any]] = {}
 
     def execute(self, pool: Any, **options: Any) -> Any:
         """Pass the request to the pool, as `Request.execute_using_pool` does."""
         request = self._request
         self._leases.in_pool.add(self._tag)
-        self._admit(TaskRevokedError, starts=self._worker.starts_on_dispatch, defers_write=True)
+        self._admit(TaskRevokedError, starts=self._worker.dispatcher is not None, defers_write=True)
         with _replacing(request, {name: getattr(self, name) for name in _CALLBACKS}):
             return request.execute_using_pool(pool, **options)
 
@@ -77,10 +80,10 @@ class Run:
             self._admit(GreenletExit, starts=True)
         elif pid == os.getpid():
             self._admit(TaskRevokedError, starts=True)
-        elif not self._acks_late and not worker.starts_on_dispatch:
+        elif not self._acks_late and worker.dispatcher is None:
             self._leases.start(self._tag)
             worker.flush()
-        self._is_accepted = True
+        self._pid = pid
         worker.running[self._tag] = time.monotonic(), self._acks_late
         self._original("on_accepted", pid, *args, **kwargs)
 
@@ -100,10 +103,11 @@ class Run:
     def on_timeout(self, soft: bool, timeout: float) -> Any:
         if soft:
             return self._original("on_timeout", soft, timeout)
+        self._has_timed_out = True
         return self._report(outcomes.timed_out(timeout), "on_timeout", soft, timeout)
 
     def __del__(self) -> None:
-        self._end(outcomes.UNREPORTED if self._is_accepted and not self._acks_late else None)
+        self._end(outcomes.UNREPORTED if self._pid is not None and not self._acks_late else None)
 
     def _original(self, name: str, *args: Any, **kwargs: Any) -> Any:
         return getattr(type(self._request), name)(self._request, *args, **kwargs)
@@ -185,6 +189,8 @@ class Run:
             return
         self._is_over = True
         self._worker.running.pop(self._tag, None)
+        if self._pid is not None and (dispatcher := self._worker.dispatcher):
+            dispatcher.on_ended(self._pid, kills_process=self._has_timed_out)
         if outcome is not None:
             self._leases.end(self._tag, outcome)
         self._leases.in_pool.discard(self._tag)

@@ -112,6 +112,8 @@ class Transport(virtual.Transport):
 
     def _on_tick(self) -> None:
         """Runs just before the loop blocks, so delivering here would delay the callbacks that a delivery schedules."""
+        for channel in self.channels:
+            channel.consumers.dispatch()
         self._flush()
         if self._has_work():
             self.notify()

@@ -18,6 +18,7 @@ from telha_queue import Exact, Queue
 from telha_queue.config import MAX_WORKER_ID_BYTES
 from telha_queue.contrib.celery import outcomes
 from telha_queue.contrib.celery.channel import Channel
+from telha_queue.contrib.celery.dispatch import Dispatcher
 from telha_queue.contrib.celery.leases import Leases, log
 from telha_queue.contrib.celery.messages import kind_prefix
 from telha_queue.contrib.celery.options import Options
@@ -68,8 +69,8 @@ class Worker:
         """By tag: when the task started, on the monotonic clock, and whether it has `acks_late`."""
         self.pool = consumer.pool
         self.has_event_loop = consumer.hub is not None
-        self.starts_on_dispatch = self.has_event_loop and self.pool.uses_semaphore and consumer.controller.pool_putlocks
-        """Whether a task is passed to the pool only when a process is free for it, as by default with prefork."""
+        self.dispatcher: Dispatcher | None = None
+        """For a prefork pool on the event loop. In any other pool, a start is stored when the task is accepted."""
         self._consumer = consumer
         self._channel = channel
         self._notify: Callable[[], None] = channel.connection.notify
@@ -86,6 +87,7 @@ class Worker:
             Periodic("apply limits", self._follow_limits, _LIMITS_SECS),
         ]
         if self.has_event_loop and self.pool.uses_semaphore:
+            self.dispatcher = Dispatcher(self.pool, consumer.controller.semaphore, self.leases.in_pool)
             keep_sent_tasks_on_flush(self.pool, consumer.hub)
         expect_names(Request, "_already_cancelled", otherwise="a task that Celery cancels may be recorded as failed")
         if self.pool.is_green:
@@ -104,6 +106,8 @@ class Worker:
         """Take over the task channel of a new connection."""
         in_worker.set(True)
         self._channel, self._notify = channel, channel.connection.notify
+        if self.dispatcher is not None:
+            self.dispatcher.clear()
         channel.consumers.serve(self)
 
     def max_fetch(self) -> int | None:
@@ -111,7 +115,7 @@ class Worker:
         if self._limits.counts_leases:
             return max((self._consumer.controller.max_concurrency or self.concurrency) - len(self.leases), 0)
         self._defers_fetch = (
-            self.starts_on_dispatch
+            self.dispatcher is not None
             and time.monotonic() - self._fetched_at < _REFILL_SECS
             and len(self._consumer.controller.state.reserved_requests) >= 2 * self.concurrency
         )
@@ -160,8 +164,13 @@ class Worker:
         received_at = time.monotonic()
 
         def execute(pool: Any, **options: Any) -> Any:
-            del reference().execute_using_pool  # type: ignore[union-attr]
-            return Run(self, deliveries, reference(), received_at).execute(pool, **options)
+            request: Any = reference()
+            del request.execute_using_pool
+
+            def run() -> Any:
+                return Run(self, deliveries, request, received_at).execute(pool, **options)
+
+            return run() if self.dispatcher is None else self.dispatcher.add(run)
 
         request.execute_using_pool = execute
         if retried_at_us(job) and request.store_errors and request.task.backend.persistent:

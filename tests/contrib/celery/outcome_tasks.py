@@ -3,9 +3,10 @@
 import os
 import signal
 import socket
+import threading
 from pathlib import Path
 
-from celery import Task, current_app, shared_task
+from celery import Task, current_app, shared_task, signals
 from celery.backends.base import DisabledBackend
 from celery.exceptions import Ignore, Reject, WorkerTerminate
 from celery.worker.control import control_command
@@ -73,6 +74,14 @@ def survivor(self):
 def append(path, line):
     with Path(path).open("a") as file:
         file.write(f"{line}\n")
+
+
+@signals.worker_process_init.connect
+def _start_process(**_):
+    """Never finish starting if the setting `stall_file` names a file that exists. The process marks that file."""
+    if (name := current_app.conf.get("stall_file")) and Path(name).exists():
+        Path(name).write_text("stalled")
+        threading.Event().wait()
 
 
 @control_command()
