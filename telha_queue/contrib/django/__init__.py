@@ -1,4 +1,4 @@
-"""A backend for Django's Tasks framework. See docs/guides/django.md.
+"""A backend for Django's Tasks framework, and middleware for an `App` that uses the ORM. See docs/guides/django.md.
 
     INSTALLED_APPS += ["telha_queue.contrib.django"]  # provides manage.py telha_worker
     TASKS = {"default": {"BACKEND": "telha_queue.contrib.django.TelhaBackend", "OPTIONS": {"PATH": "/srv/jobs"}}}
@@ -6,7 +6,22 @@
 Each enqueued task is one job, and its `TaskResult` is derived from that job's record.
 """
 
-from telha_queue.contrib.django.backend import TelhaBackend
-from telha_queue.contrib.django.results import TaskAborted
+from importlib import import_module as _import_module
+from typing import TYPE_CHECKING
 
-__all__ = ["TaskAborted", "TelhaBackend"]
+from telha_queue.contrib.django.connections import manage_connections
+
+# The backend is imported on first use, because the middleware does not need the Tasks framework, which Django 5 lacks.
+if TYPE_CHECKING:
+    from telha_queue.contrib.django.backend import TelhaBackend
+    from telha_queue.contrib.django.results import TaskAborted
+else:
+
+    def __getattr__(name: str) -> object:
+        module = {"TaskAborted": "results", "TelhaBackend": "backend"}.get(name)
+        if module is None:
+            raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+        return getattr(_import_module(f"{__name__}.{module}"), name)
+
+
+__all__ = ["TaskAborted", "TelhaBackend", "manage_connections"]

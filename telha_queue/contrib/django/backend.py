@@ -14,12 +14,15 @@ from uuid import UUID
 from asgiref.sync import async_to_sync
 from django.core import checks
 from django.core.exceptions import ImproperlyConfigured
-from django.db import close_old_connections, connections
+from django.db import connections
 from django.utils import timezone
 
 from telha_queue import JobState, Queue, Scope, worker
+from telha_queue._internal.skip_locked import skipping_locked
+from telha_queue.app.handlers import current_job, task_handler
 from telha_queue.config import MAX_KINDS, MAX_SECS
 from telha_queue.contrib.django.catalog import Catalog, common_kind, load_catalog
+from telha_queue.contrib.django.connections import like_request
 from telha_queue.contrib.django.framework import (
     BaseTaskBackend,
     InvalidTask,
@@ -30,7 +33,7 @@ from telha_queue.contrib.django.framework import (
     TaskResultStatus,
     signals,
 )
-from telha_queue.contrib.django.options import Options, is_testing, parse_options
+from telha_queue.contrib.django.options import Options, parse_options
 from telha_queue.contrib.django.results import (
     PRIORITY_OFFSET,
     UnknownTask,
@@ -40,6 +43,7 @@ from telha_queue.contrib.django.results import (
     encode_json,
     load_result,
     parse_error,
+    set_return_value,
 )
 from telha_queue.contrib.private_names import expect_names
 from telha_queue.errors import ConfigError, JobError, JobNotFound
@@ -142,12 +146,16 @@ class TelhaBackend(BaseTaskBackend):
         If QUEUES is empty, the queues must be named. A job with an unknown task is retried, in case a newer worker
         knows it. An async task gets its own event loop, and is cancelled if its lease ends.
 
-        Before and after each task, database connections that are broken or older than CONN_MAX_AGE are closed. The
-        worker turns on CONN_HEALTH_CHECKS in its process, so a connection that dropped while idle fails no task.
+        Database connections are treated as by `manage_connections`. The worker also turns on CONN_HEALTH_CHECKS in its
+        process, so a connection that dropped while idle fails no task.
+
+        `telha_queue.current_job()` returns a task's `Job`. The `value` of its `completing` becomes the return value. An
+        async task calls `completing(using=...)` where it can use `atomic()`: in a function passed to `sync_to_async`.
 
         `task_started` is sent for each run, and `task_finished` when a run succeeds or fails for the last time, except
-        with `TaskAborted`. The outcome is not yet stored then, so do not refresh the signal's `task_result`. An
-        exception in a receiver of these signals is logged, and does not affect the task.
+        with `TaskAborted`. The outcome is not yet stored then, so do not refresh the signal's `task_result`. After
+        `completing`, success is signalled if that has committed when the task ends. An exception in a receiver of these
+        signals is logged, and does not affect the task.
         """
         if "rules" in settings:
             raise ConfigError("the backend's RETRY_ON option decides which errors are retried; remove rules")
@@ -208,54 +216,51 @@ class TelhaBackend(BaseTaskBackend):
     def _catalog(self) -> Catalog:
         return load_catalog(self.alias, frozenset(self.queues), self._options.task_modules)
 
-    def _handler(self, kind: str) -> worker.BytesTask[bytes]:
-        return worker.task(kind, keeps_result=True)(self._run)
+    @cached_property
+    def _function(self) -> Callable[[Job], object]:
+        return task_handler(self._run)  # provides `current_job`
 
-    def _run(self, job: worker.Job) -> bytes:
+    def _handler(self, kind: str) -> worker.BytesTask[object]:
+        handler = worker.task(kind, keeps_result=True)(self._function)
+        vars(handler)["encoded"] = encode_json  # for a return value, and for the `value` of `Job.completing`
+        return handler
+
+    def _run(self) -> object:
+        job = current_job()
         try:
             result = load_result(job.record, self._catalog, self.alias)
         except UnknownTask as error:  # during a deployment, the next attempt may reach a newer worker
             raise worker.Retry(str(error)) from None
-        return run_attempt(job, result, self._options.rules, type(self))
+        with like_request():
+            return run_attempt(job, result, self._options.rules, type(self))
 
 
-def run_attempt(job: Job, result: TaskResult[Any], rules: ErrorRules, sender: type) -> bytes:
-    """Call the task and send its signals. Returns the encoded return value, or raises the task's exception.
-
-    As around a request, this thread's database connections are closed if they are broken or past CONN_MAX_AGE.
-    """
-    close_old_connections()
+def run_attempt(job: Job, result: TaskResult[Any], rules: ErrorRules, sender: type) -> object:
+    """Call the task and send its signals. Returns the task's value, or raises its exception."""
     try:
         signals.task_started.send_robust(sender, task_result=result)
-        encoded = _call(job, result)
-    except Released:
-        raise
+        value, encoded = _call(job, result)
     except BaseException as error:
-        detail = describe_error(error)
-        with suppress(JobError):  # the worker still records the failure, without the exception's module
-            job.stats(detail)
-        if not rules.passes(error) or job.attempt >= (job.record.max_attempts or job.queue.config.max_attempts):
-            result.errors.append(parse_error(detail))
-            _finish(job, result, "FAILED", sender)  # receivers expect sys.exc_info() to be set
+        if not _finish_if_completed(job, result, sender) and not (job._has_committed or isinstance(error, Released)):
+            _fail(job, result, rules, error, sender)
         raise
-    else:
-        object.__setattr__(result, "_return_value", json.loads(encoded))
-        _finish(job, result, "SUCCESSFUL", sender)
-        return encoded
-    finally:
-        close_old_connections()
-        if is_testing():  # a persistent connection would keep the runner from dropping the test database
-            connections.close_all()
+    if job._has_written_outcome:
+        _finish_if_completed(job, result, sender)
+    elif not job.lost:  # otherwise the outcome is discarded
+        set_return_value(result, encoded)
+        _finish(result, "SUCCESSFUL", sender)
+    return value
 
 
-def _call(job: Job, result: TaskResult[Any]) -> bytes:
+def _call(job: Job, result: TaskResult[Any]) -> tuple[object, bytes]:
     context = [TaskContext(task_result=result)] if result.task.takes_context else []
     call = partial(result.task.func, *context, *result.args, **result.kwargs)
     # async_to_sync runs a new event loop, and sends the coroutine's ORM calls back to this thread and its connections.
-    encoded = encode_json(async_to_sync(_await)(job, call) if iscoroutinefunction(result.task.func) else call())
+    value = async_to_sync(_await)(job, call) if iscoroutinefunction(result.task.func) else call()
+    encoded = encode_json(value)
     if len(encoded) > (limit_bytes := job.queue.config.max_payload_bytes):
         raise too_large("the return value", len(encoded), limit_bytes)
-    return encoded
+    return value, encoded
 
 
 async def _await(job: Job, call: Callable[[], Coroutine[Any, Any, object]]) -> object:
@@ -267,8 +272,31 @@ async def _await(job: Job, call: Callable[[], Coroutine[Any, Any, object]]) -> o
     return await call()
 
 
-def _finish(job: Job, result: TaskResult[Any], status: str, sender: type) -> None:
-    if not job.lost:  # otherwise the outcome is discarded
-        object.__setattr__(result, "status", TaskResultStatus(status))
-        object.__setattr__(result, "finished_at", timezone.now())
-        signals.task_finished.send_robust(sender, task_result=result)
+def _fail(job: Job, result: TaskResult[Any], rules: ErrorRules, error: BaseException, sender: type) -> None:
+    """Record the exception's class, and report a last failure. Receivers expect `sys.exc_info()` to be set."""
+    detail = describe_error(error)
+    with suppress(JobError):  # the worker still records the failure, without the exception's module
+        # Unlike `job.stats`, this works after a rollback of `completing`, and never waits for the task's own lock.
+        skipping_locked(job.queue.stats, job.record, detail)
+    is_last = not rules.passes(error) or job.attempt >= (job.record.max_attempts or job.queue.config.max_attempts)
+    if is_last and not job.lost:
+        result.errors.append(parse_error(detail))
+        _finish(result, "FAILED", sender)
+
+
+def _finish_if_completed(job: Job, result: TaskResult[Any], sender: type) -> bool:
+    """Report a task that has committed `Job.completing`. Only the stored job shows whether its transaction did."""
+    if job._has_written_outcome:
+        with suppress(JobError):
+            stored = job.queue.get(job.scope, job.job_id)
+            if stored.state == JobState.COMPLETED and stored.lease_generation == job.record.lease_generation:
+                set_return_value(result, stored.result)
+                _finish(result, "SUCCESSFUL", sender)
+                return True
+    return False
+
+
+def _finish(result: TaskResult[Any], status: str, sender: type) -> None:
+    object.__setattr__(result, "status", TaskResultStatus(status))
+    object.__setattr__(result, "finished_at", timezone.now())
+    signals.task_finished.send_robust(sender, task_result=result)

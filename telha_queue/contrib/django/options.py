@@ -138,7 +138,10 @@ class Options:
             raise ImproperlyConfigured("clear() empties only the isolated queue of a test run; see ISOLATE_TESTS")
 
     def _create_in_memory(self) -> Queue:
-        return memory_queue(config=self.location.get("config") or QueueConfig.from_env())
+        config = self.location.get("config") or QueueConfig.from_env()
+        queue = memory_queue(config)
+        vars(queue)["_ignores_using"] = True  # as it ignores DATABASE; read by `Job.completing`
+        return queue
 
     def _connect(self) -> Queue:
         return Queue.open(**self.location, shared=True) if "path" in self.location else connect(**self.location)

@@ -101,8 +101,17 @@ def build_result(
         worker_ids=[""] * (attempts - len(leases)) + [lease.detail or "" for lease in leases],
     )
     if job.result is not None:
-        object.__setattr__(result, "_return_value", json.loads(job.result))
+        set_return_value(result, job.result)
     return result
+
+
+def set_return_value(result: TaskResult[Any], stored: bytes | None) -> None:
+    """Decode a job's result. One that is not JSON, which `Job.completing(result=...)` can store, becomes a string."""
+    try:
+        value = None if stored is None else json.loads(stored)
+    except ValueError:
+        value = (stored or b"").decode(errors="backslashreplace")
+    object.__setattr__(result, "_return_value", value)
 
 
 def parse_error(detail: str) -> TaskError:

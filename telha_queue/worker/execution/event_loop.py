@@ -12,7 +12,7 @@ import time
 from collections.abc import Callable, Coroutine, Iterator, Sequence
 from concurrent import futures
 from concurrent.futures import Future, ThreadPoolExecutor
-from contextlib import AbstractAsyncContextManager, contextmanager, suppress
+from contextlib import AbstractAsyncContextManager, AbstractContextManager, contextmanager, suppress
 from contextvars import Context, ContextVar, copy_context
 from functools import partial
 from traceback import FrameSummary
@@ -35,6 +35,10 @@ CANCEL_TIMEOUT_SECS = 5.0
 
 _adopt_call: ContextVar[Callable[[Future[Any]], bool] | None] = ContextVar("telha_adopt_call", default=None)
 """Receives a call that is cancelled while it runs, and returns whether the handler's task will wait for it."""
+around_thread_calls: ContextVar[Callable[[], AbstractContextManager[object]] | None] = ContextVar(
+    "telha_around_thread_calls", default=None
+)
+"""Creates a context manager around each `asyncio.to_thread` call, in its thread, which middleware cannot reach."""
 
 
 async def outlast_threads(handler: Coroutine[Any, Any, T], should_wait: Callable[[], bool]) -> T:
@@ -75,7 +79,10 @@ class LoopExecutor(ThreadPoolExecutor):  # asyncio accepts no other base class
         self._cancelled_at: dict[Future[Any], float] = {}
 
     def submit(self, fn: Callable[..., T], /, *args: Any, **kwargs: Any) -> Future[T]:
-        call = _Call(partial(fn, *args, **kwargs), partial(self._abandon, _adopt_call.get()))
+        function = partial(fn, *args, **kwargs)
+        if (create_manager := around_thread_calls.get()) is not None:
+            function = partial(_call_inside, create_manager, function)
+        call = _Call(function, partial(self._abandon, _adopt_call.get()))
         self._pool.submit(call)
         return call
 
@@ -124,6 +131,11 @@ class _Call(Future[Any]):
         if self.running():
             self._on_late_cancel(self)
         return is_cancelled
+
+
+def _call_inside(create_manager: Callable[[], AbstractContextManager[object]], function: Callable[[], T]) -> T:
+    with create_manager(), ForkBoundary():  # a child must not exit the manager, which may close the parent's connection
+        return function()
 
 
 def _deliverable(error: BaseException) -> BaseException:
