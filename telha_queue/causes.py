@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 
-from telha_queue.job import JobRecord, shown_error
+from telha_queue.job import JobRecord, has_recovered, shown_error
 
 __all__ = ["cause_of"]
 
@@ -87,7 +87,8 @@ def cause_of(job: JobRecord) -> str:
     """Return the text by which failed jobs are grouped, and which `JobFilter.cause` matches.
 
     It is the summary line of the last error with variable parts masked, cut to 200 characters afterwards. Without an
-    error it is the `dead_reason`, or "" for a job that is not dead.
+    error it is the `dead_reason`, or "" for a job that is not dead. A job that had recovered from its last error before
+    it expired or was cancelled also has its `dead_reason`.
 
     Numbers, ids that contain a digit, email addresses, quoted strings, paths and URLs become "…", except for:
     - HTTP statuses, as requests, httpx, aiohttp, urllib, urllib3, botocore, openai and anthropic report them;
@@ -99,7 +100,7 @@ def cause_of(job: JobRecord) -> str:
     Other missing keys give "KeyError: <number>" or "KeyError: '…'". A filter may omit the kept details: "KeyError: …"
     matches every missing key.
     """
-    error = shown_error(job) or ""
+    error = _error_of(job)
     message = headline(error)
     if not message:
         return job.dead_reason or ""
@@ -114,11 +115,15 @@ def has_cause(job: JobRecord, cause: str) -> bool:
     """Return whether `cause` is the job's cause, or the coarser one without details that a saved filter may hold."""
     if cause_of(job) == cause:
         return True
-    message = headline(shown_error(job) or "")
+    message = headline(_error_of(job))
     # Masking it again would double the time of a search, and most jobs differ before the first placeholder.
     return bool(message) and (
         message.startswith(cause.partition(PLACEHOLDER)[0]) and _cut(_masked(message, _VARIABLE_PART, _part)) == cause
     )
+
+
+def _error_of(job: JobRecord) -> str:
+    return "" if job.dead_reason and has_recovered(job) else shown_error(job) or ""
 
 
 def _masked(message: str, pattern: str, replacement: Callable[[re.Match[str]], str]) -> str:

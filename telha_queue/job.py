@@ -297,6 +297,26 @@ def shown_error(job: JobRecord) -> str | None:
     return None if job.state == JobState.COMPLETED else job.last_error or None
 
 
+def has_recovered(job: JobRecord) -> bool:
+    """Whether `shown_error` is an error that no longer applies, and that reports therefore leave to the event trail.
+
+    That is so once a later run has released the job, or a workflow's step has succeeded, which resets `attempts`.
+    """
+    is_released = False
+    for event in reversed(job.events):
+        if event.transition in ("failed", "reaped"):
+            return is_released or not job.attempts
+        if event.transition == "retried" or (event.transition in ("dead", "cancelled") and event.detail):
+            break
+        is_released |= event.transition == "released"
+    return False
+
+
+def current_error(job: JobRecord) -> str | None:
+    """Return `explained_error` while it applies."""
+    return None if has_recovered(job) else explained_error(job)
+
+
 WORKER_DIED = "the worker died"
 """Starts the note that `worker_death` looks for in a job's trail."""
 

@@ -18,7 +18,7 @@ from telha_queue.causes import headline
 from telha_queue.config import MAX_INLINE_BYTES
 from telha_queue.errors import PermissionDenied
 from telha_queue.facade.framework_tasks import FrameworkTask, listed_task, task_of
-from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec, JobState, dead_reason_label, explained_error
+from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec, JobState, current_error, dead_reason_label
 from telha_queue.scope import Scope, label
 
 _SHOWN_ARGUMENT_CHARS = 160
@@ -91,8 +91,8 @@ def folded(text: str) -> str:
 
 
 def error_line(job: JobRecord) -> str:
-    """Return a one-line summary of the last error."""
-    return clipped(headline(explained_error(job) or ""), _SHOWN_ERROR_CHARS)
+    """Return a one-line summary of the last error, while it applies."""
+    return clipped(headline(current_error(job) or ""), _SHOWN_ERROR_CHARS)
 
 
 def _contents(job: JobRecord) -> tuple[FrameworkTask | None, str, str]:

@@ -9,7 +9,8 @@ from typing import Any, NamedTuple
 
 from telha_queue.bulk import BulkReport
 from telha_queue.config import SCHEDULE_KIND
-from telha_queue.job import JobRecord, JobState, shown_error
+from telha_queue.facade.unfinished import last_interruption
+from telha_queue.job import JobRecord, JobState, has_recovered, shown_error
 from telha_queue.render import scopes
 from telha_queue.render.source import Source
 from telha_queue.render.text import duration, plural
@@ -35,7 +36,7 @@ class LastRun(NamedTuple):
     """When its latest attempt started or, if it has not run, when it ended or was enqueued. In microseconds."""
     outcome: str
     """One of "running", "retrying", "completed", "failed", "skipped", "cancelled" and "expired". The run of a stored
-    schedule can also be "waiting"."""
+    schedule can also be "waiting". A run that was released, such as a workflow at a wait, is still "running"."""
 
 
 class ScheduleStatus(NamedTuple):
@@ -144,8 +145,10 @@ def run_of(job: JobRecord) -> LastRun:
 def _outcome(job: JobRecord) -> str:
     if _is_waiting(job):
         return "waiting"
+    if job.state is JobState.COMPLETED:
+        return "completed"
     if job.state is not JobState.DEAD:
-        return {JobState.PENDING: "retrying", JobState.LEASED: "running"}.get(job.state, "completed")
+        return "retrying" if job.state is JobState.PENDING and last_interruption(job) != "released" else "running"
     if job.dead_reason in ("cancelled", "expired"):
         return job.dead_reason
     return "skipped" if (shown_error(job) or "").startswith(SKIPPED_PREFIX) else "failed"
@@ -192,4 +195,5 @@ def as_json(status: ScheduleStatus) -> dict[str, Any]:
 
 def run_json(run: LastRun) -> dict[str, Any]:
     """Return a run as a JSON object."""
-    return {"job_id": str(run.job.job_id), "at": run.at, "outcome": run.outcome, "error": shown_error(run.job)}
+    error = None if has_recovered(run.job) else shown_error(run.job)
+    return {"job_id": str(run.job.job_id), "at": run.at, "outcome": run.outcome, "error": error}

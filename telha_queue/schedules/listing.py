@@ -13,7 +13,7 @@ from telha_queue._internal.text import clipped
 from telha_queue.config import MAX_BATCH_JOBS, SCHEDULE_KIND
 from telha_queue.errors import CorruptRecord, InvalidArgument, JobNotFound, ScheduleNotFound
 from telha_queue.facade import arguments as check
-from telha_queue.job import Exact, JobRecord, JobState, shown_error
+from telha_queue.job import Exact, JobRecord, JobState, has_recovered, shown_error
 from telha_queue.render import scopes
 from telha_queue.render.schedules import LastRun, run_of
 from telha_queue.render.source import Source
@@ -127,7 +127,8 @@ def describe(queue: Source, job: JobRecord, record: ScheduleRecord | None = None
     except (InvalidArgument, CorruptRecord) as error:
         return StoredSchedule(job.scope, name, "invalid", job, problem=clipped(str(error), _PROBLEM_CHARS))
     run = None if record.run_key is None else queue.get_by_idempotency_key(job.scope, record.run_key)
-    problem = (shown_error(job) or "").partition("\n")[0].rpartition("Retry: ")[2] or None
+    error = None if has_recovered(job) else shown_error(job)
+    problem = (error or "").partition("\n")[0].rpartition("Retry: ")[2] or None
     if is_dead:
         problem = f"its job is dead, {job.dead_reason}" + (f": {problem}" if problem else "")
     return StoredSchedule(

@@ -6,7 +6,7 @@ from uuid import UUID
 
 from telha_queue.errors import InvalidArgument, JobNotFound
 from telha_queue.facade import framework_tasks
-from telha_queue.job import JobRecord, JobState, explained_error
+from telha_queue.job import JobRecord, JobState, current_error
 from telha_queue.output import last_position
 from telha_queue.render import describe, lookup, parse, waiting
 from telha_queue.render.text import size
@@ -46,7 +46,7 @@ def show(ctx: PageContext) -> Page:
             "job": job,
             "task": task,
             "headers": framework_tasks.other_headers(job, task),
-            "error": explained_error(job),
+            "error": current_error(job),
             "reasons": [each for each in waiting.waits_of(ctx.session, job, wait) if each.reason != "workflow"],
             "wait": wait,
             "parent_id": parent_id(job),
