@@ -122,3 +122,8 @@ def test_charts_are_accessible_and_cards_are_filled(
         check_layout(page, path)
         bottom = "const bottom = (node) => node.getBoundingClientRect().bottom"
         assert max(page.locator(".card").evaluate_all(f"all => {{ {bottom}; return ({unused})(all); }}")) < 20
+
+
+@pytest.mark.usefixtures("recorded")
+def test_overview_says_how_charts_and_totals_differ(client: DashboardClient) -> None:
+    assert "cover the last day, and include control jobs. The totals at the top" in client.text_of("/?period=day")
