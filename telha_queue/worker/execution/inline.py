@@ -46,6 +46,7 @@ from telha_queue.worker.leasing.outcome_writer import requeue, to_failure
 from telha_queue.worker.leasing.stop_reports import report_stop
 from telha_queue.worker.periodic import HANDOVER, PeriodicScheduler
 from telha_queue.worker.policy import exhausted_outcome, resolve_policy
+from telha_queue.worker.postponed import PostponedJobs
 from telha_queue.worker.reactions import add_guards, store_failure, with_guard
 from telha_queue.worker.retry_classification import ErrorRules
 from telha_queue.worker.scheduling.stored_schedules import schedule_task
@@ -99,11 +100,17 @@ def run_due(
     loop = _loop or InlineLoop()
     invoker = Invoker(validate_hooks(middleware, lifespan), policy.rules, worker_id, loop)
     scheduler = PeriodicScheduler(queue, list(by_kind.values()), scope)
+    postponed = PostponedJobs(queue, scope, list(by_kind.values()))
     ttl_secs = policy.lease_ttl_secs(None, queue.config)
     results: list[JobRecord] = []
 
     def lease(count: int, kinds: Iterable[str]) -> list[JobRecord]:
         return list(queue.lease_many(scope, count, [*map(Exact, kinds)], worker_id=worker_id, lease_ttl_secs=ttl_secs))
+
+    def lease_next() -> list[JobRecord]:
+        while not (records := lease(1, by_kind)) and postponed.enqueue():
+            pass
+        return records
 
     def maybe_crash(point: str) -> None:
         if point == lost_at and len(results) >= lost_after:
@@ -124,7 +131,7 @@ def run_due(
         if policy.recovers_leases:
             LeaseRecovery(queue, scope, by_kind.values()).recover()
         scheduler.schedule_next()
-        while records := lease(1, by_kind):
+        while records := lease_next():
             task = by_kind[records[0].kind]
             size = batch_size(task, records[0], queue.config)
             for record in lease(size - 1, [task.kind]) if size > 1 else ():
