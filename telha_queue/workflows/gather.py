@@ -273,7 +273,10 @@ class Gather:
                 values[self._indexes[position]] = spec.decode_result(result) if isinstance(spec, TaskSpec) else result
             except ValueError as error:
                 if not result:
-                    raise InvalidStep(f"a child of {self._label} needs keeps_result: {spec.kind}") from None
+                    raise InvalidStep(
+                        f"a child of {self._label} stored no result: {spec.kind} needs keeps_result and, "
+                        "if it calls completing(), a value for that call"
+                    ) from None
                 raise StepMismatch(
                     f"the result of child {position} of {self._label} does not match the return "
                     f"annotation of {spec.kind}: {explain(error)}"
