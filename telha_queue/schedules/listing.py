@@ -127,8 +127,8 @@ def describe(queue: Source, job: JobRecord, record: ScheduleRecord | None = None
     except (InvalidArgument, CorruptRecord) as error:
         return StoredSchedule(job.scope, name, "invalid", job, problem=clipped(str(error), _PROBLEM_CHARS))
     run = None if record.run_key is None else queue.get_by_idempotency_key(job.scope, record.run_key)
-    error = None if has_recovered(job) else shown_error(job)
-    problem = (error or "").partition("\n")[0].rpartition("Retry: ")[2] or None
+    failure = None if has_recovered(job) else shown_error(job)
+    problem = (failure or "").partition("\n")[0].rpartition("Retry: ")[2] or None
     if is_dead:
         problem = f"its job is dead, {job.dead_reason}" + (f": {problem}" if problem else "")
     return StoredSchedule(

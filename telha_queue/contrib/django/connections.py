@@ -66,7 +66,7 @@ def like_request(*, ends_thread: bool = False) -> Iterator[None]:
 async def _like_async_request(*, has_own_thread: bool) -> AsyncIterator[None]:
     async with AsyncExitStack() as stack:
         if has_own_thread:
-            await stack.enter_async_context(ThreadSensitiveContext())  # type: ignore[no-untyped-call]
+            await stack.enter_async_context(ThreadSensitiveContext())
             stack.callback(around_thread_calls.reset, around_thread_calls.set(like_request))
         in_thread = ExitStack()
         stack.push_async_callback(sync_to_async(in_thread.close))
