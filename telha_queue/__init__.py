@@ -54,13 +54,13 @@ from telha_queue.scope import Scope
 if TYPE_CHECKING:
     from telha_queue.app import App, current_job, current_jobs
     from telha_queue.output import Item, Reset
-    from telha_queue.workflows import AsyncFlow, Flow
+    from telha_queue.workflows import AsyncFlow, Flow, current_flow
 else:  # hidden from type checkers, which would otherwise accept any name
 
     def __getattr__(name: str) -> object:
         packages = {
             "app": ("App", "current_job", "current_jobs"),
-            "workflows": ("AsyncFlow", "Flow"),
+            "workflows": ("AsyncFlow", "Flow", "current_flow"),
             "output": ("Item", "Reset"),
         }
         package = next((package for package, names in packages.items() if name in names), None)
@@ -92,6 +92,7 @@ __all__ = [
     "build_info",
     "connect",
     "connect_async",
+    "current_flow",
     "current_job",
     "current_jobs",
     "restore",

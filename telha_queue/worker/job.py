@@ -9,7 +9,7 @@ import asyncio
 import logging
 import os
 import threading
-from collections.abc import Callable, Generator, Iterator, Mapping
+from collections.abc import Callable, Generator, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, contextmanager, suppress
 from datetime import timedelta
 from functools import partial
@@ -132,9 +132,8 @@ class RunningWorkflow(Protocol):
     def is_in_step(self) -> bool:
         """Whether a step has begun and not ended."""
 
-    @property
-    def is_muted(self) -> bool:
-        """Whether to drop an emit."""
+    def on_emit(self, writer: Any, items: Sequence[bytes]) -> None:
+        """Append emitted items to the job's `OutputWriter`, now or later, or drop them."""
 
     @property
     def hides_checkpoint(self) -> bool:

@@ -111,11 +111,17 @@ class OutputWriter:
 
     def extend(self, items: Sequence[bytes]) -> None:
         """Buffer items. Does not block."""
-        workflow = self._job._workflow
-        if self._stopped.is_set() or self._job._has_written_outcome or (workflow is not None and workflow.is_muted):
+        if (workflow := self._job._workflow) is None:
+            self.append(items)
+        else:
+            workflow.on_emit(self, items)
+
+    def append(self, items: Sequence[bytes]) -> None:
+        """Like `extend`, without asking the job's workflow."""
+        if not items or self._stopped.is_set() or self._job._has_written_outcome:
             return
         with self._buffer_lock:
-            if workflow is not None and (step := _step.get()) is not None and step.silenced is self:
+            if self._job._workflow is not None and (step := _step.get()) is not None and step.silenced is self:
                 return
             if not self._has_thread:
                 threading.Thread(target=self._flush_periodically, name="telha-output", daemon=True).start()

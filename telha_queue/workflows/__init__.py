@@ -14,7 +14,7 @@ from telha_queue.workflows.children import ChildFailed, TaskSpec, child_of, pare
 from telha_queue.workflows.control import CONTROL_TASKS
 from telha_queue.workflows.flow import AsyncFlow, Flow
 from telha_queue.workflows.replay import InvalidStep, StepMismatch
-from telha_queue.workflows.running import run_workflow, run_workflow_async
+from telha_queue.workflows.running import current_flow, run_workflow, run_workflow_async
 from telha_queue.workflows.signals import send_signal
 from telha_queue.workflows.steps import Step, read_steps, retry_from
 
@@ -28,6 +28,7 @@ __all__ = [
     "StepMismatch",
     "TaskSpec",
     "child_of",
+    "current_flow",
     "parent_id",
     "read_steps",
     "retry_from",

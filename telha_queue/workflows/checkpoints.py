@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+from collections.abc import Callable
 from hashlib import blake2b
 from typing import Self
 
@@ -30,6 +31,8 @@ class Checkpoints:
 
     def __init__(self, job: Job) -> None:
         self.is_hidden = False
+        self.before_save: Callable[[bool], None] | None = None
+        """May refuse a checkpoint by raising. Its argument is whether a step would own it."""
         self._job = job
         self._rows = Rows(job.queue, job.scope, job.job_id)
         self._lease = job.job_id, job.record.lease_generation
@@ -87,6 +90,8 @@ class Checkpoints:
         self.is_hidden |= self._owner is not None
 
     def _on_checkpoint(self, tx: Transaction, checkpoint: bytes) -> None:
+        if self.before_save is not None:
+            self.before_save(self._running is not None)
         if self._output_hook is not None:
             self._output_hook(tx, checkpoint)
         row, self._unwritten = b"", None

@@ -6,6 +6,7 @@ import asyncio
 import inspect
 from collections.abc import Awaitable, Callable, Iterable, Sequence
 from datetime import datetime, timedelta
+from functools import partial
 from typing import TYPE_CHECKING, Any, Literal, NoReturn, ParamSpec, TypeVar, overload
 from uuid import UUID
 
@@ -22,6 +23,8 @@ from telha_queue.workflows.doubles import mock_of
 from telha_queue.workflows.first import first
 from telha_queue.workflows.gather import Gather
 from telha_queue.workflows.inputs import call_digest
+from telha_queue.workflows.overlap.branches import Branches
+from telha_queue.workflows.overlap.replay import OverlappingReplay
 from telha_queue.workflows.replay import InvalidStep, Replay
 from telha_queue.workflows.restarts import restart
 from telha_queue.workflows.starts import start
@@ -68,7 +71,7 @@ class _BaseFlow:
         except Exception as error:  # noqa: BLE001  # annotations are user code
             self._replay.halt(error)
 
-    def _end_step(self, step: Step, value_format: TypedFormat, value: object) -> Step:
+    def _end_step(self, value_format: TypedFormat, step: Step, value: object) -> Step:
         with self._replay.halting():
             if inspect.iscoroutine(value):
                 value.close()
@@ -148,7 +151,7 @@ class Flow(_BaseFlow):
             except BaseException as error:
                 replay.abandon(error)
                 raise
-            step = self._end_step(step, value_format, value)
+            step = self._end_step(value_format, step, value)
         decoded: R = replay.value_of(step, value_format)
         return decoded
 
@@ -310,10 +313,45 @@ class Flow(_BaseFlow):
 
 
 class AsyncFlow(_BaseFlow):
-    """The `Flow` of an async workflow. Await each step before the next; `added` and `removed` are not async.
+    """The `Flow` of an async workflow. `added` and `removed` are not async.
 
     A step that is never awaited ends the workflow with InvalidStep.
+
+    Calls of `step` may *overlap*, as under `asyncio.gather` or a `TaskGroup`. A *branch* is an asyncio task that makes
+    such calls. From the first overlap until the workflow's own task makes a call after all branches have ended:
+
+    - Each step is stored when it returns, and a replay finds it by its name and arguments. Equal calls from different
+      tasks therefore raise InvalidStep. A call with other arguments is new, unless the workflow has gone past these
+      steps, which is a StepMismatch. The worker logs a stored step that no call takes.
+    - Which step ends first differs between runs, so do not use `asyncio.as_completed` or `FIRST_COMPLETED`, or collect
+      values in a shared list. Use `first` for a race.
+    - An error is raised or retried once no step is running, and no step begins meanwhile. One step must therefore
+      not wait for another that has yet to begin. A stopping worker likewise stores the running steps first.
+    - An error counts as handled once a step is called in its `except` or `finally` block, or after the branches have
+      ended. Otherwise, if the workflow fails with it, the next attempt runs that step again.
+    - The attempts are reset once the steps that ran together at the start of an attempt are all stored.
+    - The other methods wait until no `step` is in progress, and a suspension stops all branches. Two calls that would
+      wait at once raise InvalidStep, as do `added` and `removed` in a branch.
+    - A step's output is held until the step is stored, and a durable checkpoint raises InvalidStep, unless the step
+      runs alone. When a sibling begins, what a step has emitted so far is retracted and held.
+    - A branch may be cancelled only because of a step's error. A timeout around a step raises InvalidStep.
     """
+
+    _replay: OverlappingReplay
+
+    def __init__(self, replay: OverlappingReplay) -> None:
+        super().__init__(replay)
+        self._branches = Branches(replay)
+
+    def added(self, name: str) -> bool:
+        """See `Flow.added`."""
+        self._branches.require_outside_stretch("added", name)
+        return super().added(name)
+
+    def removed(self, name: str) -> None:
+        """See `Flow.removed`."""
+        self._branches.require_outside_stretch("removed", name)
+        super().removed(name)
 
     @overload
     async def step(self, name: str, function: Callable[P, Awaitable[R]], /, *args: P.args, **kwargs: P.kwargs) -> R: ...
@@ -321,23 +359,15 @@ class AsyncFlow(_BaseFlow):
     async def step(self, name: str, function: Callable[P, R], /, *args: P.args, **kwargs: P.kwargs) -> R: ...
     async def step(self, name: str, function: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
         """See `Flow.step`. A function that is not declared with `async def` runs in a thread."""
-        replay, digest = self._replay, call_digest(function, args, kwargs)
+        branches, digest = self._branches, call_digest(function, args, kwargs)
         value_format = self._format(name, function, args, kwargs)
-        if (step := replay.take("step", name, digest)) is None:
-            step = await self._start(replay.begin, "step", name, digest, (function, args, kwargs))
-        if step.ended_at is None:
-            try:
-                with tracing.use_span(replay.span), StepOutput(replay.job._output):
-                    value = await _call(function, args, kwargs)
-            except Exception as error:
-                await asyncio.to_thread(replay.fail, step, error)
-                raise
-            except BaseException as error:
-                if (task := asyncio.current_task()) and not task.cancelling():  # a timeout around a step is a mistake
-                    replay.abandon(error)
-                raise
-            step = await asyncio.to_thread(self._end_step, step, value_format, value)
-        return replay.value_of(step, value_format)
+        if (step := branches.take("step", name, digest) or await branches.stored("step", name, digest)) is None:
+            self._before_new()
+            run, end = partial(_call, function, args, kwargs), partial(self._end_step, value_format)
+            step = await branches.run_step(name, digest, (function, args, kwargs), run, end)
+        if step.exception is not None:
+            await branches.raise_stored(step)
+        return self._replay.value_of(step, value_format)
 
     @overload
     async def gather(  # type: ignore[overload-overlap]
@@ -379,8 +409,8 @@ class AsyncFlow(_BaseFlow):
         timeout_secs: float | timedelta | None = None,
     ) -> list[Any]:
         """See `Flow.gather`."""
-        return await self._start(
-            lambda: Flow(self._replay).gather(name, children, partial=partial, timeout_secs=timeout_secs)
+        return await self._run_alone(
+            name, lambda: Flow(self._replay).gather(name, children, partial=partial, timeout_secs=timeout_secs)
         )
 
     @overload
@@ -395,19 +425,19 @@ class AsyncFlow(_BaseFlow):
         self, name: str, children: Iterable[JobSpec], *, timeout_secs: float | timedelta | None = None
     ) -> tuple[int, Any]:
         """See `Flow.first`."""
-        return await self._start(lambda: first(self._replay, name, [*children], timeout_secs))
+        return await self._run_alone(name, lambda: first(self._replay, name, [*children], timeout_secs))
 
     async def start(self, name: str, spec: JobSpec) -> UUID:
         """See `Flow.start`."""
-        return await self._start(start, self._replay, "start", name, spec)
+        return await self._run_alone(name, partial(start, self._replay, "start", name, spec), may_wait=False)
 
     async def defer(self, name: str, spec: JobSpec) -> UUID:
         """See `Flow.defer`."""
-        return await self._start(start, self._replay, "defer", name, spec)
+        return await self._run_alone(name, partial(start, self._replay, "defer", name, spec), may_wait=False)
 
     async def restart(self, spec: JobSpec) -> NoReturn:
         """See `Flow.restart`."""
-        await self._start(restart, self._replay, spec)
+        await self._run_alone("restart", partial(restart, self._replay, spec), may_wait=False)
 
     @overload
     async def wait(self, name: str, value_type: type[R], *, timeout_secs: float | timedelta) -> R | None: ...
@@ -432,19 +462,24 @@ class AsyncFlow(_BaseFlow):
         self, name: str, signals: Sequence[str], value_type: Any = Any, *, timeout_secs: float | timedelta | None = None
     ) -> tuple[str, Any] | None:
         """See `Flow.wait_any`."""
-        replay = self._replay
-        if (step := replay.take("wait", name, waits.digest_of(name, signals))) is None:
-            step = await self._start(waits.wait, replay, name, signals, value_type, timeout_secs)
+        replay, branches, digest = self._replay, self._branches, waits.digest_of(name, signals)
+        if (step := branches.take("wait", name, digest) or await branches.stored("wait", name, digest)) is None:
+            step = await self._run_alone(name, partial(waits.wait, replay, name, signals, value_type, timeout_secs))
+        if step.exception is not None:
+            await branches.raise_stored(step)
         return waits.received(replay, step, value_type)
 
     async def sleep(self, name: str, secs: float | timedelta | datetime) -> None:
         """See `Flow.sleep`."""
-        if self._replay.take("sleep", name) is None:
-            await self._start(waits.sleep, self._replay, name, secs)
+        if (self._branches.take("sleep", name) or await self._branches.stored("sleep", name)) is None:
+            await self._run_alone(name, partial(waits.sleep, self._replay, name, secs))
 
-    def _start(self, blocking: Callable[..., R], *args: Any) -> Awaitable[R]:
-        """Begin a step that may need the queue."""
-        return asyncio.to_thread(blocking, *args)
+    def _run_alone(self, name: str, blocking: Callable[[], R], *, may_wait: bool = True) -> Awaitable[R]:
+        self._before_new()
+        return self._branches.run_alone(name, blocking, may_wait=may_wait)
+
+    def _before_new(self) -> None:
+        """Called before a step that may need the queue."""
 
 
 async def _call(function: Callable[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:

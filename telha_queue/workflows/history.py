@@ -64,8 +64,13 @@ class History:
 
     def __init__(self, rows: Rows) -> None:
         self.ahead: deque[Step] = deque()
-        """The next steps; empty only if none is left. The last may be waiting. Only `pop` may remove the last."""
+        """The next steps; empty only if none is left. The last may be waiting. Only `pop` may remove the last.
+
+        It ends with an overlapping step only if none is unread, so that those steps can be taken without blocking.
+        """
         self.has_open_row = False
+        self.failed: Step | None = None
+        """The function's step that failed in the last run, once all steps have been read."""
         self._rows = rows
         self._unread: Iterator[Step] = iter(())
         self._prefix = _Prefix()
@@ -85,6 +90,7 @@ class History:
         uncached = next(self._unread, None)
         if uncached is not None:
             self.ahead.append(uncached)
+            self._read_past_overlap()
             if uncached.ended_at is not None:  # more steps may follow
                 return read_open_step(self._rows) or _read_last_stored(self._rows)
         return self.ahead[-1] if self.ahead else None
@@ -98,7 +104,16 @@ class History:
                 self.ahead.append(each)
                 if (size_bytes := size_bytes + len(each.value)) > MAX_WORKFLOW_BYTES:
                     break
+            self._read_past_overlap()
         return step
+
+    def _read_past_overlap(self) -> None:
+        while self.ahead and self.ahead[-1].overlaps and (step := next(self._unread, None)) is not None:
+            self.ahead.append(step)
+
+    def read_all(self) -> None:
+        """Add all remaining steps to `ahead`."""
+        self.ahead.extend(self._unread)
 
     def _read(self, after: int) -> Iterator[Step]:
         for _, row in self._rows.scan(self._rows.steps, PAGE_STEPS, self._rows.step(after)):
@@ -107,6 +122,8 @@ class History:
                 self.has_open_row = True
                 if step.type != "step":  # nothing of a failed step is stored, so a corrected deploy may replace it
                     yield step._replace(error=None)
+                else:
+                    self.failed = step
                 return
             self.remember(step, len(row))
             yield step
@@ -117,6 +134,9 @@ class History:
             self._prefix, self._is_caching = _Prefix(), True
         size_bytes = self._prefix.size_bytes + row_bytes + _STEP_BYTES
         self._is_caching &= size_bytes <= MAX_WORKFLOW_BYTES
+        if step.overlaps:  # its error may be withdrawn, and a step that is still waiting may fill a gap before it
+            previous = self._prefix.steps[-1].number if self._prefix.steps else 0
+            self._is_caching &= step.exception is None and step.number == previous + 1
         if self._is_caching:
             self._prefix.steps.append(step)
             self._prefix.size_bytes = size_bytes

@@ -23,6 +23,7 @@ from telha_queue.transaction import Transaction
 from telha_queue.worker import Job, Permanent, Released, Retry
 from telha_queue.worker.execution.outcome import DONE, Outcome, summarize
 from telha_queue.worker.monitoring import tracing
+from telha_queue.worker.output_writer import OutputWriter
 from telha_queue.worker.retry_classification import classify_exception
 from telha_queue.worker.typed import explain
 from telha_queue.workflows import older_releases
@@ -132,12 +133,13 @@ class Replay:
         self._output.rewind(max((step.output for step in kept), default=0))
         remember_stragglers(self.job)
         self._checkpoints.discard()
-        keys = [self.rows.rewind]
+        keys, first_owner = [self.rows.rewind], number
         for key, row in self.rows.scan(self.rows.steps, PAGE_STEPS, self.rows.step(max(number - 1, 0))):
             keys.append(key)
             if key == self.rows.open_step:
-                cancel_children(self.queue, self.job.scope, self.job.job_id, decode_step(row))
-        self.delete_rows(self.rows.of_children(1 if restart else number))
+                cancel_children(self.queue, self.job.scope, self.job.job_id, open_step := decode_step(row))
+                first_owner = min(number, open_step.number)  # steps that overlap it may have ended before it
+        self.delete_rows(self.rows.of_children(1 if restart else first_owner))
         self.delete_rows(reversed(keys[2:]))
         self.delete_rows(keys[:2])  # together, because release 0.2.0 would leave a request that matches no step
 
@@ -170,14 +172,20 @@ class Replay:
 
     def added(self, name: str) -> bool:
         """See `Flow.added`."""
-        return self._declarations.added(name, self._last_number, self._ahead[0] if self._ahead else None)
+        return self._declarations.added(name, self._last_number, self._following())
 
     def removed(self, name: str) -> None:
         """See `Flow.removed`."""
-        if self._declarations.removed(name, self._last_number, self._ahead[0] if self._ahead else None):
+        if self._declarations.removed(name, self._last_number, self._following()):
             with self.halting():
-                if (step := self._pop()).ended_at is None:
-                    self._skipped = step
+                self._skip_following()
+
+    def _following(self) -> Step | None:
+        return self._ahead[0] if self._ahead else None
+
+    def _skip_following(self) -> None:
+        if (step := self._pop()).ended_at is None:
+            self._skipped = step
 
     def take(self, step_type: str, name: str, digest: str = "") -> Step | None:
         """Like `begin`, for a step that is in memory, has completed and matches; otherwise None. Does not block."""
@@ -201,14 +209,11 @@ class Replay:
             if self._abandoned is not None:
                 raise self._abandoned
             if self._active is not None:
-                raise InvalidStep(
-                    f"step {name!r} cannot start, because {self._active!r} has not ended; "
-                    "steps run one at a time, so use flow.gather for parallel work, and put timeouts inside a step"
-                )
+                raise self._unended(name, self._active)
             if self.job.lost:
                 raise Released("the lease has ended")
             self._order.excuse(name, digest, call)
-            step = self._match(step_type, name, digest, call) if self._ahead else self._create(step_type, name, digest)
+            step = self._find(step_type, name, digest, call)
             if step.ended_at is None:
                 if self._may_have_ended:
                     self._await_clean_up()
@@ -221,7 +226,21 @@ class Replay:
                     step = step._replace(output=position)
             return step
 
-    def _match(self, step_type: str, name: str, digest: str, call: Call | None) -> Step:
+    @property
+    def blocks_to_begin(self) -> bool:
+        """Whether `begin` may use the queue for the step of a function."""
+        has_work = self._ahead or self._failures.held or self._skipped or self._may_have_ended or self._progress.latest
+        return bool(has_work) or self.is_checked or self._is_stopping()
+
+    def _unended(self, name: str, active: str) -> InvalidStep:
+        return InvalidStep(
+            f"step {name!r} cannot start, because {active!r} has not ended; a step cannot contain another or be "
+            "cancelled, so put timeouts inside a step. For parallel work, use flow.gather or an async workflow"
+        )
+
+    def _find(self, step_type: str, name: str, digest: str, call: Call | None) -> Step:
+        if not self._ahead:
+            return self._create(step_type, name, digest)
         step = self._ahead[0]
         if (step.type, step.name) != (step_type, name):
             raise self._mismatch(f"reached {step_type} {name!r}")
@@ -243,15 +262,16 @@ class Replay:
 
     def _create(self, step_type: str, name: str, digest: str) -> Step:
         _reject_reordering(self._order.reordering(name, digest))
-        self._store_failure()
+        if self._failures.held:
+            self.store_errors()
         self._check_replay(f"reached {step_type} {name!r}", digest)
-        if self.job._task.limits.is_stopping:
+        if self._is_stopping():
             self._release()
         number, declared = self._last_number + 1, tuple(self._declarations.since(self._last_number))
         if self._skipped is not None:
             cancel_children(self.queue, self.job.scope, self.job.job_id, self._skipped)
             self.delete_rows(self.rows.of_children(self._skipped.number))  # a retry can reuse its number
-            number, self._skipped = self._skipped.number + 1, None  # a waiting gather may own rows
+            number, self._skipped = max(number, self._skipped.number + 1), None  # a waiting gather may own rows
         has_sets = self._has_ordered_sets or self._failures.has_ordered_sets
         excludes = has_sets or older_releases.answers_differently(declared, name)
         now_us = self.queue.now_us()
@@ -259,6 +279,10 @@ class Replay:
         return Step(
             number, step_type, name, now_us, input=sampled, checksum=checksum, declared=declared, excludes_0_2=excludes
         )
+
+    def _is_stopping(self) -> bool:
+        is_stopping: bool = self.job._task.limits.is_stopping
+        return is_stopping
 
     def _mismatch(self, action: str) -> StepMismatch:
         step = self._ahead[0]
@@ -272,6 +296,11 @@ class Replay:
             raise self._check.failure(self.job.job_id, difference)
         job = self.job
         self._warnings.warn("input", "workflow %s (%s): %s; %s", job.job_id, job.kind, difference, DETERMINISM_HINT)
+
+    @property
+    def is_checked(self) -> bool:
+        """Whether this is a test with `replay=True`."""
+        return self._check is not None
 
     def _check_replay(self, action: str, digest: str = "") -> None:
         """In a test, compare the function's next action with that of the last run, and interrupt it after a step."""
@@ -312,8 +341,12 @@ class Replay:
         """Whether a step has begun and not ended."""
         return self._active is not None
 
-    @property
-    def is_muted(self) -> bool:
+    def on_emit(self, writer: OutputWriter, items: Sequence[bytes]) -> None:
+        """See `RunningWorkflow`."""
+        if not self._is_muted():
+            writer.append(items)
+
+    def _is_muted(self) -> bool:
         """Whether to drop an emit, because an earlier run has made it final, or the function is being unwound."""
         return bool(self._ahead or self._halt is not None or self._output.is_at_checkpoint)
 
@@ -357,10 +390,16 @@ class Replay:
         """Record that the running step has raised SystemExit or the like, which any further step raises again."""
         self._abandoned = reason
 
-    def _store_failure(self) -> None:
-        if (held := self._failures.held) is not None:
-            step, error = held
-            self._failures.on_stored(self.end(step, self._failures.invalid_signal), error)
+    @property
+    def has_unstored_errors(self) -> bool:
+        """Whether `store_errors` has anything to do."""
+        return bool(self._failures.held) and self._halt is None
+
+    def store_errors(self) -> None:
+        """Store the errors that the function has received, because it is going on to another step."""
+        with self.halting():
+            for step, error in self._failures.held:
+                self._failures.on_stored(self.end(step, self._failures.invalid_signal), error)
 
     def _discard_invalid_signal(self) -> None:
         """Let the next attempt wait for another signal."""
@@ -431,7 +470,8 @@ class Replay:
         """Complete and encode a step. The optional fields must not make a value too large."""
         step = step._replace(progress=self._progress.latest, lease=self.job.record.lease_generation, **fields)
         if len(row := encode_step(step)) > self.queue.config.max_payload_bytes:
-            row = encode_step(step := step._replace(progress=None, lease=0, input="", checksum=""))
+            step = step._replace(progress=None, lease=0, emitted="")
+            row = encode_step(step := step if step.overlaps else step._replace(input="", checksum=""))
         return step, row
 
     def suspend(self, step: Step | None, delay_secs: float, control_jobs: Sequence[JobSpec] = ()) -> NoReturn:
@@ -480,6 +520,16 @@ class Replay:
             self._halt = reason
         raise Suspended from None
 
+    def raise_if_halted(self) -> None:
+        """Unwind the function if the run has halted. Does not block."""
+        if self._halt is not None:
+            raise Suspended from None
+
+    @property
+    def is_ending(self) -> bool:
+        """Whether the run has halted, or will at its next new step."""
+        return self._halt is not None or self.job._task.limits.is_stopping
+
     def halting(self) -> _Halting:
         """Halt the run if the block raises. An invalid argument is not worth a retry."""
         return _Halting(self)
@@ -527,7 +577,7 @@ class Replay:
         self._progress.restore()
         if self._check is not None and not self.job._has_committed:
             if error is None:
-                self._store_failure()
+                self.store_errors()
             self._check_replay("returned" if error is None else f"raised {summarize(error)}", value_digest(value))
         if isinstance(error, Exception):
             self._discard_invalid_signal()

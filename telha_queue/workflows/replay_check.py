@@ -24,6 +24,10 @@ class ReplayCheck:
         """Record what a workflow was about to do. `digest` identifies the action's input or result."""
         self._expected[job_id] = action, digest
 
+    def forget(self, job_id: UUID) -> None:
+        """Accept whatever a workflow does next."""
+        self._expected.pop(job_id, None)
+
     def compare(self, job_id: UUID, action: str, digest: str) -> None:
         """Raise ReplayDiffers if the workflow was about to do something else."""
         expected, expected_digest = self._expected.pop(job_id, (action, digest))

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Protocol
+
 from telha_queue.transaction import Transaction
 from telha_queue.worker import Job
 from telha_queue.worker.output_writer import OutputWriter
@@ -36,6 +38,23 @@ class Progress:
             self._job.progress(*self.latest)
 
 
+class RunOutput(Protocol):
+    """What a run needs from its job's output. See `OutputWriter`."""
+
+    @property
+    def is_at_checkpoint(self) -> bool: ...
+
+    def begin_step(self) -> int: ...
+
+    def mark(self) -> int: ...
+
+    def retract(self, to: int) -> int: ...
+
+    def rewind(self, to: int) -> None: ...
+
+    def finalize(self, tx: Transaction, position: int) -> None: ...
+
+
 class _NoOutput:
     """Takes the place of the `OutputWriter` in a workflow that declares no output."""
 
@@ -57,6 +76,6 @@ class _NoOutput:
         pass
 
 
-def output_of(job: Job) -> OutputWriter | _NoOutput:
+def output_of(job: Job) -> RunOutput:
     """Return the job's writer, or one that does nothing."""
     return job._output if isinstance(job._output, OutputWriter) else _NoOutput()

@@ -4,18 +4,33 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Awaitable, Callable, Mapping
+from contextvars import ContextVar
 from functools import partial
 from typing import Any, TypeVar
 from weakref import ref
 
+from telha_queue.errors import JobError
 from telha_queue.worker import Job
 from telha_queue.worker.execution.forks import ForkBoundary
 from telha_queue.workflows.checkpoints import Checkpoints
 from telha_queue.workflows.flow import AsyncFlow, Flow, outcome_of
-from telha_queue.workflows.replay import InvalidStep, Replay
+from telha_queue.workflows.overlap.replay import OverlappingReplay
+from telha_queue.workflows.replay import InvalidStep, Replay, Suspended
 from telha_queue.workflows.restarts import current_arguments
 
 R = TypeVar("R")
+
+_flow: ContextVar[AsyncFlow | None] = ContextVar("telha_flow", default=None)
+
+
+def current_flow() -> AsyncFlow:
+    """Return the flow of the async workflow that is running in this asyncio task, or that has created the task.
+
+    With it, a callback that a library invokes can run a step. Raises JobError outside an async workflow.
+    """
+    if (flow := _flow.get()) is None:
+        raise JobError("no async workflow is running here; call current_flow() in one that is declared with async def")
+    return flow
 
 
 def run_workflow(
@@ -41,33 +56,44 @@ async def run_workflow_async(
 ) -> R | None:
     """Like `run_workflow`, for an async function."""
 
-    async def outcome() -> tuple[Any, BaseException | None]:
-        flow = _TrackedFlow(replay)
+    async def call() -> R:
+        token, is_cancelled = _flow.set(flow := _TrackedFlow(replay)), False
         try:
             with ForkBoundary():
                 returned = await function(flow, **current_arguments(replay, arguments))
             flow._require_awaited(has_returned=True)
+            return returned
+        except BaseException as error:
+            is_cancelled = not isinstance(error, (Exception, BaseExceptionGroup, Suspended))
+            raise
+        finally:
+            await flow._branches.close(is_cancelled=is_cancelled)
+            _flow.reset(token)
+
+    async def outcome() -> tuple[Any, BaseException | None]:
+        try:
+            return await call(), None
         except BaseException as error:  # noqa: BLE001  # `conclude` raises it
             return None, error
-        return returned, None
 
     async def conclude(returned: Any, error: BaseException | None) -> Any:
         try:
             if replay.blocks_to_conclude(error):
                 return await asyncio.to_thread(replay.conclude, returned, error)
-            return replay.conclude(returned, error)
+            value = replay.conclude(returned, error)
+            if replay.has_restarted and isinstance(error, asyncio.CancelledError):  # the restart has hidden it
+                raise error
+            return value
         finally:
             del error  # its traceback refers to this frame
 
     with Checkpoints(job) as checkpoints:
-        begin_run = partial(Replay, job, checkpoints, retries_before_except=retries_before_except)
+        begin_run = partial(OverlappingReplay, job, checkpoints, retries_before_except=retries_before_except)
         replay = await asyncio.to_thread(begin_run)
         while True:
             value: R | None = await conclude(*await outcome())
             if not replay.has_restarted:
                 return value
-            if (task := asyncio.current_task()) and task.cancelling():  # the restart has hidden the exception
-                raise asyncio.CancelledError
             replay = await asyncio.to_thread(begin_run, follows_restart=True)
 
 
@@ -75,12 +101,17 @@ def _tracked(method: Any) -> Any:
     async def run(flow: _TrackedFlow, args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
         try:
             return await method(flow, *args, **kwargs)
+        except Suspended:
+            await flow._branches.until_idle()  # a `TaskGroup` would cancel the running steps
+            raise
         finally:
             del flow._unfinished[id(kwargs)]
 
     def call(flow: _TrackedFlow, /, *args: Any, **kwargs: Any) -> Any:
+        if flow._replay.raised:
+            flow._branches.note_handling()
         coroutine = run(flow, args, kwargs)
-        flow._unfinished[id(kwargs)] = ref(coroutine), args, kwargs
+        flow._unfinished[id(kwargs)] = ref(coroutine, flow._dropped.append), args, kwargs
         return coroutine
 
     run.__qualname__ = method.__qualname__  # for Python's own warning
@@ -90,21 +121,27 @@ def _tracked(method: Any) -> Any:
 class _TrackedFlow(AsyncFlow):
     """Notices a call that is never awaited, which a coroutine function cannot do itself."""
 
-    def __init__(self, replay: Replay) -> None:
+    def __init__(self, replay: OverlappingReplay) -> None:
         super().__init__(replay)
         self._unfinished: dict[int, tuple[ref[Any], tuple[Any, ...], dict[str, Any]]] = {}
         """By the id of each call's `kwargs`, which is the one new object that the coroutine can know."""
+        self._dropped: list[ref[Any]] = []
+        """The references to unfinished coroutines that no longer exist."""
 
     step, gather, sleep = map(_tracked, (AsyncFlow.step, AsyncFlow.gather, AsyncFlow.sleep))
     wait, wait_any, first = map(_tracked, (AsyncFlow.wait, AsyncFlow.wait_any, AsyncFlow.first))
     start, defer, restart = map(_tracked, (AsyncFlow.start, AsyncFlow.defer, AsyncFlow.restart))
 
-    def _start(self, blocking: Callable[..., R], *args: Any) -> Awaitable[R]:
-        self._require_awaited(has_returned=False)
-        return super()._start(blocking, *args)
+    def _before_new(self) -> None:
+        if self._dropped:
+            self._require_awaited(has_returned=False)
 
     def _require_awaited(self, *, has_returned: bool) -> None:
+        dropped = self._dropped.copy()
+        self._dropped.clear()
+        if self._replay.has_error or self._replay.raised:  # it has cut the other branches short
+            return
         for coroutine, args, kwargs in self._unfinished.values():
-            if has_returned or coroutine() is None:
+            if has_returned or coroutine in dropped:
                 name = args[0] if args and isinstance(args[0], str) else kwargs.get("name", "restart")
                 self._replay.halt(InvalidStep(f"step {name!r} was never awaited; put await before each step"))

@@ -29,7 +29,8 @@ class StepFailures:
         """Whether an attribute of an error has had a set."""
         self._job = job
         self._retries_before_except = retries_before_except
-        self.held: tuple[Step, Exception] | None = None
+        self.held: list[tuple[Step, Exception]] = []
+        """Only steps that overlap can have more than one."""
         self._handled: list[tuple[Step, Exception]] = []
 
     def record(self, step: Step, error: Exception, invalid_signal: bytes | None) -> Step:
@@ -50,12 +51,20 @@ class StepFailures:
         """Describe an error before the workflow's function can change it."""
         description = describe_error(error, min(MAX_ERROR_BYTES, self._job.queue.config.max_payload_bytes // 4))
         self._order_attributes(error, description)
-        self.held = step._replace(exception=description), error
+        self.held.append((step._replace(exception=description), error))
 
     def on_stored(self, step: Step, error: Exception) -> None:
-        """Make the held error a handled one."""
+        """Make the first held error a handled one."""
         self._handled.append((step, error))
-        self.held = self.invalid_signal = None
+        self.held, self.invalid_signal = self.held[1:], None
+
+    def stored_step(self, error: Exception) -> Step | None:
+        """Return the step with which a handled error is stored."""
+        return next((step for step, handled in self._handled if handled is error), None)
+
+    def withdraw(self, error: Exception) -> None:
+        """Stop counting an error as handled."""
+        self._handled = [each for each in self._handled if each[1] is not error]
 
     def rebuild(self, step: Step, description: dict[str, Any]) -> Exception:
         """Return a copy of an error that an earlier run has handled. Raises MissingClass."""
@@ -81,7 +90,7 @@ class StepFailures:
 
     def clear(self) -> None:
         """Drop the errors, whose tracebacks refer to the run."""
-        self.held, self._handled = None, []
+        self.held, self._handled = [], []
 
     def explain_missing_attribute(self, error: BaseException | None) -> None:
         """Add a note if the workflow has failed on an attribute that the copy of an error lacks."""

@@ -24,6 +24,8 @@ IMPORT_EVENT = 1
 """See `last_retry`. A real retry follows at least two events."""
 _EXCLUSION = "\nneeds telha-queue 0.3"
 """Ends a stored name, so that release 0.2.0 finds a mismatch and shows why. No valid name has a line break."""
+_OVERLAP = "\noverlaps; needs telha-queue 0.6"
+"""Likewise for the releases that would match an overlapping step by position. It precedes `_EXCLUSION`."""
 
 
 @attribute_only(after="value")
@@ -76,6 +78,10 @@ class Step(NamedTuple):
     """The paths of the fields in a signal's value that its sender omitted."""
     checksum: str = ""
     """A digest that covers the whole of each long string of which `input` covers a sample, if known."""
+    overlaps: bool = False
+    """Whether the step is one of several that could run at once, and so is matched by its name and input."""
+    emitted: str = ""
+    """For such a step, the checksums of the items between steps that it has made final."""
 
 
 _FIELDS = frozenset(field_names(Step)) - {"value"}
@@ -89,6 +95,8 @@ def encode_step(step: Step) -> bytes:
     values = field_values(step)
     fields: dict[str, Any] = dict(compress(zip(_NAMES, values, strict=True), map(ne, values, _DEFAULTS)))
     fields.pop("value", None)
+    if fields.pop("overlaps", False):
+        fields["name"] += _OVERLAP
     if fields.pop("excludes_0_2", False):
         fields["name"] += _EXCLUSION
     if step.type == "first":  # the wake jobs of release 0.2.0 know only gathers
@@ -108,6 +116,8 @@ def decode_step(row: bytes) -> Step:
             fields[field] = tuple(fields[field])
         if fields.get("name", "").endswith(_EXCLUSION):
             fields.update(name=fields["name"].removesuffix(_EXCLUSION), excludes_0_2=True)
+            if fields["name"].endswith(_OVERLAP):
+                fields.update(name=fields["name"].removesuffix(_OVERLAP), overlaps=True)
         step = Step(**fields, value=value)
     except (ValueError, TypeError, AttributeError):
         step = None
@@ -120,7 +130,7 @@ def _is_valid(step: Step) -> bool:
     """Any program can write to the family, and operators' views must not fail on what it wrote."""
     counts = step.number, step.children, step.enqueued, step.completed, step.retry_event
     large = step.started_at, step.ended_at or 0, step.until or 0, step.generation, step.output
-    texts = step.type, step.name, step.received or "", step.error or "", step.input, step.checksum
+    texts = step.type, step.name, step.received or "", step.error or "", step.input, step.checksum, step.emitted
     return (
         all(type(each) is int and 0 <= each < 2**32 for each in counts)
         and all(type(each) is int and 0 <= each < 2**64 for each in large)

@@ -1,6 +1,5 @@
 """Steps: replay, values, failures, deploys and an operator's retry."""
 
-import asyncio
 import threading
 from contextlib import suppress
 from dataclasses import dataclass
@@ -379,20 +378,3 @@ def test_async_workflow_keeps_blocking_calls_off_the_loop(queue, clock):
         clock.advance(10)
     run.signal("go", 7)
     assert (run.result(), calls) == (["a", "b", 7, []], ["a", "b", "b"])
-
-
-def test_concurrent_async_steps_are_rejected(queue):
-    async def flow_function(flow):
-        started = asyncio.Event()
-
-        async def hang():
-            started.set()
-            await asyncio.Event().wait()
-
-        async with asyncio.TaskGroup() as group:
-            group.create_task(flow.step("a", hang))
-            await started.wait()
-            await flow.step("b", int)
-
-    record = Run(queue, flow_function).run()
-    assert (record.dead_reason, "use flow.gather for parallel work" in record.last_error) == ("not_retryable", True)

@@ -1,0 +1,351 @@
+"""Decides, on the event loop, when each call of an async flow may begin, store its step or raise its error."""
+
+from __future__ import annotations
+
+import asyncio
+import sys
+from collections import deque
+from collections.abc import Awaitable, Callable
+from contextvars import ContextVar, copy_context
+from functools import partial
+from typing import Any, TypeVar
+from weakref import WeakSet
+
+from telha_queue.worker.execution.event_loop import LoopExecutor
+from telha_queue.worker.monitoring import tracing
+from telha_queue.workflows.inputs import Call
+from telha_queue.workflows.overlap.calls import FlowCall, RaisedError, running_call
+from telha_queue.workflows.overlap.replay import ONE_AT_A_TIME, OverlappingReplay
+from telha_queue.workflows.replay import InvalidStep, Suspended
+from telha_queue.workflows.steps import Step
+
+R = TypeVar("R")
+
+CANCELLATION_SECS = 5
+"""How long a replayed branch waits for a sibling's error to cancel it, before its call counts as a mismatch."""
+
+_after: ContextVar[int] = ContextVar("telha_after_step", default=0)
+"""For `FlowCall.after`. A task inherits it from its creator."""
+
+
+class Branches:
+    """The calls of one run.
+
+    Functions run together, but `Replay` is used by one call at a time, and in a thread if it may block. Whatever would
+    make a `TaskGroup` cancel a running step waits until there is none, and meanwhile no step begins.
+    """
+
+    def __init__(self, replay: OverlappingReplay) -> None:
+        self._replay, self._calls = replay, replay.calls
+        self._own_task = asyncio.current_task()
+        self._tasks: WeakSet[asyncio.Task[Any]] = WeakSet()
+        self._running: set[FlowCall] = set()
+        """The calls whose functions are running."""
+        self._failing: set[FlowCall] = set()
+        """The calls that are about to raise an error."""
+        self._waiting: set[FlowCall] = set()
+        """The calls that may suspend the workflow."""
+        self._steps_in_progress = 0
+        self._writes: deque[tuple[Callable[[], Any], asyncio.Future[Any]]] = deque()
+        self._write: asyncio.Future[Any] | None = None
+        self._executor: LoopExecutor | None = None
+        self._sleepers: dict[FlowCall | None, list[asyncio.Future[None]]] = {}
+        self._replayed: list[tuple[int, asyncio.Future[None]]] = []
+        self._is_closed = False
+        _after.set(0)
+
+    # Stored steps
+
+    def take(self, step_type: str, name: str, digest: str = "") -> Step | None:
+        """Like `Replay.take`, in the common case that nothing overlaps."""
+        is_own_task = asyncio.current_task() is self._own_task
+        return self._replay.take_in_sequence(step_type, name, digest) if is_own_task else None
+
+    async def stored(self, step_type: str, name: str, digest: str = "") -> Step | None:
+        """Return the stored step of any call, if finding it does not block."""
+        if self._writes or self._is_closed:
+            return None
+        call = self._new_call(name, digest)
+        if (step := self._replay.take_for(call, (step_type, name, digest))) is None:
+            return None
+        self._follow(call)
+        if step.overlaps and self._replay.is_checked:
+            await self._in_reverse_order(step)
+        elif call.is_branch and not step.overlaps:
+            await asyncio.sleep(0)  # branches that share a lock must take turns, as they did when the step ran
+        return step
+
+    async def _in_reverse_order(self, step: Step) -> None:
+        """In a test, let the later of two steps return first, to expose code that depends on which one does."""
+
+        def release() -> None:
+            replayed, self._replayed = self._replayed, []
+            for _, future in sorted(replayed, key=lambda each: -each[0]):
+                _wake(future)
+
+        loop = asyncio.get_running_loop()
+        if not self._replayed:
+            loop.call_soon(release)
+        self._replayed.append((step.number, turn := loop.create_future()))
+        await turn
+
+    async def raise_stored(self, step: Step) -> None:
+        """Raise the error of a stored step, once no sibling is running."""
+        call = self._new_call(step.name, None)
+        self._failing.add(call)
+        try:
+            await self._until(self._is_idle)
+            self._replay.raise_stored(step)
+        except Exception as error:
+            if step.overlaps:
+                self._replay.raised.append(RaisedError(error, call.task))
+            raise
+        finally:
+            self._failing.discard(call)
+            self._notify()
+
+    # New steps
+
+    async def run_step(
+        self, name: str, digest: str, arguments: Call, run: Callable[[], Awaitable[Any]], end: Callable[..., Step]
+    ) -> Step:
+        """Return the stored step of a function. Unless there is one, await `run()`, and pass its value to `end`."""
+        replay = self._replay
+        call = await self._enter(name, digest)
+        try:
+            await self._await_turn(call, self._may_begin)
+            replay.caller, begin = call, partial(replay.begin, "step", name, digest, arguments)
+            step = await self._submit(begin) if replay.blocks_to_begin else begin()
+            self._follow(call)
+            if step.ended_at is not None:
+                return step
+            value = await self._run(call, run)
+            return await self._submit(lambda: end(replay.resume(call), value))
+        except asyncio.CancelledError:
+            self._on_cancelled(call)
+            raise
+        finally:
+            self._leave(call)
+
+    async def _run(self, call: FlowCall, run: Callable[[], Awaitable[Any]]) -> Any:
+        self._running.add(call)
+        try:
+            if len(self._calls) > 1:
+                await asyncio.sleep(0)  # its siblings begin first, since they would have to wait for its write
+            token = running_call.set(call)
+            try:
+                with tracing.use_span(call.span):
+                    return await run()
+            finally:
+                running_call.reset(token)
+        except Exception as error:
+            call.error = error
+            self._running.discard(call)
+            await self._record_error(call)
+            if call.is_branch or self._replay.is_overlapping:
+                self._replay.raised.append(RaisedError(error, call.task))
+            raise
+        except BaseException as error:
+            if call.task is not None and not call.task.cancelling():  # a timeout around a step is a mistake
+                self._replay.abandon(error)
+                self._replay.interrupted = call
+            raise
+        finally:
+            self._running.discard(call)
+
+    async def _record_error(self, call: FlowCall) -> None:
+        """Record the errors of all siblings together, so that each is raised, in the order of the calls."""
+        self._failing.add(call)
+        self._notify()
+        await self._until(self._is_idle, call)
+        if self._is_closed:
+            self._submit(self._replay.drop, call).cancel()
+            raise Suspended
+        if call.error is not None:
+            self._submit(self._replay.fail_calls, [each for each in self._calls if each in self._failing]).cancel()
+            await self._until(self._is_idle, call)
+        self._replay.raise_if_halted()
+
+    async def run_alone(self, name: str, blocking: Callable[[], R], *, may_wait: bool = True) -> R:
+        """Run a step of any other method in a thread, once no function's step is in progress."""
+        replay = self._replay
+        call = await self._enter(name, None)
+        try:
+            if may_wait and not replay.may_have_stored(name):
+                if other := next(iter(self._waiting), None):
+                    replay.halt(InvalidStep(f"{name!r} cannot wait while {other.name!r} does; {ONE_AT_A_TIME}"))
+                self._waiting.add(call)
+            await self._await_turn(call, lambda: self._may_begin() and not self._steps_in_progress)
+            replay.caller = call
+            return await self._submit(blocking)
+        except Exception as error:
+            if replay.is_overlapping:
+                replay.raised.append(RaisedError(error, call.task))
+            raise
+        finally:
+            self._follow(call)
+            self._leave(call)
+
+    def _new_call(self, name: str, digest: str | None) -> FlowCall:
+        if (outer := running_call.get()) is not None and outer in self._running:
+            self._replay.reject_nested(name, outer)
+        task = asyncio.current_task()
+        call = FlowCall(name, digest, task, task is not self._own_task, _after.get())
+        if task is not None and call.is_branch:
+            self._tasks.add(task)
+        return call
+
+    async def _enter(self, name: str, digest: str | None) -> FlowCall:
+        call, replay = self._new_call(name, digest), self._replay
+        if replay.has_error and not replay.expects(call):
+            await asyncio.sleep(CANCELLATION_SECS)
+        if self._calls:
+            replay.begin_stretch()
+        self._calls[call] = None
+        self._steps_in_progress += digest is not None
+        return call
+
+    async def _await_turn(self, call: FlowCall, may_begin: Callable[[], bool]) -> None:
+        replay = self._replay
+        if call.is_branch or replay.unused:
+            await asyncio.sleep(0)  # tasks that were created together make their calls before any step begins
+        await self._until(may_begin, call)
+        while replay.raised and replay.has_unstored_errors and not self._is_closed:
+            # During this write, an unhandled error reaches the workflow's function, so no sibling goes on after it.
+            await self._submit(replay.store_errors)
+            await self._until(may_begin, call)
+        if self._is_closed:
+            raise Suspended
+        call.is_last_branch = len(self._calls) == 1 and not self._has_other_branch(call.task)
+
+    def _has_other_branch(self, task: asyncio.Task[Any] | None) -> bool:
+        while self._tasks and (other := next((each for each in self._tasks if each is not task), None)):
+            if not other.done():
+                return True
+            self._tasks.discard(other)
+        return False
+
+    def _follow(self, call: FlowCall) -> None:
+        if not call.is_branch and call.after != self._replay.unused.after:
+            _after.set(self._replay.unused.after)
+
+    def _on_cancelled(self, call: FlowCall) -> None:
+        if self._replay.has_error:
+            self._submit(self._replay.drop, call).cancel()
+        elif call.step is not None or (self._writes and self._replay.caller is call):
+            self._replay.interrupted = call
+
+    def _leave(self, call: FlowCall) -> None:
+        del self._calls[call]
+        self._steps_in_progress -= call.digest is not None
+        self._failing.discard(call)
+        self._waiting.discard(call)
+        self._notify()
+
+    # What the flow asks between calls
+
+    def note_handling(self) -> None:
+        """A call in an `except` or `finally` block shows that the workflow has handled the block's error."""
+        if (error := sys.exception()) is not None:
+            self._replay.raised = [each for each in self._replay.raised if not each.is_part_of(error)]
+
+    def require_outside_stretch(self, method: str, name: str) -> None:
+        """Halt if the answer to a declaration could depend on the order of calls."""
+        task = asyncio.current_task()
+        is_branch = self._replay.is_overlapping and (task is not self._own_task or self._has_other_branch(task))
+        if is_branch or any(each is not running_call.get() for each in self._calls):
+            problem = f"flow.{method}({name!r}) is called while steps overlap; call it before the branches begin"
+            self._replay.halt(InvalidStep(problem))
+
+    # Waiting
+
+    def _is_idle(self) -> bool:
+        return not self._running and not self._writes
+
+    def _may_begin(self) -> bool:
+        if self._writes or self._failing:
+            return False
+        return not self._running or not (self._is_closed or self._replay.is_ending)
+
+    async def until_idle(self) -> None:
+        """Wait until the running steps are stored. A step's own function does not wait."""
+        if running_call.get() not in self._running:
+            await self._until(self._is_idle)
+
+    async def _until(self, is_ready: Callable[[], bool], call: FlowCall | None = None) -> None:
+        while not is_ready():
+            self._sleepers.setdefault(call, []).append(future := asyncio.get_running_loop().create_future())
+            await future
+
+    def _notify(self) -> None:
+        """Wake the waiting calls in their order. While functions run, only the end of a write can let one begin."""
+        if not self._sleepers or self._writes or (self._running and self._failing):
+            return
+        sleepers, self._sleepers = self._sleepers, {}
+        for call in (*self._calls, None):
+            for future in sleepers.get(call, ()):
+                _wake(future)
+
+    def _submit(self, blocking: Callable[..., R], *args: Any) -> asyncio.Future[R]:
+        """Call a function in a thread after those submitted earlier, even if the returned future is cancelled."""
+        result = asyncio.get_running_loop().create_future()
+        self._writes.append((partial(copy_context().run, blocking, *args), result))
+        if len(self._writes) == 1:
+            self._start_write()
+        return result
+
+    def _start_write(self) -> None:
+        if self._executor is None and self._replay.is_overlapping:
+            self._executor = LoopExecutor(0)  # the default one may be full of the steps' own functions
+        self._write = asyncio.get_running_loop().run_in_executor(self._executor, self._writes[0][0])
+        self._write.add_done_callback(self._on_written)
+
+    def _on_written(self, write: asyncio.Future[Any]) -> None:
+        (_, result), self._write = self._writes.popleft(), None
+        if write.cancelled():
+            result.cancel()
+        elif (error := write.exception()) is not None:
+            if not result.done():
+                result.set_exception(error)
+        elif not result.done():
+            result.set_result(write.result())
+        if self._writes:
+            self._start_write()
+        self._notify()
+
+    # Ending the run
+
+    async def close(self, *, is_cancelled: bool) -> None:
+        """Begin no more steps. Let the running ones end, unless the job is being cancelled."""
+        self._is_closed = True
+        try:
+            while not is_cancelled and (self._calls or self._writes):
+                self._notify()
+                await self._until(lambda: not self._calls and not self._writes)
+        finally:
+            self._abort()
+
+    def _abort(self) -> None:
+        for call in self._calls:
+            if call.task is not None:
+                call.task.cancel()
+        while len(self._writes) > 1:
+            self._writes.pop()[1].cancel()
+        if self._write is not None:
+            self._write.cancel()  # lets the executor replace a thread that hangs
+        if self._executor is not None:
+            self._executor.shutdown()
+            self._executor = None
+        for task in self._tasks:
+            task.add_done_callback(_ignore_unwinding)
+
+
+def _wake(future: asyncio.Future[None]) -> None:
+    if not future.done():  # its task may have been cancelled
+        future.set_result(None)
+
+
+def _ignore_unwinding(task: asyncio.Task[Any]) -> None:
+    """Keep asyncio from logging Suspended for a task that the workflow had yet to await."""
+    if not task.cancelled():
+        task.exception()

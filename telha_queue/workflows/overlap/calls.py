@@ -1,0 +1,61 @@
+"""The state of one call of an async flow, and the error that it may raise."""
+
+from __future__ import annotations
+
+import asyncio
+from contextvars import ContextVar
+from dataclasses import dataclass
+from typing import Any
+
+from telha_queue.workflows.overlap.output import StepItems
+from telha_queue.workflows.steps import Step
+
+
+@dataclass(slots=True, eq=False)
+class FlowCall:
+    """A call that is in progress."""
+
+    name: str
+    digest: str | None
+    """Only `AsyncFlow.step` knows it in advance. None for the other methods, whose steps run alone."""
+    task: asyncio.Task[Any] | None
+    is_branch: bool
+    after: int
+    """The call cannot take a stored step up to this number, since its task began or went on after that step."""
+    is_last_branch: bool = False
+    """Whether no other call is in progress and no other branch is alive, so far as the flow has seen them."""
+    step: Step | None = None
+    """Set from when the call's function may run until its outcome is stored."""
+    span: Any = None
+    items: StepItems | None = None
+    error: Exception | None = None
+    """What its function has raised, until that is recorded."""
+
+
+running_call: ContextVar[FlowCall | None] = ContextVar("telha_running_call", default=None)
+"""Set in a step's function, and so in the tasks and threads that it starts."""
+
+
+@dataclass(slots=True, eq=False)
+class RaisedError:
+    """A step's error that a branch has received. Another branch's next step does not show that it was handled."""
+
+    error: Exception
+    task: asyncio.Task[Any] | None
+
+    def has_escaped_its_task(self) -> bool:
+        """Whether the task has ended with this error."""
+        task = self.task
+        return task is not None and task.done() and not task.cancelled() and self.is_part_of(task.exception())
+
+    def is_part_of(self, other: BaseException | None) -> bool:
+        """Whether an exception is this error, or has it among its members, causes and contexts."""
+        pending, seen = [other], set()
+        while pending:
+            if (each := pending.pop()) is self.error:
+                return True
+            if each is not None and id(each) not in seen:
+                seen.add(id(each))
+                pending += each.__cause__, each.__context__
+                pending += each.exceptions if isinstance(each, BaseExceptionGroup) else ()
+        return False

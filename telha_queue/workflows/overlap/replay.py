@@ -1,0 +1,453 @@
+"""What the run of an async workflow does differently while its steps overlap."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Iterable, Sequence
+from contextlib import AbstractContextManager, suppress
+from typing import Any, NoReturn
+from weakref import ref
+
+from telha_queue.transaction import Transaction
+from telha_queue.worker import Job
+from telha_queue.worker.output_writer import OutputWriter
+from telha_queue.workflows.checkpoints import Checkpoints
+from telha_queue.workflows.input_order import has_input
+from telha_queue.workflows.inputs import Call
+from telha_queue.workflows.overlap.calls import FlowCall, RaisedError, running_call
+from telha_queue.workflows.overlap.output import SharedOutput, StepItems
+from telha_queue.workflows.overlap.unused import Identity, UnusedSteps, identity_of
+from telha_queue.workflows.replay import InvalidStep, Replay, StepMismatch, Suspended
+from telha_queue.workflows.steps import Step
+
+_TELL_APART = "pass the item as an argument of the step, or give the steps different names"
+ONE_AT_A_TIME = "only flow.step may overlap, so wait in one branch at a time, or make each branch a child workflow"
+
+
+class OverlappingReplay(Replay):
+    """`Replay` knows one active step, so this class keeps the others aside, and makes each active while it ends.
+
+    `Branches` makes the calls that may block one at a time.
+    """
+
+    def __init__(self, job: Job, checkpoints: Checkpoints, **options: bool) -> None:
+        self.calls: dict[FlowCall, None] = {}
+        """Those in progress, in order. Only the event loop changes this."""
+        self.caller: FlowCall
+        """The call for which `begin` runs."""
+        self.is_overlapping = False
+        """Whether the run is in a stretch."""
+        self.has_error = False
+        """Whether a step of the stretch has raised, or will when it is replayed. That may cancel other branches."""
+        self.raised: list[RaisedError] = []
+        self.unused = UnusedSteps()
+        self.interrupted: FlowCall | None = None
+        """A call whose step has neither returned nor raised an error, after which no other may begin."""
+        self._running: set[FlowCall] = set()
+        self._highest = 0
+        self._tasks: dict[Identity, ref[asyncio.Task[Any]]] = {}
+        self._unproven: set[Identity] | None = None
+        super().__init__(job, checkpoints, **options)
+        self._shared: SharedOutput | None = None
+        if isinstance(self._output, OutputWriter):
+            self._output = self._shared = SharedOutput(self._output)
+        checkpoints.before_save = self._before_checkpoint
+
+    # Matching calls to the stored steps
+
+    def take_in_sequence(self, step_type: str, name: str, digest: str) -> Step | None:
+        """Like `take_for`, but faster, for the workflow's own task while nothing overlaps."""
+        if self.is_overlapping or self.calls or self.raised or not self._ahead or self._ahead[0].overlaps:
+            return None
+        step = self.take(step_type, name, digest)
+        if step is not None and self._shared is not None:
+            self._shared.forget_repeats()
+        return step
+
+    def take_for(self, call: FlowCall, identity: Identity) -> Step | None:
+        """Like `take`, for any call. A step of a stretch may have an error. Does not block."""
+        if self._halt is not None:
+            return None
+        self._enter_stretch()
+        if (step := self._take_unused(call, identity, may_be_open=False)) or (step := self.take(*identity)):
+            with self.halting():
+                self._on_found(call, step)
+        return step
+
+    def expects(self, call: FlowCall) -> bool:
+        """Whether a call is new, or resembles a stored step that comes next. Does not block."""
+        if not self._ahead:
+            return True
+        compares_input = call.digest is not None and call.is_branch
+        candidates = (each for each in (self._ahead[0], *self.unused) if each.name == call.name)
+        return any(not compares_input or has_input(each, call.digest or "") for each in candidates)
+
+    def may_have_stored(self, name: str) -> bool:
+        """Whether a call may still find a step that has ended. Does not block."""
+        if self._ahead and self._ahead[0].ended_at is not None:
+            return True
+        return any(each.name == name and each.ended_at is not None for each in self.unused)
+
+    def _enter_stretch(self) -> None:
+        """Set aside the overlapping steps that come next. `History` has read them all, so this does not block.
+
+        A wait that suspended before a sibling's call arrived is not marked, but belongs with them.
+        """
+        ahead = self._ahead
+        while ahead and (ahead[0].overlaps or (len(self.calls) > 1 and ahead[0].ended_at is None)):
+            self.unused.add(step := self._pop())
+            self._on_set_aside(step)
+            if step.ended_at is None:
+                self._history.has_open_row = False  # another step's write must not delete it
+
+    def _on_set_aside(self, step: Step) -> None:
+        self._highest = max(self._highest, step.number)
+        self.is_overlapping |= step.overlaps
+        self.has_error |= step.overlaps and step.exception is not None
+        if self._shared is not None:
+            self._shared.expect(step.emitted)
+
+    def _take_unused(self, call: FlowCall, identity: Identity, *, may_be_open: bool) -> Step | None:
+        open_step = self.unused.open_step
+        step = self.unused.take(identity, call.after)
+        if step is not None and step is open_step:
+            if not may_be_open:
+                self.unused.add(step)
+                return None
+            self._history.has_open_row = True
+        return step
+
+    def _take_later(self, call: FlowCall, identity: Identity) -> Step | None:
+        """Look past the next step, which may belong to a branch that happened to run alone, and now comes later.
+
+        A lone branch, as under `asyncio.wait_for`, keeps the rule that a changed input takes the step at its position.
+        """
+        head, (step_type, name, digest) = self._ahead[0], identity
+        has_same_name = (head.type, head.name) == (step_type, name)
+        if has_same_name and has_input(head, digest):
+            return None
+        self._history.read_all()
+        for index, step in enumerate(self._ahead):
+            is_movable = step.overlaps or not (has_same_name and call.is_last_branch)
+            if is_movable and step.ended_at is not None and identity_of(step) == identity:
+                del self._ahead[index]
+                self._on_set_aside(step)
+                return step
+        if self.is_overlapping:
+            raise self._mismatch(f"reached {step_type} {name!r}{' with another input' * has_same_name}")
+        return None
+
+    def _find(self, step_type: str, name: str, digest: str, call: Call | None) -> Step:
+        caller, identity = self.caller, (step_type, name, digest)
+        self._enter_stretch()
+        step = self._take_unused(caller, identity, may_be_open=True)
+        if step is None and self._ahead and caller.is_branch:
+            step = self._take_later(caller, identity)
+        if step is None and not self._ahead:
+            self._before_new(caller, step_type)
+        step = step or super()._find(step_type, name, digest, call)
+        self._on_found(caller, step)
+        return step
+
+    def _before_new(self, call: FlowCall, step_type: str) -> None:
+        self._last_number = max(self._last_number, self._highest)
+        # Unused steps may belong to a task that has yet to start, so only a step that runs alone gives them up.
+        may_skip = step_type != "step" or self.has_error or not self.unused
+        if self.is_overlapping and may_skip and call.is_last_branch and not call.is_branch:
+            self._end_stretch(self._last_number, f"reached {step_type} {call.name!r}")
+        if step_type != "step" and self.unused.open_step is not None:
+            raise self._open_step_mismatch(f"reached {step_type} {call.name!r}")
+
+    def _on_found(self, call: FlowCall, step: Step) -> None:
+        if step.ended_at is not None and not step.overlaps:
+            if self.is_overlapping and not call.is_branch:
+                self._end_stretch(step.number - 1, f"reached {step.type} {step.name!r}")
+            self.raised.clear()
+            if self._shared is not None:
+                self._shared.forget_repeats()
+        if self.is_overlapping and (step.overlaps or step.ended_at is None):
+            for each in self._running:
+                if each.is_last_branch and each.step is not None:  # it began before the stretch did
+                    self._claim(each, each.step)
+            self._claim(call, step)
+        elif call.is_branch:
+            self._warn_if_alike(call, step)
+
+    def _claim(self, call: FlowCall, step: Step) -> None:
+        """Reject equal calls from different tasks, since a replay could not tell which value belongs to which."""
+        if call.task is not None and self._tasks.setdefault(identity_of(step), ref(call.task))() is not call.task:
+            raise InvalidStep(
+                f"{step.type} {step.name!r} is called with the same arguments from different asyncio tasks, "
+                f"so a replay could exchange the values; {_TELL_APART}"
+            )
+
+    def _warn_if_alike(self, call: FlowCall, step: Step) -> None:
+        """Branches that take turns are matched by position, which works only while they arrive in the same order."""
+        if call.task is None:
+            return
+        earlier = self._tasks.get(identity := identity_of(step))
+        other, self._tasks[identity] = earlier and earlier(), ref(call.task)
+        if other is not None and other is not call.task and not other.done():
+            problem = "workflow %s (%s): different asyncio tasks call step %r with the same arguments, so a replay may "
+            self._warnings.warn(
+                "alike", problem + "exchange the values; %s", self.job.job_id, self.job.kind, step.name, _TELL_APART
+            )
+
+    def begin_stretch(self) -> None:
+        """Mark the steps that end from now on. Does not block."""
+        if not self.is_overlapping:
+            self._tasks, self.is_overlapping = {}, True
+
+    def _end_stretch(self, last_number: int, action: str) -> None:
+        if (open_step := self.unused.open_step) is not None:
+            if not self.has_error:
+                raise self._open_step_mismatch(action)
+            self._skip(open_step)
+        left = self.unused.end_stretch(last_number)
+        if left and not self.has_error:
+            step, others = left[0], f" and {len(left) - 1} more" * (len(left) > 1)
+            self._report(f"no call has taken the overlapping step {step.number} ({step.name!r}){others}")
+        self.is_overlapping, self.has_error = len(self.calls) > 1, False
+        self._tasks, self.raised, self._unproven = {}, [], set()
+
+    def _skip(self, step: Step) -> None:
+        self.unused.remove(step)
+        if step.ended_at is None:
+            self._skipped, self._history.has_open_row = step, True
+
+    def _open_step_mismatch(self, action: str) -> StepMismatch:
+        step = self.unused.open_step
+        assert step is not None
+        return StepMismatch(
+            f"the workflow {action}, but its stored step {step.number}, {step.type} {step.name!r}, has not ended; "
+            f"restore the earlier code or declare the change with flow.removed. Otherwise, {ONE_AT_A_TIME}"
+        )
+
+    def _following(self) -> Step | None:
+        return next(iter(self.unused), None) or super()._following()
+
+    def _skip_following(self) -> None:
+        if (step := next(iter(self.unused), None)) is None:
+            super()._skip_following()
+        else:
+            self._skip(step)
+
+    # Running steps
+
+    @property
+    def blocks_to_begin(self) -> bool:
+        """Whether `begin` may use the queue, or should give an error time to cancel the caller."""
+        is_retracting = self._shared is not None and self._shared.blocks_to_begin
+        return super().blocks_to_begin or is_retracting or self.has_error
+
+    def begin(self, step_type: str, name: str, digest: str = "", call: Call | None = None) -> Step:
+        """See `Replay.begin`. The step of a function is then set aside in `caller`."""
+        if self.interrupted is not None:
+            self._active = self.interrupted.name
+        step, caller = super().begin(step_type, name, digest, call), self.caller
+        if step_type == "step" and step.ended_at is None:
+            caller.step, caller.span, self._active, self.span = step, self.span, None, None
+            self._running.add(caller)
+            is_alone = len(self._running) == 1 and not any(map(_will_run, self._others(caller)))
+            if self._shared is not None:
+                caller.items = StepItems()
+                caller.items.start = step.output
+                if is_alone:
+                    self._shared.make_live(caller.items)
+            if self.is_overlapping:
+                self._checkpoints.before_step(step.number, f"{name}\n{digest}")  # a sibling may get this number
+        return step
+
+    def _others(self, call: FlowCall) -> Iterable[FlowCall]:
+        return (each for each in self.calls.copy() if each is not call)
+
+    def reject_nested(self, name: str, outer: FlowCall) -> NoReturn:
+        """Halt, because a step's function has called the flow."""
+        self.halt(self._unended(name, outer.name))
+
+    def resume(self, call: FlowCall) -> Step:
+        """Make a call's step the active one, so that it can end, and return it with the next number."""
+        step, call.step = call.step, None
+        assert step is not None
+        self._running.discard(call)
+        self._active, self.span, self._last_number = step.name, call.span, max(self._last_number, self._highest)
+        if self._shared is not None:
+            self._shared.step, self._shared.is_shared = call.items, self.is_overlapping
+        if (number := self._last_number + 1) <= step.number:
+            return step
+        if call.span is not None:
+            call.span.set_attribute("telha.step.number", number)
+        return step._replace(number=number)
+
+    def fail_calls(self, calls: Sequence[FlowCall]) -> None:
+        """Record the errors of some functions. The run halts if any is to be retried, and otherwise all are raised."""
+        for call in calls:
+            error, call.error = call.error, None
+            if error is not None:
+                with suppress(Suspended):
+                    self.fail(self.resume(call), error)
+
+    def fail(self, step: Step, error: Exception, invalid_signal: bytes | None = None) -> None:
+        """See `Replay.fail`."""
+        if self.is_overlapping:
+            self.has_error = True
+            self._prove_later(identity_of(step))
+        self._highest = max(self._highest, step.number)
+        try:
+            super().fail(step, error, invalid_signal)
+        finally:
+            self._on_ended()
+
+    def drop(self, call: FlowCall) -> None:
+        """Forget a step that a sibling's error has cancelled."""
+        if call.step is not None:
+            with self.halting():
+                self._output.retract(self.resume(call).output)
+                self._end_span(None)
+                self._on_ended()
+
+    def end(
+        self, step: Step, consumed_key: bytes | None = None, rows: Iterable[tuple[bytes, bytes]] = (), **fields: Any
+    ) -> Step:
+        """See `Replay.end`."""
+        is_failure = step.exception is not None
+        if self.is_overlapping:
+            self._prove_later(*(() if is_failure else self._first_round()))
+            if is_failure:  # it may be withdrawn, so it must make no output final
+                step = step._replace(output=0, emitted="")
+            elif self._unproven:
+                self._unproven.discard(identity_of(step))
+        elif not is_failure:
+            self.raised = []
+        step = super().end(step, consumed_key, rows, **fields)
+        self._highest = max(self._highest, step.number)
+        if self._shared is not None and not (is_failure and step.overlaps):
+            self._shared.on_stored()
+        self._on_ended()
+        return step
+
+    def _on_ended(self) -> None:
+        self._active = None
+        if self._shared is not None:
+            self._shared.step = None
+
+    def _encode(self, step: Step, **fields: Any) -> tuple[Step, bytes]:
+        if self.is_overlapping and step.type != "restart":
+            fields.update(overlaps=True, excludes_0_2=True)
+            if self._shared is not None and step.exception is None:
+                fields["emitted"] = step.emitted + self._shared.checksums
+        return super()._encode(step, **fields)
+
+    def put_open(self, tx: Transaction, step: Step) -> None:
+        """See `Replay.put_open`. There is one such row, and a waiting step needs it more than a failed one."""
+        if self.unused.open_step is None:
+            super().put_open(tx, step)
+
+    def _is_stopping(self) -> bool:
+        return super()._is_stopping() and not self._running
+
+    def _check_replay(self, action: str, digest: str = "") -> None:
+        """In a stretch, the next action differs between runs. The test then fails if a stored step is not taken."""
+        if self._check is not None and self.is_overlapping:
+            self._check.forget(self.job.job_id)
+        else:
+            super()._check_replay(action, digest)
+
+    # Attempts
+
+    def _first_round(self) -> list[Identity]:
+        """Until a step is stored, return those that may have ended the last attempt."""
+        if self._unproven is not None:
+            return []
+        failed = [identity_of(self._history.failed)] if self._history.failed is not None else []
+        return failed + [("step", each.name, each.digest) for each in self.calls.copy() if each.digest is not None]
+
+    def _prove_later(self, *identities: Identity) -> None:
+        self._unproven = (self._unproven or set()).union(identities) if identities else self._unproven
+
+    def writing(self, *, is_progress: bool = False) -> AbstractContextManager[Transaction]:
+        """A branch that loops must not keep a failing sibling alive, so only the whole first round resets attempts."""
+        return super().writing(is_progress=is_progress and not (self.is_overlapping and self._unproven))
+
+    # What the job asks of its workflow
+
+    @property
+    def is_in_step(self) -> bool:
+        """See `Replay.is_in_step`."""
+        return bool(self._running) or super().is_in_step
+
+    def on_emit(self, writer: OutputWriter, items: Sequence[bytes]) -> None:
+        """See `RunningWorkflow`."""
+        if self._shared is not None:
+            call = running_call.get()
+            self._shared.emit(items, call.items if call is not None else None, is_muted=self._is_muted())
+
+    def filter_progress(self, update: tuple[float, str | None]) -> bool:
+        """See `Replay.filter_progress`."""
+        return super().filter_progress(update) and (bool(self._running) or not self.unused)
+
+    def _before_checkpoint(self, has_owner: bool) -> None:
+        if len(self._running) > 1 or (self._running and not has_owner):
+            raise InvalidStep(
+                "a step that overlaps another cannot save a durable checkpoint, because a job has only one; "
+                "split the step, or run it in a child task"
+            )
+        if self._shared is not None and self._running:
+            self._shared.on_checkpoint()
+
+    # Ending the run
+
+    def blocks_to_conclude(self, error: BaseException | None) -> bool:
+        """Whether `conclude` has a signal to discard or errors to withdraw. Does not block."""
+        return super().blocks_to_conclude(error) or (bool(self.raised) and error is not None)
+
+    def conclude(self, value: Any, error: BaseException | None) -> Any:
+        """See `Replay.conclude`."""
+        unended = [*self._running]
+        try:
+            return super().conclude(value, error)
+        finally:
+            for call in unended:
+                self.span = call.span
+                self._end_span(error)
+            self.raised, self._checkpoints.before_save = [], None
+            del error  # its traceback refers to this frame
+
+    def _check_ending(self, value: Any, error: BaseException | None) -> None:
+        if self.interrupted is not None:
+            self._active = self.interrupted.name
+        if error is None and self.is_overlapping and not self._ahead:
+            self._end_stretch(self._highest, "returned")
+        if isinstance(error, Exception):
+            self._withdraw_errors(error)
+        super()._check_ending(value, error)
+
+    def _withdraw_errors(self, ending: Exception) -> None:
+        """Delete the stored errors that the workflow has not handled after all, so that a retry runs their steps.
+
+        An error is stored before any other step begins, because that step may be the one that handles it.
+        """
+        withdrawn = []
+        for each in self.raised:
+            if (step := self._failures.stored_step(each.error)) is None:
+                continue
+            if step.overlaps:
+                is_unhandled = each.is_part_of(ending) or each.has_escaped_its_task()
+            else:  # the branches take turns. No later step is stored, or `raised` would be empty
+                is_unhandled = each.has_escaped_its_task()
+            if is_unhandled:
+                withdrawn.append(step)
+                self._failures.withdraw(each.error)
+        if withdrawn:
+            self.delete_rows(self.rows.step(step.number) for step in withdrawn)
+            numbers = {step.number for step in withdrawn}
+            self._last_number = max(self._last_number, self._highest)
+            while self._last_number in numbers:
+                self._last_number -= 1
+            number = self._last_number + 1
+            with self.writing() as tx:
+                self.put_open(tx, withdrawn[0]._replace(number=number, ended_at=None, exception=None))
+
+
+def _will_run(call: FlowCall) -> bool:
+    return call.digest is not None

@@ -1,0 +1,130 @@
+"""Overlapping steps through `App`: live output, restarts, replay mode and each kind of location."""
+
+import asyncio
+import threading
+
+import pytest
+
+from telha_queue import Item, current_job
+from telha_queue.errors import JobFailed
+from tests.output_events import surviving
+from tests.polling import TIMEOUT_SECS, wait_until
+
+
+def test_steps_overlap_at_every_location(live_app):
+    calls = []
+
+    @live_app.workflow
+    async def meet(flow, rounds: int) -> list[int]:
+        barrier = asyncio.Barrier(3)
+
+        async def arrive(number: int) -> int:
+            calls.append(number)
+            await barrier.wait()
+            return number * rounds
+
+        values = await asyncio.gather(*(flow.step("arrive", arrive, number) for number in range(3)))
+        await flow.sleep("pause", 0.01)
+        if rounds > 1:
+            await flow.restart(meet.spec(rounds - 1))
+        return values
+
+    with live_app.worker():
+        assert meet.enqueue(2).result(TIMEOUT_SECS) == [0, 1, 2]
+    assert sorted(calls) == [0, 0, 1, 1, 2, 2]
+
+
+@pytest.mark.parametrize("live_app", ["directory"], indirect=True)
+def test_cancelling_the_job_cancels_every_running_step(live_app):
+    started, cancelled = threading.Semaphore(0), []
+
+    async def hang():
+        started.release()
+        try:
+            await asyncio.Event().wait()
+        finally:
+            cancelled.append(True)
+
+    @live_app.workflow(on_cancel="interrupt")
+    async def stuck(flow):
+        background = asyncio.create_task(flow.step("a", hang))
+        await flow.step("b", hang)
+        await background
+
+    with live_app.worker():
+        run = stuck.enqueue()
+        assert [started.acquire(timeout=TIMEOUT_SECS) for _ in range(2)] == [True, True]
+        run.cancel()
+        wait_until(lambda: len(cancelled) == 2)
+    assert run.steps() == []
+
+
+def test_restart_after_a_failed_task_group(app):
+    @app.workflow(max_attempts=1)
+    async def rounds(flow, left: int) -> str:
+        try:
+            async with asyncio.TaskGroup() as group:
+                group.create_task(flow.step("bad", int, "x"))
+                group.create_task(flow.step("good", int, "1"))
+        except* ValueError:
+            pass
+        return await flow.restart(rounds.spec(left - 1)) if left else "done"
+
+    with app.testing():
+        assert rounds.enqueue(2).result(0) == "done"
+
+
+def test_output_of_a_lone_step_is_live_until_a_sibling_begins(app):
+    seen = []
+
+    @app.workflow(output=str)
+    async def story(flow):
+        has_emitted, sibling_stored = asyncio.Event(), asyncio.Event()
+
+        async def first():
+            current_job().emit("a")
+            seen.append(flow.job._output.mark())
+            has_emitted.set()
+            await sibling_stored.wait()
+            current_job().emit("b")
+            if current_job().attempt == 1:
+                raise ConnectionError
+
+        async def second():
+            await has_emitted.wait()
+            flow.job.emit("between")
+            await flow.step("second", flow.job.emit, "c")
+            sibling_stored.set()
+
+        await asyncio.gather(flow.step("first", first), second())
+
+    with app.testing():
+        events = [*story.enqueue().output()]
+    assert (seen[0], surviving(events)) == (1, ["between", "c", "a", "b"])
+    assert all(isinstance(event, Item) for event in events)
+
+
+async def _as_completed(flow):
+    steps = [asyncio.ensure_future(flow.step("read", str, each)) for each in range(2)]
+    return [await each for each in asyncio.as_completed(steps)]
+
+
+async def _shared_list(flow):
+    values = []
+
+    async def branch(number):
+        values.append(await flow.step("read", str, number))
+
+    await asyncio.gather(branch(0), branch(1))
+    await flow.step("use", len, values)
+
+
+async def _changing_argument(flow):
+    await asyncio.gather(flow.step("a", str, flow.job.record.lease_generation), flow.step("b", str))
+
+
+@pytest.mark.parametrize("function", [_as_completed, _shared_list, _changing_argument])
+def test_replay_mode_exposes_branches_that_are_not_deterministic(app, function):
+    workflow = app.workflow("branches")(function)
+    with app.testing(replay=True), pytest.raises(JobFailed, match="ReplayDiffers"):
+        workflow.enqueue().result(0)

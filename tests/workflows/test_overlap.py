@@ -1,0 +1,474 @@
+"""Steps of an async workflow that overlap: matching, errors, waits and the operator's actions."""
+
+import asyncio
+import logging
+import threading
+from contextlib import suppress
+
+import pytest
+
+from telha_queue import JobState, current_flow
+from telha_queue.data import STEPS_FAMILY
+from telha_queue.errors import JobError
+from telha_queue.model.workflow_rows import Rows, step_fields
+from telha_queue.worker import JSON, Permanent, Worker, task
+from telha_queue.workflows import retry_from
+from telha_queue.workflows.overlap import branches
+from tests.polling import TIMEOUT_SECS, wait_until
+from tests.workflows.harness import ACME, Calls, Run, child, workflow_task
+
+
+class Tools(Calls):
+    """Async steps. One named "slow" ends only after another has ended."""
+
+    def __init__(self, **errors):
+        super().__init__(**errors)
+        self._ended = threading.Event()
+
+    async def call(self, name):
+        if name == "slow":
+            await asyncio.to_thread(self._ended.wait, TIMEOUT_SECS)
+        try:
+            return self(name)
+        finally:
+            self._ended.set()
+
+    async def chain(self, flow, *names):
+        return [await flow.step("call", self.call, name) for name in names]
+
+
+async def in_task_group(*coroutines):
+    async with asyncio.TaskGroup() as group:
+        tasks = [*map(group.create_task, coroutines)]
+    return [each.result() for each in tasks]
+
+
+together = pytest.mark.parametrize("together", [asyncio.gather, in_task_group], ids=["gather", "group"])
+
+
+def finish(run, clock):
+    for _ in range(12):
+        if run.run().state is JobState.PENDING:
+            clock.advance(3600)
+    return run.record
+
+
+@together
+def test_steps_run_at_once_and_are_stored_as_they_end(queue, clock, together):
+    tools = Tools()
+
+    async def flow_function(flow):
+        values = await together(tools.chain(flow, "slow", "a"), tools.chain(flow, "b"))
+        await flow.step("after", int)
+        await flow.sleep("pause", 1)
+        return values
+
+    finish(run := Run(queue, flow_function), clock)
+    assert (run.result(), tools) == ([["slow", "a"], ["b"]], ["b", "slow", "a"])
+    stored = [(step.number, step.value, step.overlaps) for step in run.steps]
+    assert stored == [(1, b'"b"', True), (2, b'"slow"', True), (3, b'"a"', True), (4, b"0", False), (5, b"", False)]
+
+
+def test_earlier_releases_find_another_name(queue):
+    async def flow_function(flow):
+        await asyncio.gather(flow.step("a", int), flow.step("b", int))
+
+    (run := Run(queue, flow_function)).result()
+    fields = step_fields(queue.data(STEPS_FAMILY).get(Rows(queue, ACME, run.job_id).step(1)))
+    assert (fields["name"], "overlaps" in fields) == (
+        "a\noverlaps; needs telha-queue 0.6\nneeds telha-queue 0.3",
+        False,
+    )
+
+
+def test_blocking_functions_do_not_delay_the_write_of_one_that_has_returned(queue):
+    over = threading.Event()
+
+    async def flow_function(flow):
+        held = (flow.step(f"held {number}", over.wait, TIMEOUT_SECS * 2) for number in range(50))
+        await asyncio.gather(flow.step("quick", int), *held)
+
+    run = Run(queue, flow_function)
+    with Worker(queue, tasks=[workflow_task(flow_function)], scope=ACME, concurrency=1):
+        try:
+            wait_until(lambda: run.steps)
+        finally:
+            over.set()
+
+
+@together
+@pytest.mark.parametrize("error", [ConnectionError(), ValueError()], ids=["transient", "unknown"])
+@pytest.mark.parametrize("slots", [1, 3])
+def test_error_repeats_no_sibling_and_is_not_handled_by_one(queue, clock, together, error, slots):
+    tools = Tools(bad=[error])
+
+    async def flow_function(flow):
+        semaphore = asyncio.Semaphore(slots)
+
+        async def limited(*names):
+            async with semaphore:
+                return await tools.chain(flow, *names)
+
+        return await together(limited("bad"), limited("slow", "next"), limited("other"))
+
+    finish(run := Run(queue, flow_function), clock)
+    assert (run.result(), sorted(tools)) == (
+        [["bad"], ["slow", "next"], ["other"]],
+        ["bad", "bad", "next", "other", "slow"],
+    )
+
+
+@together
+def test_retry_runs_every_failed_sibling_again(queue, together):
+    tools = Tools(a=[Permanent("no")], b=[Permanent("no")])
+
+    async def flow_function(flow):
+        return await together(tools.chain(flow, "a"), tools.chain(flow, "b"), tools.chain(flow, "slow", "c"))
+
+    run = Run(queue, flow_function)
+    assert run.run().dead_reason == "not_retryable"
+    assert [(step.error, step.ended_at) for step in run.steps if step.error] == [("no", None)]
+    run.retry()
+    assert (run.result(), sorted(tools)) == ([["a"], ["b"], ["slow", "c"]], [*"aabbc", "slow"])
+
+
+@together
+@pytest.mark.parametrize("raises_again", [False, True])
+def test_error_that_the_workflow_handles_is_replayed(queue, clock, together, raises_again):
+    tools = Tools(bad=[KeyError()])
+
+    async def flow_function(flow):
+        try:
+            await together(tools.chain(flow, "slow", "maybe"), tools.chain(flow, "bad"))
+        except Exception:
+            await tools.chain(flow, "undo")
+            await flow.sleep("pause", 1)
+            if raises_again:
+                raise
+
+    record = finish(Run(queue, flow_function, max_attempts=2), clock)
+    assert record.state is (JobState.DEAD if raises_again else JobState.COMPLETED), record.last_error
+    assert [tools.count(name) for name in ("bad", "slow", "undo")] == [1, 1, 1]
+    assert "StepMismatch" not in "".join(event.detail or "" for event in record.events)
+
+
+def test_workflow_may_return_after_catching_an_error_from_gather(queue):
+    tools = Tools(bad=[KeyError()])
+
+    async def flow_function(flow):
+        with suppress(KeyError):
+            await asyncio.gather(tools.chain(flow, "slow", "a", "b"), tools.chain(flow, "bad"))
+        return "fallback"
+
+    assert Run(queue, flow_function).result() == "fallback"
+
+
+def test_running_steps_are_stored_when_a_branch_raises_between_steps(queue, clock):
+    tools, errors = Tools(), [ValueError()]
+
+    async def flow_function(flow):
+        started = asyncio.Event()
+
+        async def slow():
+            started.set()
+            return await tools.call("slow")
+
+        async def buggy():
+            if errors:
+                await started.wait()
+                await tools.call("between")
+                raise errors.pop()
+
+        await asyncio.gather(flow.step("slow", slow), buggy())
+
+    assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
+    assert tools.count("slow") == 1
+
+
+@pytest.mark.parametrize("error", [ConnectionError, ValueError])
+def test_branch_that_loops_does_not_keep_a_failing_sibling_alive(queue, clock, error):
+    tools = Tools(slow=[error() for _ in range(99)])
+
+    async def flow_function(flow):
+        await asyncio.gather(tools.chain(flow, *map(str, range(5000))), tools.chain(flow, "slow"))
+
+    assert finish(Run(queue, flow_function, max_attempts=3), clock).state is JobState.DEAD
+    assert tools.count("slow") == 3
+
+
+def test_attempts_apply_to_each_round_of_failures(queue, clock):
+    names = [*map(str, range(8))]
+    tools = Tools(**{name: [ConnectionError()] for name in names[::2]})
+
+    async def flow_function(flow):
+        await asyncio.gather(tools.chain(flow, *"abcdefghijkl"), tools.chain(flow, *names))
+
+    assert finish(Run(queue, flow_function, max_attempts=3), clock).state is JobState.COMPLETED
+
+
+async def _alike(flow):
+    await asyncio.gather(*(flow.step("a", lambda each=each: each) for each in range(2)))
+
+
+async def _nested(flow):
+    await asyncio.gather(flow.step("a", lambda: flow.step("inner", int)), flow.step("b", int))
+
+
+async def _two_waits(flow):
+    await asyncio.gather(flow.wait("a"), flow.sleep("b", 1))
+
+
+async def _declared(flow):
+    async def branch():
+        flow.added("b")
+
+    await asyncio.gather(flow.step("a", int), branch())
+
+
+async def _timed_out(flow):
+    async def hang():
+        deadline.reschedule(0)
+        await asyncio.Event().wait()
+
+    with suppress(TimeoutError):
+        async with asyncio.timeout(None) as deadline:
+            await asyncio.gather(flow.step("a", hang), flow.step("b", int))
+    await flow.step("c", int)
+
+
+async def _checkpointed(flow):
+    async def save():
+        flow.job.checkpoint(b"1", durable=True)
+
+    await asyncio.gather(flow.step("a", save), flow.step("b", int))
+
+
+@pytest.mark.parametrize(
+    ("function", "remedy"),
+    [
+        (_alike, "pass the item as an argument"),
+        (_nested, "a step cannot contain another"),
+        (_two_waits, "make each branch a child workflow"),
+        (_declared, "call it before the branches begin"),
+        (_timed_out, "put timeouts inside a step"),
+        (_checkpointed, "run it in a child task"),
+    ],
+)
+def test_invalid_overlap_names_the_remedy(queue, function, remedy):
+    record = Run(queue, function).run()
+    assert (record.dead_reason, remedy in record.last_error) == ("not_retryable", True), record.last_error
+
+
+@pytest.mark.parametrize("names", [("read", "read"), ("x", "y")], ids=["alike", "distinct"])
+def test_branches_that_share_a_lock_keep_their_values(queue, clock, caplog, names):
+    async def flow_function(flow):
+        lock = asyncio.Lock()
+
+        async def step(name, value):
+            async with lock:
+                return await flow.step(name, lambda: value)
+
+        async def branch(name, letter):
+            return [await step(name, f"{letter}1"), await step(name, f"{letter}2")]
+
+        values = await asyncio.gather(*map(branch, names, "ab"))
+        await flow.sleep("pause", 1)
+        return values
+
+    finish(run := Run(queue, flow_function), clock)
+    assert (run.result(), any(step.overlaps for step in run.steps)) == ([["a1", "a2"], ["b1", "b2"]], False)
+    assert ("may exchange the values" in caplog.text) == (names[0] == names[1])
+
+
+def test_branches_that_took_turns_may_arrive_in_another_order(queue, clock):
+    tools, order = Tools(), ["a", "b"]
+
+    async def flow_function(flow):
+        lock = asyncio.Lock()
+
+        async def branch(name):
+            async with lock:
+                return name, await flow.step(name, tools.call, name)
+
+        values = dict(await asyncio.gather(*map(branch, order)))
+        order.reverse()
+        await flow.sleep("pause", 1)
+        return values
+
+    finish(run := Run(queue, flow_function), clock)
+    assert (run.result(), tools, run.record.attempts) == ({"a": "a", "b": "b"}, ["a", "b"], 0)
+
+
+def test_background_task_finds_its_step_after_the_replay_has_passed_a_wait(queue, clock):
+    tools = Tools()
+
+    async def flow_function(flow):
+        background = asyncio.create_task(tools.chain(flow, "a"))
+        await tools.chain(flow, "slow")
+        await flow.sleep("first", 1)
+        await flow.sleep("second", 1)
+        return await background
+
+    finish(run := Run(queue, flow_function), clock)
+    assert (run.result(), tools) == (["a"], ["a", "slow"])
+
+
+@pytest.mark.parametrize("waits_for", ["signal", "children"])
+def test_sibling_may_go_on_while_a_branch_has_yet_to_resume_its_wait(queue, clock, waits_for):
+    tools, echo, resumed = Tools(), task("echo", codec=JSON, keeps_result=True)(lambda job: 7), []
+
+    async def flow_function(flow):
+        sibling_ended, never = asyncio.Event(), asyncio.Event()
+
+        async def waiter():
+            await tools.chain(flow, "a")
+            if resumed:
+                await sibling_ended.wait()
+            try:
+                return await (flow.wait("go") if waits_for == "signal" else flow.gather("go", [child(echo)]))
+            finally:
+                resumed.append(True)
+
+        async def sibling():
+            await tools.chain(flow, "b")
+            if not resumed:
+                await never.wait()
+            await tools.chain(flow, "c")
+            sibling_ended.set()
+
+        value, _ = await in_task_group(waiter(), sibling())
+        await flow.sleep("pause", 1)
+        return value
+
+    run = Run(queue, flow_function, echo)
+    run.run()
+    run.signal("go", [7])
+    finish(run, clock)
+    assert (run.result(), tools, run.record.attempts) == ([7], [*"abc"], 0)
+    assert [step.name for step in run.steps] == ["call", "call", "go", "call", "pause"]
+
+
+def test_changed_argument_is_a_new_call_until_the_workflow_has_gone_past_it(queue, clock, caplog):
+    tools, names = Tools(stop=[ConnectionError()]), ["a", "b"]
+
+    async def flow_function(flow):
+        await asyncio.gather(*(tools.chain(flow, name) for name in names))
+        await tools.chain(flow, "stop")
+        await flow.wait("go")
+
+    run = Run(queue, flow_function)
+    run.run()
+    names[1] = "c"
+    clock.advance(60)
+    with caplog.at_level(logging.WARNING):
+        run.run()
+    assert (tools, "no call has taken the overlapping step 2 ('call')" in caplog.text) == (
+        ["a", "b", "stop", "c", "stop"],
+        True,
+    )
+    names[1] = "d"
+    run.signal("go")
+    assert ("StepMismatch" in run.run().last_error, "d" in tools) == (True, False)
+
+
+def test_changed_code_after_a_handled_error_is_a_mismatch(queue, clock, monkeypatch):
+    monkeypatch.setattr(branches, "CANCELLATION_SECS", 0)
+    tools, names = Tools(a=[KeyError()]), ["a", "b"]
+
+    async def flow_function(flow):
+        await asyncio.gather(*(tools.chain(flow, name) for name in names), return_exceptions=True)
+        await flow.sleep("pause", 1)
+
+    run = Run(queue, flow_function)
+    run.run()
+    names.append("c")
+    clock.advance(1)
+    assert ("StepMismatch" in run.run().last_error, tools) == (True, ["a", "b"])
+
+
+@pytest.mark.parametrize(("waits_at", "expected"), [("first", "new a b newer"), ("last", "a b")])
+def test_declarations_around_overlapping_steps(queue, waits_at, expected):
+    tools, is_deployed = Tools(), False
+
+    async def flow_function(flow):
+        await flow.wait("first")
+        if is_deployed and flow.added("new"):
+            await tools.chain(flow, "new")
+        await asyncio.gather(tools.chain(flow, "a"), tools.chain(flow, "b"))
+        if is_deployed and flow.added("newer"):
+            await tools.chain(flow, "newer")
+        await flow.wait("last")
+
+    run = Run(queue, flow_function)
+    if waits_at == "last":
+        run.signal("first")
+    run.run()
+    is_deployed = True
+    for name in "first", "last":
+        run.signal(name)
+        run.run()
+    assert (run.record.state, tools) == (JobState.COMPLETED, expected.split())
+
+
+def test_retry_from_a_step_repeats_those_stored_after_it(queue):
+    tools = Tools(end=[Permanent()])
+
+    async def flow_function(flow):
+        await asyncio.gather(tools.chain(flow, "slow"), tools.chain(flow, "a"))
+        await tools.chain(flow, "end")
+
+    run = Run(queue, flow_function)
+    run.run()
+    retry_from(queue, ACME, run.job_id, 2)
+    run.result()
+    assert tools == ["a", "slow", "end", "slow", "end"]
+
+
+def test_more_overlapping_steps_than_a_page_are_replayed(queue, clock, monkeypatch):
+    monkeypatch.setattr("telha_queue.workflows.history.PAGE_STEPS", 3)
+    monkeypatch.setattr("telha_queue.workflows.history.MAX_WORKFLOW_BYTES", 0)
+    tools, names = Tools(), [*"abcdefgh"]
+
+    async def flow_function(flow):
+        await tools.chain(flow, "first", "second")
+        await asyncio.gather(*(tools.chain(flow, name) for name in names))
+        names.reverse()
+        await flow.sleep("pause", 1)
+
+    assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
+    assert len(tools) == 10
+
+
+def test_graceful_stop_stores_the_running_steps_and_begins_no_other(queue):
+    tools, started = Tools(), threading.Barrier(3)
+
+    async def flow_function(flow):
+        def until_stop():
+            started.wait(TIMEOUT_SECS)
+            wait_until(lambda: flow.job._task.limits.is_stopping)
+
+        async def branch(name):
+            await flow.step(name, until_stop)
+            await tools.chain(flow, name)
+
+        await in_task_group(branch("a"), branch("b"))
+
+    run, worker = Run(queue, flow_function), Worker(queue, tasks=[workflow_task(flow_function)], scope=ACME)
+    worker.start()
+    started.wait(TIMEOUT_SECS)
+    assert worker.stop()
+    assert (run.record.state, run.record.attempts, len(run.steps), tools) == (JobState.PENDING, 0, 2, [])
+    run.result()
+    assert sorted(tools) == ["a", "b"]
+
+
+def test_current_flow_is_that_of_the_running_workflow(queue):
+    async def callback():
+        return await current_flow().step("a", int, "7")
+
+    async def flow_function(flow):
+        return current_flow() is flow, await asyncio.create_task(callback())
+
+    assert Run(queue, flow_function).result() == [True, 7]
+    with pytest.raises(JobError, match="no async workflow is running"):
+        current_flow()
