@@ -234,3 +234,23 @@ def test_job_that_is_released_under_a_longer_age_is_purged_when_due(queue, clock
     assert queue.reap_expired().purged == 0
     clock.advance(50)
     assert queue.reap_expired().purged == 1
+
+
+@pytest.mark.usefixtures("remembers_few")
+@pytest.mark.parametrize("setting", ["purge_after_secs", "purge_completed_after_secs"])
+def test_longer_age_restarts_the_scans(queue, clock, setting):
+    """A job that is released before its new age is in no group, and lies behind the position of the scan."""
+    queue.configure(**{"purge_after_secs": 0, setting: 100})
+    released = gather(queue, 2, fails=False)
+    clock.advance(1)
+    gather(queue, 1, fails=False)
+    clock.advance(101)
+    retention_cost(queue)  # unlike an explicit pass, this does not look for skipped jobs
+    queue.configure(**{setting: 10_000})
+    queue.cancel(ACME, released.job_id)
+    queue.purge(ACME, [released.job_id])
+    retention_cost(queue)
+    assert queue.counts(ACME, "echo")[JobState.COMPLETED] == 3
+    clock.advance(10_000)
+    retention_cost(queue)
+    assert queue.counts(ACME, "echo")[JobState.COMPLETED] == 1
