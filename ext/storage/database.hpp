@@ -236,8 +236,9 @@ class Database {
     options.no_slowdown = true;
     rocksdb::Status status = db_->Write(options, batch);
     if (status.IsIncomplete()) status = retry_stalled_write(options, batch);
-    if (status.ok()) return status;
-    return background_errors_->cause_of(std::move(status));
+    if (!status.ok()) return background_errors_->cause_of(std::move(status));
+    if (batch->HasDeleteRange() && reclaimer_) reclaimer_->note_range_tombstones(*batch);
+    return status;
   }
 
   rocksdb::DB* db() const noexcept { return db_.get(); }
@@ -398,7 +399,7 @@ class Database {
   std::unique_ptr<rocksdb::Env> env_ = new_env(std::make_shared<TrackingFileSystem>(&synced_files_));
   std::unique_ptr<rocksdb::DB> db_;
   std::array<rocksdb::ColumnFamilyHandle*, kColumnFamilies> handles_{};
-  std::optional<SpaceReclaimer> reclaimer_;
+  mutable std::optional<SpaceReclaimer> reclaimer_;
 };
 
 }  // namespace telha

@@ -6,10 +6,14 @@
 //
 // Tombstones count only once they are in SST files. All memtables are therefore flushed, which also frees the WAL, when
 // their tombstones stand for a quarter of the directory or for `memtable_bytes`.
+//
+// A range tombstone counts as one tombstone for each value that it deletes. That number can be estimated only in SST
+// files, so its memtable is flushed in the next round.
 #pragma once
 
 #include <rocksdb/convenience.h>
 #include <rocksdb/db.h>
+#include <rocksdb/write_batch.h>
 
 #include <algorithm>
 #include <array>
@@ -62,9 +66,28 @@ class SpaceReclaimer {
     }
   }
 
+  // Call after writing a batch that has range tombstones. Thread-safe.
+  [[gnu::cold, gnu::noinline]] void note_range_tombstones(const rocksdb::WriteBatch& batch) noexcept {
+    RangeFinder finder(this);
+    (void)batch.Iterate(&finder);
+  }
+
  private:
   using Property = rocksdb::DB::Properties;
   using Clock = std::chrono::steady_clock;
+
+  struct RangeFinder final : rocksdb::WriteBatch::Handler {
+    explicit RangeFinder(SpaceReclaimer* reclaimer) noexcept : reclaimer(reclaimer) {}
+    rocksdb::Status PutCF(uint32_t, const rocksdb::Slice&, const rocksdb::Slice&) override { return {}; }
+    rocksdb::Status DeleteCF(uint32_t, const rocksdb::Slice&) override { return {}; }
+    rocksdb::Status DeleteRangeCF(uint32_t id, const rocksdb::Slice&, const rocksdb::Slice&) override {
+      for (size_t i = 0; i < kColumnFamilies; ++i) {
+        if (reclaimer->families_[i]->GetID() == id) reclaimer->has_new_range_[i] = true;
+      }
+      return {};
+    }
+    SpaceReclaimer* const reclaimer;
+  };
 
   static constexpr uint64_t kMinFlushGainBytes = 1 << 20;
   static constexpr uint64_t kRowOverheadBytes = 32;  // in an SST file; also about the size of a tombstone there
@@ -90,12 +113,17 @@ class SpaceReclaimer {
   void run_round() noexcept {
     if (property(families_[0], Property::kNumSnapshots) > 0) return;  // a consistency check still sees the deleted rows
     if (is_worth_flushing()) is_flush_due_.fill(true);
+    bool has_dropped_jobs = false;
     for (size_t i = 0; i < kColumnFamilies && !is_stopping_; ++i) {
+      if (has_new_range_[i].exchange(false)) {
+        is_flush_due_[i] |= family_bytes(families_[i]) >= kMinFlushGainBytes;
+        has_dropped_jobs |= is(families_[i], ColumnFamily::kData);  // the rows of a large workflow
+      }
       if (is_flush_due_[i] && has_room_to_flush(families_[i])) is_flush_due_[i] = !db_->Flush({}, families_[i]).ok();
     }
-    bool has_dropped_jobs = false;
     for (Family family : families_) has_dropped_jobs |= compact(family) && is(family, ColumnFamily::kIds);
-    // If `ids` was flushed on its own, the other rows of those jobs may still be in the WAL and the memtables.
+    // If `ids` or `data` was flushed on its own, the other rows of those jobs may still be in the WAL and the
+    // memtables.
     if (has_dropped_jobs && files_->wal_bytes() >= min_flush_gain_bytes()) is_flush_due_.fill(true);
   }
 
@@ -103,6 +131,10 @@ class SpaceReclaimer {
     uint64_t bytes = files_->wal_bytes();
     for (Family family : families_) bytes += property(family, Property::kLiveSstFilesSize);
     return bytes;
+  }
+
+  uint64_t family_bytes(Family family) const noexcept {
+    return property(family, Property::kLiveSstFilesSize) + property(family, Property::kCurSizeAllMemTables);
   }
 
   uint64_t min_flush_gain_bytes() const noexcept {
@@ -171,6 +203,8 @@ class SpaceReclaimer {
   const Families families_;
   SyncedFiles* const files_;
   const uint64_t memtable_bytes_;
+  std::array<std::atomic<bool>, kColumnFamilies> has_new_range_{};  // a range tombstone, since the last round
+
   std::array<bool, kColumnFamilies> is_flush_due_{};  // outlasts a round if the disk has no room yet
   std::mutex mutex_;                                  // guards changes of the members below
   std::condition_variable wakeup_;

@@ -3,6 +3,8 @@
 
 #include <rocksdb/db.h>
 
+#include <algorithm>
+#include <cmath>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -13,7 +15,7 @@
 
 namespace telha {
 
-// Reads only metadata, which is in memory.
+// Reads only metadata, which is in memory, and the index blocks at the ends of range tombstones.
 class SstLayout {
  public:
   struct Totals {
@@ -33,6 +35,7 @@ class SstLayout {
     db->GetColumnFamilyMetaData(family, &metadata);
     rocksdb::TablePropertiesCollection properties;
     (void)db->GetPropertiesOfAllTables(family, &properties);
+    std::vector<KeyRange> deleted_ranges;
     for (const rocksdb::LevelMetaData& level : metadata.levels) {
       std::vector<File>& files = levels_.emplace_back();
       for (const rocksdb::SstFileMetaData& file : level.files) {
@@ -44,13 +47,19 @@ class SstLayout {
         const auto found = properties.find(file.directory + '/' + file.relative_filename);
         const auto recorded = found == properties.end() ? std::nullopt : TombstoneRange::of(*found->second);
         tombstone_ranges_.push_back(recorded.value_or(keys));
+        if (found == properties.end() || found->second->num_range_deletions == 0) continue;
+        std::vector<KeyRange> ranges = TombstoneRange::deleted_ranges_of(*found->second);
+        if (ranges.empty()) ranges.push_back(keys);  // of an earlier release; one compaction removes them
+        deleted_ranges.insert(deleted_ranges.end(), ranges.begin(), ranges.end());
       }
     }
+    for (const KeyRange& range : disjoint(std::move(deleted_ranges))) add_deleted_range(db, family, range);
   }
 
   Totals totals;
 
-  // Returns one range for each file that has tombstones, starting with those whose compaction keeps the fewest rows.
+  // Returns one range for each file that has tombstones and for each deleted range, starting with those whose
+  // compaction keeps the fewest rows.
   std::vector<KeyRange> tombstone_ranges() const noexcept {
     std::multimap<uint64_t, KeyRange> by_kept_rows;
     for (const KeyRange& range : tombstone_ranges_) {
@@ -93,6 +102,38 @@ class SstLayout {
     KeyRange keys;
     Totals rows;
   };
+
+  // Merges the ranges that overlap.
+  static std::vector<KeyRange> disjoint(std::vector<KeyRange> ranges) noexcept {
+    std::ranges::sort(ranges, {}, &KeyRange::first);
+    std::vector<KeyRange> merged;
+    for (const KeyRange& range : ranges) {
+      if (merged.empty() || !merged.back().overlaps(range)) merged.push_back(range);
+      merged.back().extend(range);
+    }
+    return merged;
+  }
+
+  // RocksDB counts a range tombstone as one. This counts one for each value that it deletes, estimated from the share
+  // of the overlapping files' bytes that lies in the range. No row is ever written to a range after its deletion.
+  void add_deleted_range(rocksdb::DB* db, rocksdb::ColumnFamilyHandle* family, const KeyRange& range) noexcept {
+    tombstone_ranges_.push_back(range);
+    std::vector<Totals*> overlapping;
+    uint64_t file_bytes = 0, deleted_bytes = 0;
+    for (std::vector<File>& level : levels_) {
+      for (File& file : level) {
+        if (!file.keys.overlaps(range)) continue;
+        overlapping.push_back(&file.rows);
+        file_bytes += file.rows.bytes;
+      }
+    }
+    const rocksdb::Range keys(range.first, range.last);
+    (void)db->GetApproximateSizes(rocksdb::SizeApproximationOptions(), family, &keys, 1, &deleted_bytes);
+    for (Totals* rows : overlapping) {
+      const double share = static_cast<double>(deleted_bytes) / static_cast<double>(file_bytes);
+      rows->tombstones += static_cast<uint64_t>(std::llround(share * static_cast<double>(rows->values)));
+    }
+  }
 
   // Returns the range extended by the files that overlap it, or nullopt if none does.
   static std::optional<KeyRange> span_of(const std::vector<File>& files, const KeyRange& range) noexcept {

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from telha_queue import JobSpec, JobState, Queue, QueueConfig, Scope
+from telha_queue.data import STEPS_FAMILY
 from tests.polling import wait_until
 from tests.rocks.conftest import COLUMN_FAMILIES
 from tests.torture.crash import mounts
@@ -142,6 +143,54 @@ def test_deleting_data_returns_its_space(path):
             for key in keys:
                 tx.delete("texts", key)
         reap_until(queue, lambda: directory_bytes(path) < MIB // 2)
+
+
+def run_workflow(queue, rows=4000):
+    """Complete a job that owns so many rows that its purge writes a range tombstone. Returns its id."""
+    job_id = queue.enqueue(ACME, "flow").job_id
+    for first in range(0, rows, 500):
+        with queue.transaction() as tx:
+            for row in range(first, first + 500):
+                tx.put(STEPS_FAMILY, ACME.key + job_id.bytes + row.to_bytes(4), os.urandom(1000))
+    queue.complete(queue.lease_next(ACME, worker_id="w"))
+    return job_id
+
+
+@pytest.mark.parametrize("restarts", ["never", "before", "after"])
+@pytest.mark.parametrize("config", [DEFAULT_BUFFERS, SMALL_BUFFERS], ids=["default", "small"])
+def test_purging_a_large_workflow_returns_its_space(path, config, restarts):
+    with Queue.open(path, config) as queue:
+        run_jobs(queue, 50, 10)  # most jobs stay, so the tombstones in `ids` cause no flush
+        job_id = run_workflow(queue, 8000)
+        if restarts != "never":
+            queue.reopen()
+        purge(queue, [job_id])
+        if restarts == "after":
+            queue.reopen()
+        reap_until(queue, lambda: directory_bytes(path) < MIB // 2)
+
+
+def test_range_tombstone_does_not_rewrite_a_file_that_is_mostly_alive(path):
+    with Queue.open(path, QueueConfig(durability="os", memtable_bytes=256 * MIB)) as queue:
+        job_id, _ = run_workflow(queue, 1500), run_workflow(queue, 8000)
+        queue.reopen()
+        purge(queue, [job_id])
+    leave_tombstone_file(path)
+    with Queue.open(path, DEFAULT_BUFFERS) as queue:
+        finish_round(queue)
+        assert sst_bytes(queue, "data") > 9500 * 1000
+
+
+@pytest.mark.parametrize("kept", [0, 1000])
+def test_shortening_the_change_feed_returns_its_space(path, kept):
+    with Queue.open(path, DEFAULT_BUFFERS) as queue:
+        queue.keep_changes()
+        for _ in range(12):
+            queue.enqueue_many(ACME, [JobSpec(os.urandom(64).hex()) for _ in range(1000)])
+        queue.reopen()
+        assert sst_bytes(queue, "changes") > MIB
+        queue.keep_changes(kept)
+        reap_until(queue, lambda: sst_bytes(queue, "changes") < MIB // 4)
 
 
 def test_purging_the_oldest_jobs_leaves_the_files_of_the_others_alone(path):
