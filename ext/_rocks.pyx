@@ -43,7 +43,7 @@ from python.convert cimport (
 )
 from python.direct cimport DirectCall, wrap_direct
 from python.direct_calls cimport serve_direct
-from python.errors cimport error_of, forked_error, lock_error, open_error, raise_for, resolve_fd_paths
+from python.errors cimport error_of, forked_error, lock_error, open_error, raise_for, remedy_of, resolve_fd_paths
 from python.job_calls cimport (
     enter_call, leave_call, run_complete_and_lease, run_enqueue, run_finish, run_lease, run_transaction, run_update,
     run_updates,
@@ -201,7 +201,7 @@ cdef class Store:
             status = self._c.failure.status()
         if status.rocks_status().ok():
             return None  # the failure was cleared in the meantime
-        return resolve_fd_paths(status.rocks_status().ToString()).decode(errors="replace")
+        return remedy_of(&status) + resolve_fd_paths(status.rocks_status().ToString()).decode(errors="replace")
 
     @property
     def corrupt_rows(self):

@@ -344,6 +344,8 @@ class StoreLocked(StorageError):
 class StorageFull(StorageError):
     """The disk or quota is full. Reads still work, and writes resume once there is space.
 
+    For a directory, the message says how many bytes must be free, which depends on the size of the WAL.
+
     If PostgreSQL's WAL fills its disk, the server stops, and later calls raise ServerUnreachable. No acknowledged write
     is lost.
     """

@@ -7,7 +7,7 @@ from record.command cimport RETRY
 from storage.storage cimport (
     CODE_AWAITED, CODE_BACKLOG_FULL, CODE_CLOSED, CODE_CORRUPT, CODE_FORKED, CODE_IDEMPOTENCY_CONFLICT,
     CODE_INVALID_TRANSITION, CODE_LEASE_CONFLICT, CODE_NO_RECEIPT, CODE_NOT_FOUND, CODE_UNIQUE_CONFLICT,
-    CODE_UNSUPPORTED_VERSION, CODE_WRITE_FAILED, Status, resolve_pinned,
+    CODE_UNSUPPORTED_VERSION, CODE_WRITE_FAILED, PROBE_BYTES, Status, resolve_pinned,
 )
 from store.store cimport check_reads
 
@@ -60,15 +60,29 @@ cdef inline object error_of(
     text = (resolve_fd_paths(raw) if fd_path is None else raw.replace(fd_path, display_path)).decode(errors="replace")
     if status.code == CODE_UNSUPPORTED_VERSION:
         return errors.UnsupportedVersion(text.removeprefix("Not implemented: "))
+    text = remedy_of(status) + text
     if status.code == CODE_WRITE_FAILED:
         text = f"an earlier write failed, so the queue rejects writes until it is reopened: {text}"
     outcome = "unknown" if status.outcome_unknown else "none"
-    # RocksDB wraps a failure to write its OPTIONS file in a plain I/O error, which keeps only the text of the cause.
-    if status.rocks_status().IsNoSpace() or b": IO error: No space left on device" in raw:
+    if _is_disk_full(status):
         return errors.StorageFull(text, outcome=outcome)
     if status.rocks_status().IsCorruption():
         return errors.CorruptionError(text, outcome=outcome)
     return errors.StorageError(text, outcome=outcome)
+
+
+cdef inline bint _is_disk_full(Status* status) except -1:
+    # RocksDB wraps a failure to write its OPTIONS file in a plain I/O error, which keeps only the text of the cause.
+    cdef bytes text = status.rocks_status().ToString()
+    return status.rocks_status().IsNoSpace() or b": IO error: No space left on device" in text
+
+
+cdef inline str remedy_of(Status* status):
+    """Return the start of a storage error's message: how much space to free, if it is the queue's disk that is full."""
+    if status.generation == 0 or not _is_disk_full(status):
+        return ""
+    wal_bytes = status.generation - PROBE_BYTES
+    return f"writes resume once {status.generation} bytes are free, because the WAL has {wal_bytes} bytes: "
 
 
 cdef inline bytes resolve_fd_paths(bytes text):

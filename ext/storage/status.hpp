@@ -23,8 +23,8 @@ enum class StatusCode : int {
   kUnsupportedVersion,   // `cause`, if any, has the message
   kClosed,
   kForked,
-  kWriteFailed,  // rejected because an earlier write failed; `cause` is that error
-  kStorage,      // `cause` is the RocksDB error
+  kWriteFailed,  // rejected because an earlier write failed; `cause` is that error, and `generation` as below
+  kStorage,      // `cause` is the RocksDB error; `generation`, unless 0, is the free space that writes need
   kNoReceipt,    // the result of a retried call is unavailable; `reason` says why
   kBacklogFull,  // `generation` is the `waiting` bound of the limit named by limit_name()
 };

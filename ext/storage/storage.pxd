@@ -104,6 +104,8 @@ cdef extern from "storage/write_failure.hpp" namespace "telha" nogil:
         bint is_set() noexcept
         Status status() noexcept
 
+    const size_t PROBE_BYTES "telha::kProbeBytes"
+
 cdef extern from "storage/owner_lock.hpp" namespace "telha" nogil:
     cdef cppclass OwnerLock:
         int acquire(const char* directory) noexcept

@@ -12,10 +12,27 @@
 #include <string>
 #include <vector>
 
+#include "storage/pinned_file_system.hpp"
 #include "storage/pinned_path.hpp"
+#include "storage/settings.hpp"
 #include "storage/status.hpp"
 
 namespace telha {
+
+inline constexpr size_t kProbeBytes = 1 << 20;  // roughly what opening a database with an empty WAL writes
+
+// The free space that opening a directory needs, because it copies the WAL into SST files before deleting it.
+[[gnu::cold, gnu::noinline]] inline uint64_t bytes_to_reopen(const std::string& directory) noexcept {
+  PinnedFileSystem files;
+  std::vector<std::string> names;
+  if (!files.GetChildren(directory, {}, &names, nullptr).ok()) return 0;
+  uint64_t total = kProbeBytes;
+  for (const std::string& name : names) {
+    uint64_t bytes = 0;
+    if (name.ends_with(".log") && files.GetFileSize(directory + '/' + name, {}, &bytes, nullptr).ok()) total += bytes;
+  }
+  return total;
+}
 
 // The store's sticky write error. Thread-safe.
 //
@@ -23,25 +40,35 @@ namespace telha {
 // WAL is in an unknown state, and a RocksDB built with assertions may abort on another append or sync.
 class WriteFailure {
  public:
+  explicit WriteFailure(const Settings* settings) noexcept : settings_(settings) {}
+
   bool is_set() const noexcept { return is_set_.load(std::memory_order_acquire); }
 
   Status status() const noexcept {
     std::lock_guard lock(mutex_);
     Status status = Status::of(StatusCode::kWriteFailed);
     status.cause = std::make_shared<rocksdb::Status>(error_);
+    status.generation = needed_bytes_;
+    return status;
+  }
+
+  // Adds the space that is needed to the error that has just been recorded.
+  Status with_needed_bytes(Status status) const noexcept {
+    if (status.ok()) return status;
+    std::lock_guard lock(mutex_);
+    status.generation = needed_bytes_;
     return status;
   }
 
   void set_if_first(const rocksdb::Status& status) noexcept {
     std::lock_guard lock(mutex_);
-    if (!is_set_.exchange(true)) error_ = status;
+    if (!is_set()) set(status);
   }
 
   // Overwrites the recorded error with a newer one, which is now the reason that writes are rejected.
   void replace(const rocksdb::Status& status) noexcept {
     std::lock_guard lock(mutex_);
-    error_ = status;
-    is_set_.store(true);
+    set(status);
   }
 
   void clear() noexcept {
@@ -61,16 +88,24 @@ class WriteFailure {
  private:
   static constexpr std::chrono::steady_clock::duration kRetryInterval = std::chrono::seconds(1);
 
+  // Requires the mutex.
+  void set(const rocksdb::Status& status) noexcept {
+    is_set_.store(true);
+    error_ = status;
+    needed_bytes_ = bytes_to_reopen(settings_->path);
+  }
+
+  const Settings* const settings_;
   mutable std::mutex mutex_;
   std::atomic<bool> is_set_{false};
   rocksdb::Status error_;
+  uint64_t needed_bytes_ = 0;
   std::atomic<int64_t> next_retry_{INT64_MIN};
 };
 
 // Tests whether a directory accepts writes by writing and fsyncing a small file. Reopening the database to find out
 // would interrupt readers.
 inline bool accepts_writes(const std::string& directory) noexcept {
-  constexpr size_t kProbeBytes = 1 << 20;  // roughly what opening the database writes
   const std::string path = directory + "/telha.probe";
   const int fd = pinned::open(path, O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW);
   if (fd < 0) return false;

@@ -266,7 +266,7 @@ class Store : public StoreClock {
     observers.end(entry, rocks_status.ok());
     if (!rocks_status.ok()) {
       failure.set_if_first(rocks_status);
-      return Status::from_write(std::move(rocks_status));
+      return failure.with_needed_bytes(Status::from_write(std::move(rocks_status)));
     }
     if (settings.durability == Durability::kGroup) sync_thread_.set_dirty();
     return Status{};
@@ -292,7 +292,7 @@ class Store : public StoreClock {
   // Makes deferred writes durable. Needs no CallGuard, because drain_calls() leaves no write waiting for its fsync.
   Status sync(GroupCommit::Writes writes) noexcept {
     if (writes.first == 0 && group_commit_.is_synced(writes.last)) return Status{};
-    return Status::from_write(group_commit_.sync(database, writes, &failure));
+    return failure.with_needed_bytes(Status::from_write(group_commit_.sync(database, writes, &failure)));
   }
 
   // Returns 64 pseudorandom bits (splitmix64). Suitable for making ids distinct, not for secrets.
@@ -306,8 +306,8 @@ class Store : public StoreClock {
   // Makes all acknowledged writes durable. With durability `sync` they already are.
   Status flush() noexcept;
 
-  DataLoss data_loss;    // detected by the last open
-  WriteFailure failure;  // the first failure since the last open
+  DataLoss data_loss;               // detected by the last open
+  WriteFailure failure{&settings};  // the first failure since the last open
 
   // Number of times a scan has hit an undecodable row since the store was opened.
   std::atomic<uint64_t> corrupt_rows{0};
@@ -367,7 +367,7 @@ class Store : public StoreClock {
     lock.lock();
     phase_.store(next);
     phase_changed_.notify_all();
-    return Status::from_read(std::move(rocks_status));
+    return failure.with_needed_bytes(Status::from_read(std::move(rocks_status)));
   }
 
   Status open_database(bool allow_data_loss) noexcept {
@@ -376,6 +376,7 @@ class Store : public StoreClock {
     if (status.ok()) status = Status::from_read(load_observers(&database, data_loss, &observers));
     if (status.ok()) status = Status::from_read(start_sync_thread());
     if (!status.ok()) {
+      status.generation = bytes_to_reopen(settings.path);
       owner.release();
       return status;
     }
@@ -510,7 +511,7 @@ inline Status Store::flush() noexcept {
   if (!status.ok() || settings.durability == Durability::kSync) return status;
   const rocksdb::Status rocks_status = sync_thread_.sync(&synced_sequence);
   if (rocks_status.ok()) (void)database.mark(synced_sequence);
-  return Status::from_write(rocks_status);
+  return failure.with_needed_bytes(Status::from_write(rocks_status));
 }
 
 // Called at process exit (see storage/process.hpp). Returns the number of stores that failed to close cleanly.
