@@ -112,15 +112,16 @@ class QueueConfig(_Settings):
         delayed jobs are cached. 16 to 1,048,576.
     archive_after_secs: how long after a job finishes the reaper archives it. The default, 0, disables archiving.
     purge_after_secs: how long after a job finishes the reaper deletes it and its data, archived or not. The default,
-        0, disables purging. Must exceed `archive_after_secs` if both are set.
+        0, disables purging. Must exceed `archive_after_secs` if both are set. A job that is still needed stays longer;
+        see "What retention keeps" in docs/guides/operating.md.
     idempotency_secs: how long after enqueue an idempotency key stays valid. With the default, 0, it is valid for as
         long as the job exists.
     fairness: the order of leases across scopes. "priority": by priority and then age, as within a scope. "fair": scopes
         take turns, weighted by `Queue.set_weight`.
     purge_completed_after_secs: how long after a job completes the reaper deletes it, with its result and its keys. At
         most `purge_after_secs` and at least `idempotency_secs`, if those are set. The default, 0, leaves completed jobs
-        to `purge_after_secs`, which alone applies to dead jobs, the ticks of periodic tasks and control jobs. A
-        workflow's child stays until the workflow has stored its outcome. Unpacking and `_fields` omit this setting.
+        to `purge_after_secs`, which alone applies to dead jobs, the ticks of periodic tasks and control jobs. A job
+        that is still needed stays longer here too. Unpacking and `_fields` omit this setting.
     """
 
     __slots__ = ()

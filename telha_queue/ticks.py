@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 from telha_queue.config import MAX_IDEMPOTENCY_KEY_BYTES
 
 TICK_HEADER, SCHEDULE_HEADER = "telha-tick", "telha-schedule"
@@ -13,3 +15,8 @@ def tick_key(kind: str, schedule: str, tick_us: int) -> str:
     """Return the idempotency key of a tick's job. Every release must derive the same key."""
     key = f"tick {tick_us} of {kind} {schedule}"[:250]
     return key.encode()[:MAX_IDEMPOTENCY_KEY_BYTES].decode(errors="ignore")
+
+
+def is_tick_key(key: str, headers: Mapping[str, str]) -> bool:
+    """Whether a key identifies the tick of the job with these headers. ext/ops/archive.hpp has the same rule."""
+    return TICK_HEADER in headers and key.startswith(f"tick {headers[TICK_HEADER]} of ")

@@ -9,6 +9,7 @@
 
 #include "cache/limit_rule.hpp"
 #include "ops/enqueue_throttle.hpp"
+#include "record/job_id.hpp"
 #include "record/record.hpp"
 #include "record/row.hpp"
 
@@ -21,17 +22,35 @@ inline int64_t add_saturating(int64_t at_us, int64_t duration_us) noexcept {
   return at_us > kNever - duration_us ? kNever : at_us + duration_us;
 }
 
-// Whether purge_completed_after_secs applies to a job. Must match `may_purge_sooner` in engines/rules/retention.py.
-inline bool may_purge_sooner(const record::RecordView& job) noexcept {
-  if (job.state != record::kCompleted || is_control_kind(job.kind)) return false;
+// Returns the time of a periodic task's tick as text, or nil for any other job.
+inline Bytes tick_header_of(const record::RecordView& job) noexcept {
   msgpack::Reader headers(job.headers);
   uint32_t count = 0;
-  if (is_nil(job.headers) || !headers.array(&count)) return true;
+  if (is_nil(job.headers) || !headers.array(&count)) return {};
   for (Bytes name, value; count >= 2 && headers.text(&name) && headers.text(&value); count -= 2) {
-    if (view_of(name) == "telha-tick") return false;
+    if (view_of(name) == "telha-tick") return value;
   }
-  return true;
+  return {};
 }
+
+// Whether purge_completed_after_secs applies to a job. Must match `may_purge_sooner` in engines/rules/retention.py.
+inline bool may_purge_sooner(const record::RecordView& job) noexcept {
+  return job.state == record::kCompleted && !is_control_kind(job.kind) && is_nil(tick_header_of(job));
+}
+
+// Whether a job's unique key is the one that identifies its tick. Must match `is_tick_key` in telha_queue/ticks.py.
+inline bool has_tick_key(const record::RecordView& job) noexcept {
+  const Bytes tick = tick_header_of(job);
+  return !is_nil(tick) && view_of(job.unique_key).starts_with("tick " + std::string(view_of(tick)) + " of ");
+}
+
+// What retention has read of dependents for one batch. A join's record lists all its dependencies, so reading it for
+// each of them would take quadratic time.
+struct KnownDependents {
+  bool may_exist = true;  // false if the store has no links
+  IdSet keeping;          // those that keep their completed dependencies
+  IdSet indifferent;      // those that do not
+};
 
 // An incremental scan of the finished jobs in one column family. A round covers them all and may take several passes.
 // The next round starts at the earliest time at which any job can be due. Only notify_due() is thread-safe.

@@ -11,7 +11,8 @@ from libc.string cimport memcmp, memcpy
 from libcpp.string cimport string
 
 from cache.cache cimport JobId, List, MutexLock, Outcome, ReleasedJobs, append_bytes, assign_bytes, lock_id_of
-from ops.dependencies cimport delete_links, is_awaited
+from ops.dependencies cimport delete_links
+from ops.kept_jobs cimport KnownDependents, begin_batch, is_needed_dead, must_keep
 from ops.unique cimport encode_unique_row
 from record.keys cimport (
     COMPLETED, DEAD, JOB_ID_AT, JOB_ID_BYTES, KEY_BYTES, SCOPE_BYTES, STATE_PREFIX_BYTES, key_created_at_us, key_state,
@@ -74,8 +75,6 @@ cdef extern from "ops/owned_rows.hpp" namespace "telha" nogil:
     cdef cppclass OwnedRows:
         Status stage_deletion(Store* store, WriteBatch* batch, const Row& job) noexcept
 
-    bint is_uncollected(Store* store, const Row& job, const char* key_data, size_t key_bytes) noexcept
-
 cdef enum:
     # Limits per write.
     RETENTION_BATCH_JOBS = 256
@@ -89,6 +88,12 @@ cdef enum:
     # A job that did may then be purged up to a second late.
     MAX_ROWS_NOT_DUE = 256
     PRIORITY_PREFIX_BYTES = STATE_PREFIX_BYTES + 1
+
+
+cdef enum RetentionAction:
+    LEAVE_JOB
+    ARCHIVE_JOB
+    PURGE_JOB
 
 
 cdef struct RetentionCounts:
@@ -223,10 +228,14 @@ cdef inline Status _read_due(
     cdef Cursor cursor
     cdef char[KEY_BYTES] last
     cdef DueJob* due_job
+    cdef KnownDependents dependents
+    cdef RetentionAction action
     cdef bint has_last = False
     cdef size_t total_bytes = 0, rows_not_due = 0
     cursor.set_source(run.family, NULL)
     cursor.open_at(store, prefix, size, run.scan.resume_key.data(), run.scan.resume_key.size())
+    if cursor.valid():
+        begin_batch(store, &dependents)
     while cursor.valid():
         if run.rows_left == 0 or run.jobs_left == 0:
             break
@@ -245,11 +254,14 @@ cdef inline Status _read_due(
                 break
             continue
         due_job = due.add()
-        if _load(run, last, bytes_of(cursor.value()), due_job) and _is_due(store, run, due_job):
+        action = LEAVE_JOB
+        if _load(run, last, bytes_of(cursor.value()), due_job):
+            action = _action_for(store, run, due_job, &dependents)
+        if action != LEAVE_JOB:
             run.jobs_left -= 1
             total_bytes += cursor.value().size()
             lock_ids.add()[0] = JobId(last + JOB_ID_AT)
-            if not is_nil(due_job.job.idempotency_key) and _should_purge(store, due_job, run.now_us):
+            if not is_nil(due_job.job.idempotency_key) and action == PURGE_JOB:
                 _encode_idempotency_row(last, &due_job.job, &due_job.idempotency_row)
                 lock_ids.add()[0] = lock_id_of(due_job.idempotency_row)
         else:
@@ -309,30 +321,19 @@ cdef inline bint _has_reached(const DueJob* due, int64_t age_us, int64_t now_us)
     return age_us < NEVER and add_saturating(due.finished_us, age_us) <= now_us  # a clock can reach NEVER
 
 
-cdef inline bint _should_archive(Store* store, RetentionPass* run, const DueJob* due) noexcept nogil:
-    return _has_reached(due, _archive_age_us(store, run.family), run.now_us)
-
-
-cdef inline bint _should_purge(Store* store, const DueJob* due, int64_t now_us) noexcept nogil:
-    """Whether a finished job is old enough to purge, and neither a dependent nor its workflow needs it."""
-    cdef Bytes key = due.job.idempotency_key
-    return (
-        _has_reached(due, _purge_age_us(store, _is_sooner(store, due)), now_us)
-        and not _dependent_needs(store, &due.job, counts_guards=True)
-        and (is_nil(key) or not is_uncollected(store, due.row, key.data, key.size))
-    )
-
-
-cdef inline bint _is_due(Store* store, RetentionPass* run, const DueJob* due) noexcept nogil:
-    """Whether a finished job should be archived or purged now. If not, record when to check again."""
-    cdef int64_t due_us = add_saturating(due.finished_us, _age_us(store, run.family, _is_sooner(store, due)))
-    if due_us > run.now_us:
-        run.scan.observe_due(due_us)
-        return False
-    if _should_archive(store, run, due) or _should_purge(store, due, run.now_us):
-        return True
-    run.scan.observe_due(run.now_us)  # it is still needed; check again next round
-    return False
+cdef inline RetentionAction _action_for(
+    Store* store, RetentionPass* run, const DueJob* due, KnownDependents* dependents
+) noexcept nogil:
+    """Decide what to do with a finished job now. If it is to be left, record when to check again."""
+    cdef int64_t archive_age_us = _archive_age_us(store, run.family)
+    cdef int64_t purge_age_us = _purge_age_us(store, _is_sooner(store, due))
+    if _has_reached(due, purge_age_us, run.now_us) and not must_keep(store, due.row, &due.job, run.now_us, dependents):
+        return PURGE_JOB
+    if _has_reached(due, archive_age_us, run.now_us):
+        return ARCHIVE_JOB
+    # A job that is kept is checked again in the next round.
+    run.scan.observe_due(max(add_saturating(due.finished_us, min(archive_age_us, purge_age_us)), run.now_us))
+    return LEAVE_JOB
 
 
 cdef inline Status _process_batch(
@@ -342,14 +343,16 @@ cdef inline Status _process_batch(
     cdef List[Outcome] no_outcomes
     cdef WriteBatch* batch = reset_thread_batch()
     cdef RetentionCounts batch_counts
+    cdef KnownDependents dependents
     cdef OwnedRows owned
     cdef MutexLock clock_lock
     cdef size_t i
     cdef Status status
     batch_counts.archived = batch_counts.purged = 0
+    begin_batch(store, &dependents)  # a new dependent must lock its dependencies, so none can appear from here on
     for i in range(due.size()):
         if status.ok():
-            status = _process_one(store, run, due.at(i), released, batch, &owned, &batch_counts)
+            status = _process_one(store, run, due.at(i), released, batch, &owned, &dependents, &batch_counts)
     if batch_counts.purged > 0:
         put_clock(store, batch, &clock_lock, 0)
     status = commit_and_unlock(store, batch, lock_ids, &no_outcomes, status)
@@ -361,8 +364,9 @@ cdef inline Status _process_batch(
 
 cdef inline Status _process_one(
     Store* store, RetentionPass* run, DueJob* due, ReleasedJobs* released, WriteBatch* batch, OwnedRows* owned,
-    RetentionCounts* batch_counts
+    KnownDependents* dependents, RetentionCounts* batch_counts
 ) noexcept nogil:
+    cdef RetentionAction action
     cdef PinnableSlice value
     cdef Status status
     if released.contains(JobId(due.row.job_id())):
@@ -371,17 +375,17 @@ cdef inline Status _process_one(
             return Status() if status.code == CODE_NOT_FOUND else status  # not found: moved or deleted meanwhile
         if not _load(run, due.row.key(), bytes_of(value), due):
             return Status()
-    if not _is_due(store, run, due):
+    action = _action_for(store, run, due, dependents)
+    if action == LEAVE_JOB:
         return Status()
-    if _should_purge(store, due, run.now_us):
-        # The idempotency key is locked only if the job was already purgeable when scanned.
-        if due.idempotency_row.size() > 0 or is_nil(due.job.idempotency_key):
-            batch_counts.purged += 1
-            return _delete_job(store, batch, owned, due.row, &due.job, &due.idempotency_row)
-    elif _should_archive(store, run, due):
+    if action == ARCHIVE_JOB:
         batch_counts.archived += 1
         _put_archived(store, batch, due.row, &due.job)
         return Status()
+    # The idempotency key is locked only if the job was already purgeable when scanned.
+    if due.idempotency_row.size() > 0 or is_nil(due.job.idempotency_key):
+        batch_counts.purged += 1
+        return _delete_job(store, batch, owned, due.row, &due.job, &due.idempotency_row)
     run.scan.observe_due(run.now_us)  # dependents are not locked, and one has changed; check again next round
     return Status()
 
@@ -497,7 +501,7 @@ cdef inline Status _archive_or_purge_one(
         out.status = status_rejected(CODE_INVALID_TRANSITION, 0, key_state(out.row.key()))
     if not out.status.ok():
         return out.status if out.status.code == CODE_STORAGE else Status()
-    if request.is_purge and _dependent_needs(store, &job, counts_guards=False):
+    if request.is_purge and is_needed_dead(store, &job, counts_guards=False):
         out.status = status_of(CODE_AWAITED)
         return Status()
     if request.is_purge:
@@ -520,17 +524,6 @@ cdef inline Status _archive_or_purge_one(
 
 cdef inline bint _is_finished(const Row& row) noexcept nogil:
     return key_state(row.key()) == COMPLETED or key_state(row.key()) == DEAD
-
-
-cdef inline bint _dependent_needs(Store* store, const RecordView* job, bint counts_guards) noexcept nogil:
-    """Whether the job is dead and a dependent still needs it. Also true if the lookup fails.
-
-    Only retrying the job can release a blocked dependent, and an incomplete guard has yet to read why it died.
-    """
-    cdef bint is_needed = True
-    if job.has_dependents < 0 or job.state != DEAD:
-        return False
-    return not is_awaited(store, job.job_id.data, counts_guards, &is_needed).ok() or is_needed
 
 
 cdef inline void _encode_idempotency_row(const char* key, const RecordView* job, string* row_key) noexcept nogil:

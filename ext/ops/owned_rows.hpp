@@ -3,7 +3,6 @@
 
 #include <cstdint>
 #include <cstdio>
-#include <memory>
 #include <string>
 #include <string_view>
 
@@ -48,7 +47,7 @@ class OwnedRows {
     const std::string_view scope(job.key(), kScopeBytes);
     if (!scope_prefix_.ends_with(scope)) {
       scope_prefix_.assign(kFamilyPrefix).append(scope);
-      may_have_rows_ = may_have_rows(store, scope_prefix_);
+      may_have_rows_ = may_have_rows(store, ColumnFamily::kData, scope_prefix_);
     }
     if (!may_have_rows_) return Status{};
     const std::string prefix = std::string(scope_prefix_).append(job.job_id(), kJobIdBytes);
@@ -66,20 +65,6 @@ class OwnedRows {
  private:
   // A range tombstone bounds the size of the batch, but each one slows the reads of its memtable.
   static constexpr size_t kMaxPointDeletes = 1024;
-  static constexpr uint64_t kMaxTombstones = 64;
-
-  // False if no row has the prefix. Gives up on a long run of tombstones, which the scans of single jobs avoid.
-  static bool may_have_rows(Store* store, const std::string& prefix) noexcept {
-    const std::string end = Cursor::successor(prefix);
-    const rocksdb::Slice upper(end);
-    rocksdb::ReadOptions options;
-    options.iterate_upper_bound = &upper;
-    options.max_skippable_internal_keys = kMaxTombstones;
-    const std::unique_ptr<rocksdb::Iterator> rows(
-        store->database.db()->NewIterator(options, store->database.family(ColumnFamily::kData)));
-    rows->Seek(prefix);
-    return rows->Valid() || !rows->status().ok();
-  }
 
   std::string scope_prefix_;  // of the previous job
   bool may_have_rows_ = false;

@@ -49,12 +49,9 @@ struct JobIdHash {
 class IdSet {
  public:
   // Returns false if the id was already present.
-  bool add(const char* id) noexcept {
-    Id entry;
-    std::copy_n(id, entry.size(), entry.begin());
-    return ids_.insert(entry).second;
-  }
+  bool add(const char* id) noexcept { return ids_.insert(entry_of(id)).second; }
 
+  bool contains(const char* id) const noexcept { return ids_.contains(entry_of(id)); }
   bool is_empty() const noexcept { return ids_.empty(); }
   void clear() noexcept { ids_.clear(); }
 
@@ -70,6 +67,12 @@ class IdSet {
 
  private:
   using Id = std::array<unsigned char, kJobIdBytes>;  // unsigned, to sort like RocksDB keys
+
+  static Id entry_of(const char* id) noexcept {
+    Id entry;
+    std::copy_n(id, entry.size(), entry.begin());
+    return entry;
+  }
 
   std::set<Id> ids_;
 };

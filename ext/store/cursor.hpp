@@ -177,6 +177,20 @@ class Cursor {
   std::unique_ptr<rocksdb::Iterator> iterator_;
 };
 
+// False if no row has the prefix, which may be empty. Gives up on a long run of tombstones, which narrower scans avoid.
+inline bool may_have_rows(Store* store, ColumnFamily family, const std::string& prefix = {}) noexcept {
+  constexpr uint64_t kMaxTombstones = 64;
+  const std::string end = Cursor::successor(prefix);
+  const rocksdb::Slice upper(end);
+  rocksdb::ReadOptions options;
+  if (!end.empty()) options.iterate_upper_bound = &upper;
+  options.max_skippable_internal_keys = kMaxTombstones;
+  const std::unique_ptr<rocksdb::Iterator> rows(
+      store->database.db()->NewIterator(options, store->database.family(family)));
+  rows->Seek(prefix);
+  return rows->Valid() || !rows->status().ok();
+}
+
 // Point reads from a snapshot of the whole store, within one operation. Destroy iterators on the snapshot before end().
 //
 // Reads fill the block cache, because lookups within a scope arrive in id order and reuse blocks.

@@ -176,6 +176,7 @@ cdef extern from "store/write_batch.hpp" namespace "telha" nogil:
     cdef cppclass IdSet:
         IdSet() noexcept
         bint add(const char* job_id) noexcept
+        bint contains(const char* job_id) noexcept
         bint is_empty() noexcept
         bint has_id_at_or_before(const char* job_id) noexcept
         void clear() noexcept

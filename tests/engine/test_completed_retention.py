@@ -108,14 +108,15 @@ def test_bulk_actions_move_jobs_into_its_reach(queue, clock):
         assert remaining(queue, [retried]) == expected
 
 
-def test_rate_limits_and_dependents_outlast_a_purged_job(queue, clock):
+def test_rate_limits_outlast_a_purged_job_and_dependents_keep_theirs(queue, clock):
     queue.configure(**{NAME: 1})
     queue.set_limit("slow", kinds="mail", rate=(1, 60))
     first, other = queue.enqueue(ACME, "mail"), queue.enqueue(ACME, "other")
     join = queue.enqueue(ACME, "join", depends_on=[first, other])
     queue.complete(queue.lease_next(ACME, "mail", worker_id="w"))
     clock.advance(secs=1)
-    assert remaining(queue, [first]) == []
+    assert remaining(queue, [first]) == [first]
+    queue.purge(ACME, [first.job_id])
     queue.enqueue(ACME, "mail")
     assert queue.lease_next(ACME, ["mail", "join"], worker_id="w") is None
     queue.complete(queue.lease_next(ACME, "other", worker_id="w"))

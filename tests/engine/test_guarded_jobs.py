@@ -41,12 +41,14 @@ def test_dead_job_stays_while_its_guard_may_run(queue, clock, archive_secs, endi
     assert queue.fsck().is_clean
 
 
-def test_other_dependents_and_completed_jobs_do_not_delay_retention(queue, clock):
+def test_other_dependents_keep_no_dead_job_and_a_guard_keeps_a_completed_one(queue, clock):
     queue.configure(purge_after_secs=100)
     queue.fail(job_with_dependents(queue, "mail"), "down", retryable=False)
     queue.complete(job_with_dependents(queue, GUARD_KIND))
     clock.advance(101)
-    assert queue.reap_expired().purged == 2
+    assert queue.reap_expired().purged == 1
+    queue.complete(queue.lease_next(ACME, GUARD_KIND, worker_id="w"))
+    assert queue.reap_expired().purged == 1
 
 
 def test_guard_does_not_prevent_a_purge_by_id(queue):

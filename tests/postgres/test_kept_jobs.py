@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from telha_queue import Failure, JobSpec, JobState, QueueConfig, connect
+from telha_queue import Failure, JobSpec, JobState, QueueConfig, Unique, connect
 from telha_queue.config import GUARD_KIND
 from telha_queue.engines.postgres import kept_jobs, reaping
 from telha_queue.worker import JSON, task
@@ -84,6 +84,57 @@ def test_kept_jobs_cost_each_process_one_read(queue, rival, clock, keep):
         statements, reply_bytes, entries = retention_cost(reaper)
         assert (statements <= 6, reply_bytes < 1000, entries < 10) == (True, True, True)
     assert queue.counts(ACME)[JobState.DEAD] == 200
+
+
+def joined_jobs(queue, count):
+    jobs = queue.enqueue_many(ACME, [JobSpec("part")] * count)
+    queue.complete_many(queue.lease_many(ACME, count, "part", worker_id="w"))
+    return queue.enqueue(ACME, "join", depends_on=jobs).job_id
+
+
+def timed_jobs(queue, count):
+    queue.enqueue_many(ACME, [JobSpec("part", unique=Unique(str(n), until=200 + n)) for n in range(count)])
+    queue.complete_many(queue.lease_many(ACME, count, "part", worker_id="w"))
+
+
+@pytest.mark.parametrize("keep", [joined_jobs, timed_jobs])
+def test_kept_completed_jobs_are_read_once(queue, clock, keep):
+    keep(queue, 200)
+    clock.advance(101)
+    assert retention_cost(queue)[0] < 20
+    queue.lease_next(ACME, "join", worker_id="w")
+    statements, reply_bytes, entries = retention_cost(queue)
+    assert (statements <= 6, reply_bytes < 1000, entries < 10) == (True, True, True)
+    assert queue.counts(ACME, "part")[JobState.COMPLETED] == 200
+
+
+def test_background_passes_purge_each_job_as_its_key_expires(queue, clock):
+    timed_jobs(queue, 200)
+    for secs, remaining in (199, 200), (1, 199), (1, 198), (100, 98), (98, 0):
+        clock.advance(secs)
+        retention_cost(queue)
+        assert queue.counts(ACME)[JobState.COMPLETED] == remaining
+
+
+def test_background_pass_purges_the_dependencies_of_a_finished_job(queue, clock):
+    joined_jobs(queue, 40)
+    clock.advance(1)
+    joined_jobs(queue, 50)
+    clock.advance(101)
+    retention_cost(queue)
+    queue.complete(queue.lease_next(ACME, "join", worker_id="w"))
+    retention_cost(queue)
+    assert queue.counts(ACME, "part")[JobState.COMPLETED] == 50
+
+
+def test_dependent_in_an_open_transaction_keeps_its_dependency(queue, clock, postgres):
+    queue.enqueue(ACME, "part")
+    part = queue.complete(queue.lease_next(ACME, "part", worker_id="w"))
+    clock.advance(101)
+    with postgres.connect(autocommit=False) as connection:
+        queue.using(connection).enqueue(ACME, "join", depends_on=[part])
+        assert queue.reap_expired().purged == 0
+    assert queue.reap_expired().purged == 0
 
 
 def test_guarded_jobs_are_read_again_only_when_their_guards_finish(queue, clock):

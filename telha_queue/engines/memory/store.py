@@ -10,12 +10,13 @@ from uuid import UUID
 
 from telha_queue._internal._codec import encode_record, make_job_id
 from telha_queue._internal.clock import MAX_TIME_US
-from telha_queue.config import GUARD_KIND, QueueConfig
+from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import JobUpdate
 from telha_queue.engines.memory.job_table import JobTable
 from telha_queue.engines.memory.limits import Limits
 from telha_queue.engines.memory.monitor import Monitor
 from telha_queue.engines.rules import owned_rows, updates
+from telha_queue.engines.rules.dependencies import keeps_dependency
 from telha_queue.engines.rules.store import JobKey, ReservedSlot, Store, StoredJob, get
 from telha_queue.errors import ChangesLost, ChangesNotKept, JobError
 from telha_queue.job import JobRecord, JobState, unpack_ids
@@ -174,12 +175,9 @@ class MemoryStore:
         dependents = (get(self, None, job_id).fields for job_id in self.dependents(job.fields.job_id))
         return (fields for fields in dependents if fields.state == JobState.PENDING)
 
-    def incomplete_guard(self, job: StoredJob) -> bytes | None:
-        for job_id in self.dependents(job.fields.job_id):
-            dependent = get(self, None, job_id).fields
-            if dependent.kind == GUARD_KIND and dependent.state != JobState.COMPLETED:
-                return job_id
-        return None
+    def keeping_dependent(self, job: StoredJob) -> bytes | None:
+        dependents = (get(self, None, job_id).fields for job_id in self.dependents(job.fields.job_id))
+        return next((fields.job_id for fields in dependents if keeps_dependency(fields, job.fields)), None)
 
     def schedule_release(self, job_id: bytes, now_us: int) -> None:
         self._pending_releases[job_id] = now_us

@@ -104,7 +104,7 @@ class ReaperPass:
 
     def _retire_all(self) -> None:
         cutoffs = retention.cutoffs_at(self._settings.config, self._now_us)
-        self._kept.refresh(cutoffs)
+        self._kept.refresh(cutoffs, self._now_us)
         if self._is_explicit:
             self._find_skipped()
         self._revisit()

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from uuid import UUID
 
 from telha_queue._internal._codec import decode_record, encode_record
-from telha_queue.config import GUARD_KIND
+from telha_queue.config import GUARD_KIND, WAKE_KIND
 from telha_queue.engines.postgres.backlogs import LockedBacklogs
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.rows import ROW_COLUMNS, Row, read_row
@@ -44,12 +44,18 @@ _LOAD_DEPENDENTS = f"""
     ) loaded
 """
 _FIRST_DEPENDENTS = "SELECT id, ARRAY(SELECT {schema}.pending_dependents_v1(id, '', 1)) FROM unnest($1::bytea[]) id"
-_INCOMPLETE_GUARDS = """
-    SELECT dead_id, (
-        SELECT dependent FROM {schema}.link
-        WHERE dependency = dead_id AND (SELECT kind = $2 AND state <> 2 FROM {schema}.job WHERE id = dependent)
-        ORDER BY dependent LIMIT 1
-    ) FROM unnest($1::bytea[]) dead_id
+KEEPS_DEPENDENCY = f"""
+    CASE dependency_state WHEN 4 THEN kind = '{GUARD_KIND}' AND state <> 2
+    ELSE kind NOT IN ('{WAKE_KIND}', '') AND state < 2 END
+"""
+"""`dependencies.keeps_dependency` for a row of `job`. A corrupt job, whose kind is empty, keeps nothing."""
+# The newest dependent tends to finish last, so a job that it keeps is seldom read again.
+_KEEPING_DEPENDENTS = f"""
+    SELECT finished_id, (
+        SELECT dependent FROM {{schema}}.link
+        WHERE dependency = finished_id AND (SELECT {KEEPS_DEPENDENCY} FROM {{schema}}.job WHERE id = dependent)
+        ORDER BY dependent DESC LIMIT 1
+    ) FROM unnest($1::bytea[], $2::smallint[]) AS finished (finished_id, dependency_state)
 """
 _PAYLOAD = """
     SELECT (SELECT value FROM {schema}.blob WHERE id = $1 AND NOT is_result)
@@ -103,7 +109,7 @@ class WorkingSet:
         self._loaded_rows: dict[bytes, Row | None] = {}
         self._loaded_keys: dict[JobKey, bytes | None] = {}
         self._first_dependents: dict[bytes, tuple[WorkingSet, list[bytes]]] = {}
-        self._incomplete_guards: dict[bytes, bytes | None] = {}
+        self._keeping_dependents: dict[bytes, bytes | None] = {}
         # The current values of the jobs and keys that the rules have used. Only these can invalidate the attempt.
         self._jobs: dict[bytes, StoredJob | None] = {}
         self._keys: dict[JobKey, bytes | None] = {}
@@ -331,12 +337,13 @@ class WorkingSet:
         page.load(first for _, firsts in found for first in firsts)
         self._first_dependents = {dependency: (page, firsts) for dependency, firsts in found}
 
-    def incomplete_guard(self, job: StoredJob) -> bytes | None:
-        job_id = job.fields.job_id
-        if job_id not in self._incomplete_guards:  # one query serves the whole batch
-            parameters = [*self._dead_ids() | {job_id}], GUARD_KIND.encode()
-            self._incomplete_guards = dict(self._context.database.read(_INCOMPLETE_GUARDS, parameters))
-        return self._incomplete_guards[job_id]
+    def keeping_dependent(self, job: StoredJob) -> bytes | None:
+        # A new dependent locks its dependencies when it is written, and retention locks them before this read.
+        if job.fields.job_id not in self._keeping_dependents:  # one query serves the whole batch
+            rows = [row for row in self._loaded_rows.values() if row is not None]
+            parameters = [row.id for row in rows], [int(row.job.state) for row in rows]
+            self._keeping_dependents = dict(self._context.database.read(_KEEPING_DEPENDENTS, parameters))
+        return self._keeping_dependents[job.fields.job_id]
 
     def _dead_ids(self) -> set[bytes]:
         return {row.id for row in self._loaded_rows.values() if row is not None and row.job.state == JobState.DEAD}

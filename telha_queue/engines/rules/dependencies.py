@@ -5,9 +5,19 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from uuid import UUID
 
+from telha_queue.config import GUARD_KIND, WAKE_KIND
 from telha_queue.engines.interface import NewJob
 from telha_queue.engines.rules.store import Store, StoredJob, get
-from telha_queue.job import BATCH_REFERENCE_PREFIX, ID_BYTES, PROCEED, JobRecord, JobState, pack_ids, unpack_ids
+from telha_queue.job import (
+    BATCH_REFERENCE_PREFIX,
+    FINISHED_STATES,
+    ID_BYTES,
+    PROCEED,
+    JobRecord,
+    JobState,
+    pack_ids,
+    unpack_ids,
+)
 from telha_queue.model.record import RecordFields
 from telha_queue.model.transitions import Command, Operation, set_waits_for
 
@@ -54,6 +64,17 @@ def awaited_by(store: Store, job: StoredJob) -> bytes | None:
         return None
     waiting = (other for other in store.pending_dependents(job) if release_command(other, job.fields) is not None)
     return next((other.job_id for other in waiting), None)
+
+
+def keeps_dependency(job: RecordFields, dependency: RecordFields) -> bool:
+    """Whether retention must keep a finished dependency, because `job` may still read its outcome.
+
+    A guard reads why a job died, and may be retried if it dies itself. A wake job reads no result. The same rule is in
+    `KEEPS_DEPENDENCY` (postgres/working_set.py) and in ext/ops/kept_jobs.pxd.
+    """
+    if dependency.state == JobState.DEAD:
+        return job.kind == GUARD_KIND and job.state != JobState.COMPLETED
+    return job.kind != WAKE_KIND and job.state not in FINISHED_STATES
 
 
 def release_command(job: RecordFields, dependency: RecordFields) -> Command | None:

@@ -1,4 +1,4 @@
-"""Archiving and purging finished jobs, on request or by age."""
+"""Archiving and purging finished jobs, on request or by age. docs/guides/operating.md states what retention keeps."""
 
 from __future__ import annotations
 
@@ -9,24 +9,25 @@ from typing import NamedTuple
 from telha_queue.config import CONTROL_KINDS, QueueConfig
 from telha_queue.engines.interface import Outcomes
 from telha_queue.engines.rules import dependencies, keys, owned_rows, updates
-from telha_queue.engines.rules.store import Store, StoredJob, get
+from telha_queue.engines.rules.store import JobKey, KeyType, Store, StoredJob, get
 from telha_queue.errors import CorruptRecord, InvalidTransition, JobAwaited, JobError, JobNotFound
 from telha_queue.job import FINISHED_STATES, JobRecord, JobState
+from telha_queue.model.key_ownership import owns_unique_key
 from telha_queue.model.record import RecordFields
 from telha_queue.model.transitions import log_event
 from telha_queue.model.workflow_rows import Place, is_uncollected, place_of
-from telha_queue.ticks import TICK_HEADER
+from telha_queue.ticks import TICK_HEADER, is_tick_key
+
+Reason = int | bytes | Place
+"""Why a job is kept: the end of its unique key's period, the id of a dependent, or its place in a workflow."""
 
 
 class Hold(NamedTuple):
     """A job that retention keeps although it is old enough to purge."""
 
     job: StoredJob
-    reason: bytes | Place | None
-    """The id of its guard or of a job that waits for its retry, or its place in a workflow that needs its outcome.
-
-    None for a completed job that must wait for `purge_after_secs`; see `may_purge_sooner`.
-    """
+    reason: Reason | None
+    """None for a completed job that must wait for `purge_after_secs`; see `may_purge_sooner`."""
 
 
 class Cutoffs(NamedTuple):
@@ -96,7 +97,7 @@ def apply(
         finished_us = _finished_at_us(job.fields)
         is_old_completed = job.fields.state == JobState.COMPLETED and finished_us <= cutoffs.purge_completed_us
         is_due = finished_us <= cutoffs.purge_us or (is_old_completed and may_purge_sooner(job.fields))
-        reason = _reason_to_keep(store, job, read_step_row) if is_due else None
+        reason = _reason_to_keep(store, job, now_us, read_step_row) if is_due else None
         if reason is not None or (is_old_completed and not is_due):
             on_kept(Hold(job, reason))
         if is_due and reason is None:
@@ -108,14 +109,28 @@ def apply(
     return archived, purged
 
 
-def _reason_to_keep(store: Store, job: StoredJob, read_row: Callable[[bytes], bytes | None]) -> bytes | Place | None:
-    may_have_guard = job.fields.state == JobState.DEAD and job.fields.has_dependents
-    if may_have_guard and (guard_id := store.incomplete_guard(job)) is not None:
-        return guard_id  # it has yet to read why the job died; a dead guard may be retried
-    if (waiting_id := dependencies.awaited_by(store, job)) is not None:
-        return waiting_id
+def _reason_to_keep(
+    store: Store, job: StoredJob, now_us: int, read_row: Callable[[bytes], bytes | None]
+) -> Reason | None:
+    """Return why a job must outlast its purge age, or None. ext/ops/kept_jobs.pxd has the same rule."""
+    if _holds_timed_key(store, job, now_us):
+        return job.fields.unique_until
+    # A dependent does not set `has_dependents` on a job that has completed before it.
+    may_be_needed = job.fields.has_dependents or job.fields.state == JobState.COMPLETED
+    if may_be_needed and (dependent_id := store.keeping_dependent(job) or dependencies.awaited_by(store, job)):
+        return dependent_id
     place = place_of(job.fields)
     return place if place is not None and is_uncollected(place, job.scope, read_row) else None
+
+
+def _holds_timed_key(store: Store, job: StoredJob, now_us: int) -> bool:
+    """A tick's own key has the longest period only so that it lasts as long as its job. It must not keep that job."""
+    key, headers = job.fields.unique_key, job.fields.headers or ()
+    if key is None or not owns_unique_key(job.fields, now_us):
+        return False
+    if is_tick_key(key, dict(zip(headers[::2], headers[1::2], strict=True))):
+        return False
+    return store.key_owner(JobKey(job.scope, KeyType.UNIQUE, key)) == job.fields.job_id  # unless it was replaced
 
 
 def _find_finished(

@@ -111,8 +111,8 @@ class Store(Protocol):
     def pending_dependents(self, job: StoredJob) -> Iterable[RecordFields]:
         """Return the pending jobs that depend on a job."""
 
-    def incomplete_guard(self, job: StoredJob) -> bytes | None:
-        """Return the id of a dead job's dependent that has `GUARD_KIND` and has not completed, or None."""
+    def keeping_dependent(self, job: StoredJob) -> bytes | None:
+        """Return the id of a dependent for which `dependencies.keeps_dependency` is true, or None."""
 
     def schedule_release(self, job_id: bytes, now_us: int) -> None:
         """Have the engine call `updates.settle` for each dependent of a finished job, after this operation."""
