@@ -1,15 +1,21 @@
-"""Synchronization primitives that an exception from a signal handler, such as KeyboardInterrupt, cannot leave locked.
+"""Synchronization primitives that neither a fork nor an exception from a signal handler can leave locked.
 
-`threading.Condition` takes and releases its lock in Python methods, where such an exception can arrive between the lock
-and the `with` block. The interpreter leaves no such gap around a lock's own methods.
+`threading.Condition` takes and releases its lock in Python methods, where an exception such as KeyboardInterrupt can
+arrive between the lock and the `with` block. The interpreter leaves no such gap around a lock's own methods.
 """
 
 from __future__ import annotations
 
+import functools
 import threading
 from collections.abc import Callable
 from operator import attrgetter
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any, TypeVar
+from weakref import WeakSet
+
+from telha_queue._internal.platform import after_fork
+
+L = TypeVar("L")
 
 
 class Condition(threading.Condition):
@@ -39,3 +45,38 @@ def new_event() -> threading.Event:
     if hasattr(event, "_cond"):  # gevent's replacement has no lock
         event._cond = Condition()
     return event
+
+
+_renewed: WeakSet[Any] = WeakSet()
+
+
+def renew_in_forks(lock: L) -> L:
+    """Have forked children find a lock free, and return it. Code that holds it must not fork."""
+    _renewed.add(lock)
+    return lock
+
+
+def renew(lock: object) -> None:
+    """In a new fork, free a lock that another thread may have held."""
+    if (reinitialize := getattr(lock, "_at_fork_reinit", None)) is not None:  # a green lock may lack it
+        reinitialize()
+
+
+def _renew_all() -> None:
+    for lock in list(_renewed):
+        renew(lock)
+
+
+after_fork(_renew_all)
+
+if TYPE_CHECKING:
+    from functools import cached_property as cached_property
+else:
+
+    class cached_property(functools.cached_property):  # noqa: N801  # replaces the standard one
+        """Takes no lock, as from Python 3.12. That of 3.11 serves all instances, and a fork can inherit it held."""
+
+        def __get__(self, instance: object, owner: type | None = None) -> Any:
+            if instance is None:
+                return self
+            return vars(instance).setdefault(self.attrname, self.func(instance))

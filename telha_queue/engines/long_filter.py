@@ -5,11 +5,12 @@ from __future__ import annotations
 import zlib
 from bisect import bisect_right
 from collections.abc import Callable, Iterable
-from functools import cached_property, lru_cache
+from functools import lru_cache
 from hashlib import sha256
 from operator import itemgetter
 from typing import Any
 
+from telha_queue._internal.locks import cached_property
 from telha_queue.config import MAX_FILTER_KINDS, MAX_KIND_BYTES, MAX_KINDS
 from telha_queue.errors import InvalidArgument
 from telha_queue.job import Exact

@@ -5,9 +5,10 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
-from functools import cached_property, update_wrapper
+from functools import update_wrapper
 from typing import TYPE_CHECKING, Any
 
+from telha_queue._internal.locks import cached_property
 from telha_queue.errors import ConfigError, InvalidType, JobError, JobNotFound, LeaseConflict, short_repr
 from telha_queue.worker.execution.forks import ForkBoundary
 from telha_queue.worker.job import Job

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator
-from functools import cache, cached_property
+from functools import cache
 from itertools import islice
 
 from telha_queue._internal.clock import MAX_TIME_US
+from telha_queue._internal.locks import cached_property
 from telha_queue.engines.interface import KeyUsages, LimitBlocks, LimitKey
 from telha_queue.engines.memory.job_table import JobTable
 from telha_queue.engines.memory.lanes import LEASE_ORDER_OFFSET, Branch, flow_of, lane_of

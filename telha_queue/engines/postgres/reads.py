@@ -7,11 +7,12 @@ import math
 import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
-from functools import cached_property, partial
+from functools import partial
 from typing import Any
 from uuid import UUID
 
 from telha_queue._internal._codec import prefix_successor
+from telha_queue._internal.locks import cached_property
 from telha_queue.engines.interface import JobRecords, Kinds, ScopeNames
 from telha_queue.engines.postgres.base import EngineBase, placeholders
 from telha_queue.engines.postgres.failures import LOCK_NOT_AVAILABLE, sqlstate

@@ -6,7 +6,7 @@ import sys
 from collections import Counter
 from collections.abc import Callable, Collection, Mapping
 from contextlib import suppress
-from functools import cached_property, partial
+from functools import partial
 from types import NoneType, UnionType
 from typing import Any, Literal, Union, get_args, get_origin
 
@@ -15,6 +15,7 @@ from pydantic_core import CoreConfig, SchemaSerializer, from_json, to_json
 from typing_extensions import TypeAliasType, TypedDict
 
 from telha_queue._internal._typed import PlainFormat
+from telha_queue._internal.locks import cached_property
 from telha_queue.worker.codecs.typed_conversions import read_iterators, read_model_iterators, to_built_in
 from telha_queue.worker.codecs.typed_equality import (
     CHANGED_ITEMS,
