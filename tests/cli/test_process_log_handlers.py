@@ -179,3 +179,80 @@ def test_filtered_root_handler_writes_every_record_as_usual(path, tmp_path, hand
     (tmp_path / "tasks.py").write_text(ROOT_SCRIPT.replace("HANDLER", handler).replace("PATH", repr(str(path))))
     subprocess.run([sys.executable, "tasks.py"], cwd=tmp_path, check=True, timeout=120)
     assert sorted((tmp_path / "shop.log").read_text().split()) == sorted([f"{first}!", "fork!", "worker!"])
+
+
+CONTEXT_SCRIPT = """
+import contextvars, logging, os, types
+from logging.handlers import RotatingFileHandler
+from telha_queue import App
+
+request, handlers = contextvars.ContextVar("request", default="-"), {}
+
+class Lines(logging.Formatter):
+    def __init__(self, prefix=""):
+        super().__init__()
+        self.prefix, self.pid = prefix, os.getpid()
+
+    def format(self, record):
+        return f"{self.prefix}{request.get()} {getattr(record.user, 'id', 'text')} {record.getMessage()}"
+
+class OwnHandle(RotatingFileHandler):
+    def handle(self, record):
+        return super().handle(logging.makeLogRecord(vars(record) | {"msg": "***"}))
+
+class OwnEmit(RotatingFileHandler):
+    def emit(self, record):
+        record.msg = "***"
+        super().emit(record)
+
+class ForText(logging.Formatter):
+    def format(self, record):
+        return record.user[:9]
+
+def add(name, kind=RotatingFileHandler, mode="a", formatter=None):
+    handlers[name] = handler = kind(name + ".log", mode, delay=True)
+    handler.addFilter(lambda record: setattr(record, "user", types.SimpleNamespace(id=7)) or True)
+    handler.setFormatter(formatter or Lines())
+    logging.getLogger(name).addHandler(handler)
+
+for name in "rotating", "replaced", "late":
+    add(name)
+add("truncating", logging.FileHandler, "w")
+add("handle", OwnHandle)
+add("emit", OwnEmit)
+add("text", formatter=ForText())
+add("standard", formatter=logging.Formatter("{user.id}", style="{"))
+add("pattern", formatter=logging.Formatter("old %(message)s"))
+app = App(PATH)
+
+@app.task(process=True)
+def render(text: str):
+    request.set("r1")
+    for name in handlers:
+        logging.getLogger(name).warning(text)
+
+if __name__ == "__main__":
+    handlers["replaced"].setFormatter(Lines("new "))
+    handlers["pattern"].setFormatter(logging.Formatter("new %(message)s"))
+    with app.worker():
+        render.enqueue("one").result(60)
+        handlers["late"].setFormatter(Lines())
+        render.enqueue("two").result(60)
+"""
+
+
+@pytest.mark.matrix
+def test_filtered_handler_formats_in_the_task_unless_the_worker_has_changed_something(path, tmp_path):
+    (tmp_path / "tasks.py").write_text(CONTEXT_SCRIPT.replace("PATH", repr(str(path))))
+    subprocess.run([sys.executable, "tasks.py"], cwd=tmp_path, check=True, timeout=120)
+    assert {file.stem: file.read_text().splitlines() for file in tmp_path.glob("*.log")} == {
+        "rotating": ["r1 7 one", "r1 7 two"],
+        "truncating": ["r1 7 one", "r1 7 two"],
+        "standard": ["7", "7"],
+        "handle": ["r1 7 ***", "r1 7 ***"],
+        "emit": ["- text ***", "- text ***"],
+        "text": ["namespace", "namespace"],
+        "replaced": ["new - text one", "new - text two"],
+        "pattern": ["new one", "new two"],
+        "late": ["r1 7 one", "- text two"],
+    }

@@ -2,8 +2,9 @@
 
 The process sends its records to the worker. It also imports the application, and so may have copies of the worker's
 handlers. A copy runs here, because it sees the record's original objects and context; the worker then skips its own.
-Rotating, truncating, buffering and queue handlers run in the worker, and only their filters run here. A handler also
-runs in the worker if the program has given it more filters or another type of formatter there.
+Rotating, truncating, buffering and queue handlers run in the worker, but their filters run here, and so does the
+formatter of one with filters. A handler also runs in the worker if the program has given it more filters or another
+type of formatter there.
 """
 
 from __future__ import annotations
@@ -22,11 +23,14 @@ from uuid import UUID
 
 from telha_queue.worker import root_logger
 from telha_queue.worker.logs import all_loggers, enable_loggers
+from telha_queue.worker.processes.log_formatters import Formatted
 from telha_queue.worker.processes.log_handlers import (
     HandlerSettings,
     Proxy,
+    destination,
     identify,
     needs_worker,
+    overrides_handle,
     replaces_workers_copy,
     unwrap,
     writes_in_forks,
@@ -138,8 +142,11 @@ class LogSetup:
             return copy
         proxy = _proxy(copy, identity, send)
         has_filters = here.filter_count > 0 or type(copy).filter is not logging.Handler.filter
-        # The worker must call an overridden `handle`, which may redact the record, and that runs the filters there.
-        proxy.runs_filters = has_filters and has_same_filters and type(copy).handle is logging.Handler.handle
+        # An overridden `handle` runs with the filters. Without a file, it may keep the record in the worker's memory.
+        may_handle = not overrides_handle(copy) or bool(destination(copy))
+        proxy.runs_filters = has_filters and has_same_filters and may_handle
+        if here.formatter_description == in_worker.formatter_description:
+            proxy.formatter_id = in_worker.formatter_id
         return proxy
 
     def flush(self) -> None:
@@ -178,12 +185,15 @@ class _Forwarder(logging.Handler):
 
 
 def _proxy(copy: logging.Handler, identity: str, send: Callable[[bytes], None]) -> Proxy:
-    return Proxy(copy, lambda record: send(_message(record, [], recipient=identity)))
+    return Proxy(copy, lambda record, formatted: send(_message(record, [], identity, formatted)))
 
 
-def _message(record: logging.LogRecord, skipped: list[str], recipient: str | None = None) -> bytes:
+def _message(
+    record: logging.LogRecord, skipped: list[str], recipient: str | None = None, formatted: Formatted | None = None
+) -> bytes:
     """Encode a record for all handlers but the `skipped`, or for one `recipient` whose filters have accepted it."""
-    return json.dumps([_encode(record), skipped, recipient, len(logging.getLogger(record.name).filters)]).encode()
+    filter_count = len(logging.getLogger(record.name).filters)
+    return json.dumps([_encode(record), skipped, recipient, filter_count, formatted]).encode()
 
 
 def deliver(body: bytes) -> None:
@@ -191,7 +201,7 @@ def deliver(body: bytes) -> None:
     if isinstance(message := json.loads(body), int):
         root_logger.report_ignored_level(message)
         return
-    encoded, skipped, recipient, filter_count = message
+    encoded, skipped, recipient, filter_count, formatted = message
     record = _decode(*encoded)
     logger = logging.getLogger(record.name)
     with suppress(Exception):  # an error in an application's log filter is not a failure of the child
@@ -211,7 +221,10 @@ def deliver(body: bytes) -> None:
                 handler.handle(record)
             elif identity == recipient:
                 with handler.lock or nullcontext():
-                    handler.emit(record)
+                    if formatted is None:
+                        handler.emit(record)
+                    else:
+                        Formatted(*formatted).emit(handler, record, _decode(*json.loads(body)[0]))
 
 
 def _route(logger: logging.Logger | None) -> Iterator[tuple[str, logging.Handler]]:

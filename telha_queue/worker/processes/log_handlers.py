@@ -6,11 +6,15 @@ import io
 import logging
 import os
 from collections.abc import Callable, Iterator
+from contextlib import suppress
+from copy import copy as shallow_copy
 from logging.handlers import BaseRotatingHandler, BufferingHandler, QueueHandler
 from typing import NamedTuple
 
+from telha_queue._internal.locks import cached_property
 from telha_queue._internal.platform import IS_LINUX
 from telha_queue.worker.logs import all_loggers
+from telha_queue.worker.processes.log_formatters import Formatted, describe, remember
 from telha_queue.worker.root_logger import level_filters
 
 
@@ -22,38 +26,71 @@ class HandlerSettings(NamedTuple):
     filter_count: int
     """The number of the application's own filters."""
     formatter: str
+    """The name of its type."""
+    formatter_description: str
+    formatter_id: int
 
     @classmethod
     def of(cls, handler: logging.Handler) -> HandlerSettings:
-        ours = level_filters(handler)
-        return cls(int(handler.level), ours, len(handler.filters) - len(ours), type(handler.formatter).__qualname__)
+        ours, formatter = level_filters(handler), handler.formatter
+        of_formatter = type(formatter).__qualname__, describe(formatter), remember(formatter)
+        return cls(int(handler.level), ours, len(handler.filters) - len(ours), *of_formatter)
 
 
 class Proxy(logging.Handler):
     """Replaces the copy of a handler that runs in the worker.
 
-    With `runs_filters`, it applies the copy's filters, which may read the task's context, and sends what they accept to
-    that handler alone. Otherwise it does nothing, and the handler gets the record that is forwarded to all.
+    With `runs_filters`, it applies the copy's filters and formatter, which may read the task's context, and sends what
+    they accept to that handler alone. Otherwise it does nothing, and the handler gets the record forwarded to all.
     """
 
-    def __init__(self, copy: logging.Handler, send: Callable[[logging.LogRecord], None]) -> None:
+    def __init__(self, copy: logging.Handler, send: Callable[[logging.LogRecord, Formatted | None], None]) -> None:
         super().__init__()
         self.copy = copy
         self.filters = copy.filters  # shared, because the import may still add some
         self.runs_filters = False
+        self.formatter_id: int | None = None
+        """That of the worker's formatter, if the copy's is the same."""
         self._send = send
         self._pid = os.getpid()
 
     def handle(self, record: logging.LogRecord) -> bool:
         if os.getpid() != self._pid and writes_in_forks(self):
             return record.levelno >= self.copy.level and bool(self.copy.handle(record))
-        accepted: object = self.runs_filters and record.levelno >= self.copy.level and self.copy.filter(record)
+        if not self.runs_filters or record.levelno < self.copy.level:
+            return False
+        if overrides_handle(self.copy):  # it may redact the record, and calls the filters itself
+            return bool(self._sender.handle(record))
+        accepted: object = self.copy.filter(record)
         if accepted:
-            try:
-                self._send(accepted if isinstance(accepted, logging.LogRecord) else record)
-            except Exception:  # noqa: BLE001  # a logging error must not fail the job
-                self.handleError(record)
+            self.emit(accepted if isinstance(accepted, logging.LogRecord) else record)
         return bool(accepted)
+
+    @cached_property
+    def _sender(self) -> logging.Handler:
+        """A further copy, which sends what it would write."""
+        sender = shallow_copy(self.copy)
+        vars(sender)["emit"] = self.emit
+        return sender
+
+    def emit(self, record: logging.LogRecord) -> None:
+        try:
+            self._send(record, self._format(record))
+        except Exception:  # noqa: BLE001  # a logging error must not fail the job
+            self.handleError(record)
+
+    def _format(self, record: logging.LogRecord) -> Formatted | None:
+        """Return None to leave the formatting to the worker."""
+        if self.formatter_id is not None and not isinstance(self.copy, BufferingHandler):  # which keeps the record
+            with suppress(Exception):  # the formatter may expect a record as the worker receives it
+                if isinstance(text := self.copy.format(shallow_copy(record)), str):
+                    return Formatted(text, self.formatter_id)
+        return None
+
+
+def overrides_handle(handler: logging.Handler) -> bool:
+    """Whether the handler's class has its own `handle`."""
+    return type(handler).handle is not logging.Handler.handle
 
 
 def unwrap(handler: logging.Handler) -> logging.Handler:
