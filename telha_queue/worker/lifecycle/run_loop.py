@@ -64,6 +64,7 @@ class RunLoop:
             interval_secs = DONE_CHECK_SECS if until_idle or has_max_jobs else _HEALTH_CHECK_SECS
             is_requested = self._watch(selector, signals, status_line, is_idle, interval_secs)
             is_unhealthy = not is_requested and not (self.lifecycle.is_stopped and worker.is_healthy)
+            signals.stop_notice.announce()
             is_drained = worker.stop()
         if is_unhealthy:
             return EXIT_UNHEALTHY if worker.refusal is None else EXIT_REJECTED

@@ -9,22 +9,26 @@ from __future__ import annotations
 import errno
 import os
 import signal
+import socket
 import sys
 import threading
 import time
 import traceback
 from contextlib import suppress
+from functools import partial
 from multiprocessing import parent_process
 from multiprocessing.connection import Connection
 from queue import SimpleQueue
 from typing import NamedTuple
 
+from telha_queue._internal.locks import renew_in_forks
 from telha_queue._internal.platform import HANGUP_SIGNAL, IS_LINUX
 from telha_queue.errors import ConfigError, JobError
 from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
 from telha_queue.worker.execution.event_loop import LoopThread
 from telha_queue.worker.execution.forks import ForkBoundary, flush_output
+from telha_queue.worker.execution.inherited_locks import free_locks_in_forks
 from telha_queue.worker.execution.invoker import Invoker
 from telha_queue.worker.execution.outcome import Failed, Outcome, failure_of, free_locals
 from telha_queue.worker.execution.stacks import serve_stacks
@@ -35,7 +39,7 @@ from telha_queue.worker.monitoring.telemetry import flush_telemetry, is_observed
 from telha_queue.worker.processes import pipe
 from telha_queue.worker.processes.descendants import kill_group_on_close, kill_with_descendants, track_descendants
 from telha_queue.worker.processes.log_forwarding import LogSetup
-from telha_queue.worker.processes.signals import SIGNALS, fork_resets
+from telha_queue.worker.processes.signals import SIGNALS, fork_resets, restore_in_fork
 from telha_queue.worker.retry_classification import ErrorRules, classify_exception
 from telha_queue.worker.task import AnyTask
 
@@ -77,12 +81,19 @@ class _ChildJob(Job):
         return self._max_attempts
 
     def checkpoint(self, continuation: bytes, *, durable: bool = False) -> None:
+        self._require_task_process("checkpoint()")
         if (output := self._output) is not None:
             output.flush()
         self._request(pipe.CHECKPOINT, pipe.encode_checkpoint(continuation, durable))
 
     def stats(self, detail: str) -> None:
+        self._require_task_process("stats()")
         self._request(pipe.STATS, detail.encode())
+
+    def _require_task_process(self, call: str) -> None:
+        """A fork would wait forever for the worker's reply, which the task's process reads."""
+        if os.getpid() != self._channel.pid:
+            raise JobError(f"{call} is not available in a fork of a task with process=True; call it in the handler")
 
     def _report_progress(self, update: tuple[float, str | None] | None) -> None:
         if not self._is_closed:
@@ -165,8 +176,9 @@ class _Channel:
 
     def __init__(self, connection: Connection, group: int) -> None:
         self.group = group
+        self.pid = os.getpid()
         self._connection = connection
-        self._send_lock = threading.Lock()
+        self._send_lock = renew_in_forks(threading.Lock())
         self.calls: SimpleQueue[list[_ChildJob]] = SimpleQueue()
         """The jobs for each call of a handler. An empty list asks the process to exit."""
         self._contexts: dict[int, bytes] = {}
@@ -229,10 +241,22 @@ class _Channel:
 
 
 def serve(
-    connection: Connection, dumps: Connection, settings: ChildSettings, logs: LogSetup, lock: object = None
+    connection: Connection,
+    dumps: Connection,
+    settings: ChildSettings,
+    logs: LogSetup,
+    notice: socket.socket | None,
+    lock: object = None,
 ) -> None:
-    """Run jobs until the pipe closes or the worker sends CLOSE. `lock` is from `LockFile.share`."""
+    """Run jobs until the pipe closes or the worker sends CLOSE.
+
+    `notice` is from `StopNotice.reader`, except on Windows. `lock` is from `LockFile.share`.
+    """
     _install_signal_handlers()
+    if notice is not None:
+        notice.set_inheritable(False)
+        fork_resets[__name__] = partial(_restore_signal_handlers, notice)
+    free_locks_in_forks()
     serve_stacks(dumps)
     line_buffer_stdout()
     try:
@@ -323,17 +347,16 @@ def _install_signal_handlers() -> None:
         signal.signal(number, lambda number, frame: None)
         if sys.platform != "win32":
             signal.siginterrupt(number, False)
-    fork_resets[__name__] = _restore_signal_handlers
     if sys.platform != "win32":
         signal.pthread_sigmask(signal.SIG_UNBLOCK, SIGNALS)  # the worker blocked them while it started this process
 
 
-def _restore_signal_handlers() -> None:
-    """Restore the defaults in processes forked by a task: a multiprocessing pool stops its workers by signal."""
-    signal.signal(signal.SIGINT, signal.default_int_handler)
-    signal.signal(signal.SIGTERM, signal.SIG_DFL)
+def _restore_signal_handlers(notice: socket.socket) -> None:
+    """Restore the defaults in a process that a task has forked."""
+    defaults = {signal.SIGINT: signal.default_int_handler, signal.SIGTERM: signal.SIG_DFL}
     if signal.getsignal(HANGUP_SIGNAL) is not signal.SIG_IGN:
-        signal.signal(HANGUP_SIGNAL, signal.SIG_DFL)
+        defaults[HANGUP_SIGNAL] = signal.SIG_DFL
+    restore_in_fork(defaults, notice)
 
 
 def _die() -> None:

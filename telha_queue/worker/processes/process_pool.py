@@ -47,6 +47,7 @@ from telha_queue.worker.processes.environment import protect_standard_modules, r
 from telha_queue.worker.processes.log_forwarding import LogSetup, deliver
 from telha_queue.worker.processes.log_handlers import has_handlers_to_close
 from telha_queue.worker.processes.signals import SIGNALS
+from telha_queue.worker.processes.stop_notice import StopNotice
 from telha_queue.worker.retry_classification import ErrorRules, classify_exception
 from telha_queue.worker.task import AnyTask
 
@@ -79,6 +80,7 @@ class ProcessPool:
         self._settings = ChildSettings(task_paths, timed_kinds, rules, hooks)
         self._lock = threading.Lock()
         self.lock_file: LockFile | None = None
+        self.stop_notice = StopNotice()
         self._idle: list[_Child] = []
         self._all: set[_Child] = set()
         self._is_stopped = False
@@ -165,6 +167,7 @@ class ProcessPool:
         deadline = time.monotonic() + min(max(wait_secs, _MIN_EXIT_SECS), _EXIT_TIMEOUT_SECS)
         for child in children:
             child.closed.wait(max(deadline - time.monotonic(), 0))
+        self.stop_notice.close()
 
     def _acquire(self) -> _Child:
         with self._lock:
@@ -176,7 +179,7 @@ class ProcessPool:
                     return child
                 self._all.discard(child)
                 child.close()
-            child = _Child(self._settings, self._on_context, self.lock_file)
+            child = _Child(self._settings, self._on_context, self.lock_file, self.stop_notice)
             self._all.add(child)
             return child
 
@@ -219,16 +222,21 @@ class _Child:
     """
 
     def __init__(
-        self, settings: ChildSettings, on_context: Callable[[RunningJob, bytes], None], lock_file: LockFile | None
+        self,
+        settings: ChildSettings,
+        on_context: Callable[[RunningJob, bytes], None],
+        lock_file: LockFile | None,
+        stop_notice: StopNotice,
     ) -> None:
         self._on_context = on_context
         reserve_standard_descriptors()
         context = multiprocessing.get_context("spawn")
+        notice = None if IS_WINDOWS else stop_notice.reader()
         self._connection, child_end = context.Pipe()
         self._dumps, dump_end = context.Pipe(duplex=IS_WINDOWS)
         self._process = context.Process(
             target=serve,
-            args=(child_end, dump_end, settings, LogSetup.capture(), lock_file and lock_file.share()),
+            args=(child_end, dump_end, settings, LogSetup.capture(), notice, lock_file and lock_file.share()),
             daemon=False,  # daemonic processes cannot have children
             name="telha-task",
         )

@@ -7,13 +7,17 @@ import signal
 import socket
 import sys
 import threading
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from contextlib import ExitStack, suppress
 from types import FrameType
-from typing import Self
+from typing import Any, Self
 
 from telha_queue._internal.platform import HANGUP_SIGNAL
 from telha_queue._internal.process import reserve_standard_descriptors
+from telha_queue.worker.processes.stop_notice import StopNotice
+
+if sys.platform != "win32":
+    from telha_queue._internal._forks import guard_signals
 
 SIGNALS = (signal.SIGINT, signal.SIGTERM, HANGUP_SIGNAL)
 
@@ -29,12 +33,13 @@ class ShutdownSignals:
     must not take a lock: the interrupted main thread may be holding it. Outside the main thread, where Python
     allows no signal handlers, it records nothing.
 
-    A forked child gets the previous handlers back, because `multiprocessing` stops its processes with SIGTERM.
+    A forked child gets the previous handlers back, as `restore_in_fork` describes.
     """
 
     def __init__(self, on_repeat: Callable[[], None] = lambda: None) -> None:
         self.is_received = False
         self.is_repeated = False
+        self.stop_notice = StopNotice()
         self._on_repeat = on_repeat
 
     def __enter__(self) -> Self:
@@ -48,6 +53,8 @@ class ShutdownSignals:
                 restore.enter_context(sock).setblocking(False)
             if threading.current_thread() is threading.main_thread():
                 self._previous = {number: signal.getsignal(number) for number in numbers}
+                self._notice_reader = self.stop_notice.reader()
+                restore.callback(self.stop_notice.close)
                 fork_resets[self] = self._reset_in_fork
                 restore.callback(fork_resets.pop, self, None)
                 restore.callback(signal.set_wakeup_fd, signal.set_wakeup_fd(writer.fileno(), warn_on_full_buffer=False))
@@ -69,15 +76,27 @@ class ShutdownSignals:
 
     def _reset_in_fork(self) -> None:
         signal.set_wakeup_fd(-1)  # the previous descriptor would also wake the parent
-        for number, previous in self._previous.items():
-            if signal.getsignal(number) == self._on_signal:
-                signal.signal(number, previous or signal.SIG_DFL)
+        ours = [number for number in self._previous if signal.getsignal(number) == self._on_signal]
+        restore_in_fork({number: self._previous[number] or signal.SIG_DFL for number in ours}, self._notice_reader)
 
     def _on_signal(self, number: int, frame: FrameType | None) -> None:
         was_received, self.is_received = self.is_received, True
+        self.stop_notice.announce()
         if was_received and number != HANGUP_SIGNAL:  # a closing terminal can send SIGHUP twice
             self.is_repeated = True
             self._on_repeat()
+
+
+def restore_in_fork(handlers: Mapping[signal.Signals, Any], notice: socket.socket) -> None:
+    """Give a new fork the signal handlers of an ordinary program, except for a signal that stops the worker too.
+
+    A signal from the fork's parent acts at once, because `multiprocessing` stops its processes that way. One from
+    elsewhere may have gone to the whole group, so it is dropped if `notice` says so after a second.
+    """
+    for number, handler in handlers.items():
+        signal.signal(number, handler)
+    if sys.platform != "win32":
+        guard_signals(handlers, notice)
 
 
 def _block_for_fork() -> None:
