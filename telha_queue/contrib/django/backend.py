@@ -286,6 +286,10 @@ def _fail(job: Job, result: TaskResult[Any], rules: ErrorRules, error: BaseExcep
 
 def _finish_if_completed(job: Job, result: TaskResult[Any], sender: type) -> bool:
     """Report a task that has committed `Job.completing`. Only the stored job shows whether its transaction did."""
+    if job._completion is not None and (deferred := job._completion.work):  # the worker is about to complete the job
+        set_return_value(result, deferred.changes[0].result)
+        _finish(result, "SUCCESSFUL", sender)
+        return True
     if job._has_written_outcome:
         with suppress(JobError):
             stored = job.queue.get(job.scope, job.job_id)

@@ -33,7 +33,7 @@ def finished():
 @each_task
 def test_rows_and_result_commit_together(location, database, configure, finished, task):
     backend = configure(**location)
-    cases = {"commit": PLACED, "raise after": PLACED, "no value": None, "raw": "not JSON"}
+    cases = {"commit": PLACED, "commit inside": PLACED, "raise after": PLACED, "no value": None, "raw": "not JSON"}
     results = [finish(backend, task.enqueue(how)) for how in cases]
     assert [(result.status, result.return_value) for result in results] == finished
     assert finished == [("SUCCESSFUL", value) for value in cases.values()]

@@ -12,6 +12,12 @@ def _place(how):
     job = current_job()
     job.progress(0.5, "priced")
     options = {"raw": {"result": b"not JSON"}, "no value": {}}.get(how, {"value": {"placed": (1,)}})
+    if how == "commit inside":
+        transaction.set_autocommit(False)
+        with job.completing(using=connection, **options):
+            Order.objects.create(item=how)
+            transaction.commit()
+        return
     with transaction.atomic():
         with job.completing(using=connection, **options):
             Order.objects.create(item=how)
