@@ -1,12 +1,14 @@
 """Stores a step's exception, so that a workflow that has handled it takes the same path when it resumes.
 
 An attribute is restored exactly or not at all, but a member of `args` that is not data becomes its repr. Restoring
-imports nothing and calls no `__init__`, so a row cannot make the worker run code of its choice.
+calls no `__init__`, and imports only what the program has declared as a lazy import, so a row cannot make the worker
+run code of its choice.
 """
 
 from __future__ import annotations
 
 import json
+import logging
 import sys
 from collections.abc import Iterator
 from contextlib import suppress
@@ -15,6 +17,7 @@ from datetime import date, datetime, time, timedelta
 from decimal import Decimal
 from enum import Enum
 from functools import lru_cache, reduce
+from importlib import import_module
 from importlib.util import find_spec
 from itertools import accumulate
 from pathlib import Path
@@ -22,6 +25,7 @@ from types import BuiltinFunctionType, MemberDescriptorType, NoneType
 from typing import Any, NoReturn
 from uuid import UUID
 
+from telha_queue._internal.warn_once import WarnOnce
 from telha_queue.errors import short_repr
 from telha_queue.worker.execution.outcome import error_message
 from telha_queue.worker.typed import format_of
@@ -36,6 +40,7 @@ _MAX_INPUT_BYTES = 1000
 _MAX_DEPTH = 8
 _COLLECTIONS = (tuple, set, frozenset, dict)
 _TEXT_TYPES = (bytes, UUID, Decimal, date, datetime, time, timedelta, type(Path()))
+_warnings = WarnOnce(logging.getLogger("telha_queue.worker"))
 
 
 class MissingClass(LookupError):
@@ -148,7 +153,7 @@ def _decode(encoded: Any) -> Any:
         return [*map(_decode, encoded)] if isinstance(encoded, list) else encoded
     if "error" in encoded:
         return rebuild_error(encoded["error"])
-    cls, data = _find(encoded["class"]), _decode(encoded["data"])
+    cls, data = _load(encoded["class"]), _decode(encoded["data"])
     if cls in _COLLECTIONS:
         return cls(data)
     if cls in _TEXT_TYPES:
@@ -177,8 +182,15 @@ def stored_attributes(description: dict[str, Any]) -> dict[str, Any]:
 def rebuild_error(description: dict[str, Any]) -> Exception:
     """Return an instance of the first described class that this process has loaded. Raises MissingClass."""
     paths, message, state = description["classes"], description["message"], stored_attributes(description)
-    if (required := description.get("required")) and _find(required) is None and not _is_unloaded(required, paths):
-        raise MissingClass(required.replace(":", "."))
+    if (required := description.get("required")) and _load(required) is None:
+        if not _is_unloaded(required, paths):
+            raise MissingClass(required.replace(":", "."))
+        _warnings.warn(
+            required,
+            "a resumed workflow raises %s as its base class, because its module is not imported; "
+            "if an except clause names that class, import the module at the top of the workflow's file",
+            short_repr(required.replace(":", ".")),
+        )
     members = [*map(rebuild_error, description["members"])]
     for cls in map(_find, paths):
         if cls is None or not issubclass(cls, Exception):
@@ -253,8 +265,27 @@ def _find(path: str) -> Any:
     return None
 
 
+def _load(path: str) -> Any:
+    """Like `_find`, after resolving the program's lazy imports from the class's package. They exist from Python 3.15.
+
+    An `except` clause would resolve one only after the copy of the error has been raised.
+    """
+    module = path.partition(":")[0]
+    package, tried = module.partition(".")[0], set[str]()
+    while module not in sys.modules:
+        declared = {name for name in set(getattr(sys, "lazy_modules", ())) if name.partition(".")[0] == package}
+        # The packages that contain the module come first. Each import may declare further ones.
+        name = min(declared - tried, key=lambda each: (not f"{module}.".startswith(f"{each}."), each), default=None)
+        if name is None:
+            break
+        tried.add(name)
+        with suppress(Exception):  # the name may be an attribute, or a module that this machine cannot import
+            import_module(name)
+    return _find(path)
+
+
 def _is_unloaded(path: str, paths: list[str]) -> bool:
-    """Whether a class is missing only because the step itself imports its module, so that no `except` can name it."""
+    """Whether a class is missing only because nothing has imported its module yet, such as the step itself."""
     packages = accumulate(path.partition(":")[0].split("."), "{}.{}".format)
     unloaded = next((name for name in packages if name not in sys.modules), None)
     try:

@@ -133,9 +133,9 @@ class Flow(_BaseFlow):
         - Later runs raise a copy, with its class, message, `args`, cause and up to 64 KiB of the attributes that are
           data; a collection must be built-in and have at most 1,000 items. To use another attribute, such as a response
           object, catch the exception inside the step.
-        - In the copy, a local or generated class becomes its base class, as does one whose module is not yet imported.
-          If a deploy moves or removes a module-level class, the workflow stops with StepMismatch until the old name
-          works again.
+        - In the copy, a local or generated class becomes its base class. So does one whose module is not yet imported,
+          with a warning, unless a `lazy import` of its package loads it. If a deploy moves or removes a module-level
+          class, the workflow stops with StepMismatch until the old name works again.
         """
         replay, digest = self._replay, call_digest(function, args, kwargs)
         value_format = self._format(name, function, args, kwargs)
