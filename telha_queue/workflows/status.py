@@ -98,15 +98,15 @@ class _Reader:
         collected = 0
         if open_row is not None:
             step = _decode(open_row)
-            if step is None or step.number > last_stored:
+            if step is None or step.number > last_stored or self._is_overtaken(step):
                 open_step = self._describe(last_stored + 1 if step is None else step.number, step)
                 if step is not None and step.type in ("gather", "first"):
                     children, collected = self.children(step, 0, PAGE_CHILDREN), step.completed
-        last_step = last_stored if open_step is None else open_step.number
+        last_step = last_stored if open_step is None else max(open_step.number, last_stored)
         first = min(max(last_step - limit + 1 if first_step is None else first_step, 1), MAX_STEP)
         steps = [step for step in islice(self._stored(first, limit), limit) if step.number <= last_stored]
-        if open_step is not None and open_step.number >= first and len(steps) < limit:
-            steps.append(open_step)
+        if open_step is not None and open_step.number >= first:
+            steps = sorted([*steps, open_step], key=lambda step: step.number)[:limit]
         next_step = steps[-1].number + 1 if steps and steps[-1].number < last_step else None
         is_delayed = (self._job.not_before or 0) > self._now_us and is_released(self._job)
         is_suspended = open_step is not None and open_step.state == "waiting" and is_delayed
@@ -119,6 +119,10 @@ class _Reader:
         return WorkflowStatus(
             activity, is_suspended, last_step, steps, next_step, open_step, children, listed, has_more
         )
+
+    def _is_overtaken(self, step: Step) -> bool:
+        """Whether a step still waits, although steps that overlap it have been stored with later numbers."""
+        return step.type != "step" and self._rows.get(self._rows.step(step.number)) is None
 
     def first_defer(self) -> StepStatus | None:
         if not self._data.scan(self._rows.deferred, limit=1) and not last_retry(self._job):

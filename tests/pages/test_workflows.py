@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import re
 
 import pytest
@@ -51,6 +52,27 @@ def test_bars_are_proportional_and_long_waits_are_shortened(client, queue, clock
         (50, 75),
         (75, 100),
     ]
+
+
+def test_overlapping_steps_are_drawn_side_by_side(client, queue, clock):
+    async def flow_function(flow):
+        has_ended = asyncio.Event()
+
+        async def slow():
+            await has_ended.wait()
+            clock.advance(2)
+
+        async def quick_ones():
+            await flow.step("first", clock.advance, 1)
+            await flow.step("second", clock.advance, 1)
+            has_ended.set()
+
+        await asyncio.gather(flow.step("slow", slow), quick_ones())
+        await flow.step("last", clock.advance, 4)
+
+    (run := Run(queue, flow_function)).result()
+    bars = re.findall(r'<line class="whole" x1="([\d.]+)%" x2="([\d.]+)%"', client.get(f"/jobs/{run.job_id}").text)
+    assert [(float(start), float(end)) for start, end in bars] == [(0, 12.5), (12.5, 25), (0, 50), (50, 100)]
 
 
 @pytest.mark.matrix

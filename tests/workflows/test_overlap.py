@@ -14,6 +14,7 @@ from telha_queue.model.workflow_rows import Rows, step_fields
 from telha_queue.worker import JSON, Permanent, Worker, task
 from telha_queue.workflows import retry_from
 from telha_queue.workflows.overlap import branches
+from telha_queue.workflows.status import read_status
 from tests.polling import TIMEOUT_SECS, wait_until
 from tests.workflows.harness import ACME, Calls, Run, child, workflow_task
 
@@ -341,7 +342,13 @@ def test_sibling_may_go_on_while_a_branch_has_yet_to_resume_its_wait(queue, cloc
         return value
 
     run = Run(queue, flow_function, echo)
-    run.run()
+    run.run(tasks=[])
+    queue.reschedule(ACME, run.job_id, delay_secs=0)
+    status = read_status(queue, run.run(tasks=[]))
+    assert (status.is_suspended, [step.state for step in status.steps]) == (
+        True,
+        ["completed", "completed", "waiting", "completed"],
+    )
     run.signal("go", [7])
     finish(run, clock)
     assert (run.result(), tools, run.record.attempts) == ([7], [*"abc"], 0)

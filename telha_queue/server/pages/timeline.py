@@ -24,6 +24,13 @@ class Segment(NamedTuple):
     x: float
     width: float
 
+    def part(self, offset_us: int, duration_us: int) -> Segment:
+        """Return the segment of a period within this one."""
+        scale = self.width / (self.duration_us or 1)
+        width = min(max(duration_us * scale, _MIN_WIDTH), self.width)
+        x = self.x + min(offset_us * scale, self.width - width)
+        return Segment(self.phase, duration_us, round(x, 1), round(width, 1))
+
 
 class Timeline(NamedTuple):
     """The segments of the bar and their total durations."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from contextlib import suppress
+from itertools import compress
 from typing import Any
 from uuid import uuid4
 
@@ -83,10 +84,40 @@ def _child_waits(ctx: PageContext, job: JobRecord, status: WorkflowStatus) -> li
 
 
 def _bars(steps: list[StepStatus]) -> list[Segment]:
-    """Lay the steps end to end. A wait of days would hide all work, so none is drawn longer than the longest work."""
-    work_us = max((step.duration_us or 0 for step in steps if step.type not in ("wait", "sleep")), default=0)
-    durations = (step.duration_us or 0 for step in steps)
-    return segments_of([("shortened", work_us) if 0 < work_us < us else ("whole", us) for us in durations])
+    """Lay the steps end to end, and those that ran at the same time side by side.
+
+    A wait of days would hide all work, so none is drawn longer than the longest work.
+    """
+    groups = _simultaneous(steps)
+    spans = [(min(map(_start_us, group)), max(map(_end_us, group))) for group in groups]
+    durations = [end_us - start_us for start_us, end_us in spans]
+    is_work = [group[0].type not in ("wait", "sleep") for group in groups]
+    work_us = max(compress(durations, is_work), default=0)
+    segments = segments_of([("shortened", work_us) if 0 < work_us < us else ("whole", us) for us in durations])
+    return [
+        segment if len(group) == 1 else segment.part(_start_us(step) - start_us, step.duration_us or 0)
+        for group, (start_us, _), segment in zip(groups, spans, segments, strict=True)
+        for step in group
+    ]
+
+
+def _simultaneous(steps: list[StepStatus]) -> list[list[StepStatus]]:
+    """Group consecutive steps of functions whose times intersect. They are stored in the order of their ends."""
+    groups: list[list[StepStatus]] = []
+    for step in steps:
+        group = [step]
+        while groups and step.type == groups[-1][0].type == "step" and _start_us(step) < _end_us(groups[-1][-1]):
+            group = groups.pop() + group
+        groups.append(group)
+    return groups
+
+
+def _start_us(step: StepStatus) -> int:
+    return step.started_at or 0
+
+
+def _end_us(step: StepStatus) -> int:
+    return _start_us(step) + (step.duration_us or 0)
 
 
 def _sent_signal(ctx: PageContext, job: JobRecord) -> JobRecord | None:
