@@ -1,5 +1,6 @@
 """An import runs each job of a workflow once."""
 
+import asyncio
 import json
 from contextlib import ExitStack
 from unittest.mock import Mock
@@ -79,6 +80,22 @@ def test_imported_workflow_enqueues_its_own_jobs(telha, open_queue, load, target
     assert load(lines, *options, "--dry-run")["refused"] == load(lines, *options)["refused"] == 4
     with open_target() as queue:
         assert payroll.finish(queue) == ["ada", "deposit", "tax"]
+
+
+def test_imported_workflow_repeats_no_overlapping_step(telha, open_queue, load, target):
+    calls, (options, open_target) = Calls(b=[ConnectionError()]), target
+
+    async def branches(flow):
+        await asyncio.gather(*(flow.step("call", calls, name) for name in "abc"))
+
+    with open_queue() as queue:
+        Run(queue, branches).run()
+    load(telha("jobs", "export").stdout, *options)
+    with open_target() as queue:
+        [job] = queue.list(ACME)
+        queue.reschedule(ACME, job.job_id, delay_secs=0)
+        run_due(queue, [workflow_task(branches)], scope=ACME)
+        assert (str(queue.get(ACME, job.job_id).state), sorted(calls)) == ("completed", [*"abbc"])
 
 
 @pytest.mark.parametrize("stage", ["pending", "uncollected", "waiting"])

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import sys
 from contextlib import contextmanager
 from functools import cache
@@ -163,6 +164,32 @@ def test_baggage_stays_out_of_full_headers_and_schedules(queue, spans):
         assert set_schedule(queue, ACME, "daily", handler.spec(), cron="0 0 * * *").definition.job.headers == {
             "own": "1"
         }
+
+
+def test_overlapping_steps_get_spans_of_their_own(app, spans):
+    spans.clear()
+
+    async def branches(flow: AsyncFlow) -> None:
+        is_stored = asyncio.Event()
+
+        async def slow() -> None:
+            await is_stored.wait()
+            trace.get_tracer("test").start_span("inner").end()
+
+        async def quick() -> None:
+            await flow.step("quick", int)
+            is_stored.set()
+
+        await asyncio.gather(flow.step("slow", slow), quick())
+
+    app.workflow("w")(branches).enqueue()
+    with Worker(app.queue, tasks=app.tasks) as worker:
+        assert worker.wait_idle()
+    ended = {span.name: span for span in spans.get_finished_spans()}
+    steps = ended["step quick"], ended["step slow"]
+    assert [span.attributes["telha.step.number"] for span in steps] == [1, 2]
+    assert {span.parent.span_id for span in steps} == {ended["process w"].context.span_id}
+    assert ended["inner"].parent.span_id == ended["step slow"].context.span_id
 
 
 @pytest.mark.parametrize("is_async", [False, True])

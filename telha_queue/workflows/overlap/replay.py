@@ -185,8 +185,8 @@ class OverlappingReplay(Replay):
         """Branches that take turns are matched by position, which works only while they arrive in the same order."""
         if call.task is None:
             return
-        earlier = self._tasks.get(identity := identity_of(step))
-        other, self._tasks[identity] = earlier and earlier(), ref(call.task)
+        other = self._tasks[identity]() if (identity := identity_of(step)) in self._tasks else None
+        self._tasks[identity] = ref(call.task)
         if other is not None and other is not call.task and not other.done():
             problem = "workflow %s (%s): different asyncio tasks call step %r with the same arguments, so a replay may "
             self._warnings.warn(
