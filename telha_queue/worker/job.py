@@ -18,6 +18,7 @@ from typing import Any, Protocol, cast
 from uuid import UUID
 
 from telha_queue._internal._worker import Ending, JobBase
+from telha_queue._internal.locks import renew_in_forks
 from telha_queue._internal.times import to_secs
 from telha_queue.errors import ConfigError, InvalidArgument, JobError, JobNotFound, LeaseConflict, UnsupportedByEngine
 from telha_queue.facade.arguments import progress
@@ -32,7 +33,7 @@ from telha_queue.worker.deaths import Death
 
 log = logging.getLogger("telha_queue.worker")
 
-_waiters_lock = threading.Lock()
+_waiters_lock = renew_in_forks(threading.Lock())
 _NO_VALUE: Any = object()
 
 

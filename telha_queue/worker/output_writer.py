@@ -12,6 +12,7 @@ from contextvars import ContextVar
 from itertools import takewhile
 from typing import TYPE_CHECKING
 
+from telha_queue._internal.locks import renew_in_forks
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import (
     CorruptionError,
@@ -79,7 +80,7 @@ class OutputWriter:
         self._max_item_bytes = job.queue._max_payload_bytes
         self._max_row_bytes = min(_ROW_BYTES, self._max_item_bytes)
         self.pid = os.getpid()
-        self._buffer_lock, self._write_lock = threading.Lock(), threading.RLock()
+        self._buffer_lock, self._write_lock = renew_in_forks(threading.Lock()), renew_in_forks(threading.RLock())
         self._items: list[bytes] = []
         self._unwritten: dict[bytes, bytes] = {}
         self._position = self._items_bytes = self._unwritten_bytes = self._stored_bytes = 0

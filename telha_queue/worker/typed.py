@@ -5,10 +5,11 @@ from __future__ import annotations
 import inspect
 import sys
 from collections.abc import Callable, Collection, Iterator
-from functools import cached_property, lru_cache
+from functools import lru_cache
 from typing import TYPE_CHECKING, Any
 
 from telha_queue._internal.extras import import_extra
+from telha_queue._internal.locks import cached_property
 from telha_queue.errors import ConfigError, InvalidType, short_repr
 from telha_queue.worker.codecs.signatures import defining_function, evaluate, item_type
 from telha_queue.worker.codecs.typed_warnings import TypedWarnings

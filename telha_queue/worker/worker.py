@@ -44,6 +44,7 @@ from telha_queue.errors import (
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.worker.execution.executor import Executor
+from telha_queue.worker.execution.inherited_locks import free_locks_in_forks
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.execution.stop_deadline import StopDeadline
 from telha_queue.worker.hooks import Middleware, ResourceFactory, validate_hooks
@@ -408,6 +409,7 @@ class Worker:
     def _open_resources(self) -> None:
         """Open the lifespan's resources, unless they are open. A failure stops the worker."""
         enable_loggers()
+        free_locks_in_forks()
         with ExitStack() as on_error, self._worker_lifecycle.lock:
             self._worker_lifecycle.require_new()
             reserve_standard_descriptors()

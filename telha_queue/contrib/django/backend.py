@@ -6,7 +6,7 @@ import asyncio
 import json
 from collections.abc import Callable, Collection, Coroutine, Iterator
 from contextlib import suppress
-from functools import cached_property, partial
+from functools import partial
 from inspect import iscoroutinefunction
 from typing import Any
 from uuid import UUID
@@ -18,6 +18,7 @@ from django.db import connections
 from django.utils import timezone
 
 from telha_queue import JobState, Queue, Scope, worker
+from telha_queue._internal.locks import cached_property
 from telha_queue._internal.skip_locked import skipping_locked
 from telha_queue.app.handlers import current_job, task_handler
 from telha_queue.config import MAX_KINDS, MAX_SECS

@@ -237,6 +237,10 @@ class Executor:
         """Make the task processes hold the worker's lock too."""
         self._processes.lock_file = lock_file
 
+    def announce_stop(self) -> None:
+        """Let the forks of process tasks outlast a signal to the whole service."""
+        self._processes.stop_notice.announce()
+
     def task_pids(self) -> list[int]:
         """Return the process IDs of the children that run process tasks."""
         return self._processes.pids

@@ -11,6 +11,7 @@ from typing import Self
 
 from telha_queue._internal._facade import token
 from telha_queue._internal._worker import RunningJobBase
+from telha_queue._internal.locks import renew_in_forks
 from telha_queue.engines.lease_status import status_of
 from telha_queue.errors import JobError, LeaseConflict, UnsupportedByEngine
 from telha_queue.job import JobRecord, LeaseStatus
@@ -113,7 +114,7 @@ class ProgressThrottle:
         """Whether `report` leaves its write to another thread, and waits for it only briefly."""
         self._queue = queue
         self._record = record
-        self._lock = threading.Lock()
+        self._lock = renew_in_forks(threading.Lock())
         """Held during a write."""
         self._latest: tuple[float, str | None] | None = None
         self._settled: tuple[float, str | None] | None = None

@@ -60,6 +60,7 @@ class StopSequence:
         """Stop a started worker. Returns True if every handler finished and every outcome was written."""
         deadline = self.deadline
         deadline.begin(grace_secs)
+        self.executor.announce_stop()
         self.grace_ends_at = time.monotonic() + grace_secs
         log.info("worker %s is stopping; waiting up to %g s for handlers", self.worker.worker_id, grace_secs)
         self.poller.stop()

@@ -1,0 +1,190 @@
+"""A handler's fork obeys its parent's signals at once, and others unless the worker is stopping."""
+
+import multiprocessing
+import os
+import signal
+import subprocess
+import sys
+from contextlib import contextmanager, suppress
+
+import pytest
+
+from telha_queue import JobState, Queue, Scope
+from telha_queue.worker.processes.signals import ShutdownSignals
+from tests.polling import TIMEOUT_SECS, wait_until
+
+pytestmark = pytest.mark.filterwarnings("ignore:.*fork.*:DeprecationWarning")
+FORK = multiprocessing.get_context("fork")
+
+
+def serve(connection):
+    while True:
+        connection.send(connection.recv()())
+
+
+@contextmanager
+def fork():
+    """Yield a running fork. Its `call` runs a function there."""
+    ours, theirs = FORK.Pipe()
+    child = FORK.Process(target=serve, args=[theirs])
+    with theirs:
+        child.start()
+
+    def call(function):
+        ours.send(function)
+        assert ours.poll(TIMEOUT_SECS)
+        return ours.recv()
+
+    child.call = call
+    try:
+        call(os.getpid)
+        yield child
+    finally:
+        child.kill()
+        child.join()
+        ours.close()
+
+
+def signal_from_elsewhere(child, name="TERM"):
+    subprocess.run(["/bin/sh", "-c", f"kill -s {name} {child.pid}"], check=True)
+
+
+def exit_code(child):
+    child.join(TIMEOUT_SECS)
+    return child.exitcode
+
+
+@pytest.mark.matrix(keep=["TERM"])
+@pytest.mark.parametrize("name", ["TERM", "INT", "HUP"])
+def test_only_the_parent_ends_a_fork_while_the_worker_is_stopping(name):
+    with ShutdownSignals() as signals, fork() as child:
+        signal_from_elsewhere(child, name)
+        signals.stop_notice.announce()  # a service manager signals the processes one after another
+        assert child.call(os.getpid) == child.pid
+        child.terminate()
+        assert exit_code(child) == -signal.SIGTERM
+
+
+@pytest.mark.matrix
+@pytest.mark.parametrize(("name", "code"), [("TERM", -signal.SIGTERM), ("HUP", -signal.SIGHUP), ("INT", 1)])
+def test_any_signal_ends_a_fork_of_a_running_worker(name, code):
+    previous = signal.signal(signal.SIGHUP, signal.SIG_DFL), signal.signal(signal.SIGINT, signal.default_int_handler)
+    try:
+        with ShutdownSignals(), fork() as child:
+            signal_from_elsewhere(child, name)
+            assert exit_code(child) == code
+    finally:
+        signal.signal(signal.SIGHUP, previous[0])
+        signal.signal(signal.SIGINT, previous[1])
+
+
+@pytest.mark.matrix
+def test_fork_that_outlives_the_worker_can_be_ended_again():
+    signals = ShutdownSignals().__enter__()
+    with fork() as child:
+        signals.stop_notice.announce()
+        signals.__exit__()
+        wait_until(lambda: signal_from_elsewhere(child) or child.exitcode)
+        assert child.exitcode == -signal.SIGTERM
+
+
+@pytest.mark.matrix
+def test_programs_handler_gets_the_parents_signal_but_not_the_groups():
+    previous = signal.signal(signal.SIGTERM, lambda *_: os._exit(5))
+    try:
+        with ShutdownSignals() as signals, fork() as child:
+            signals.stop_notice.announce()
+            signal_from_elsewhere(child)
+            assert child.call(os.getpid) == child.pid
+            child.terminate()
+            assert exit_code(child) == 5
+    finally:
+        signal.signal(signal.SIGTERM, previous)
+
+
+def install_handler():
+    signal.signal(signal.SIGTERM, lambda *_: os._exit(5))
+
+
+def test_handler_that_a_fork_installs_gets_every_signal():
+    with ShutdownSignals() as signals, fork() as child:
+        signals.stop_notice.announce()
+        child.call(install_handler)
+        signal_from_elsewhere(child)
+        assert exit_code(child) == 5
+
+
+def end_a_program():
+    return subprocess.run(["/bin/sh", "-c", "kill -s TERM $$"], check=False).returncode
+
+
+def end_a_fork():
+    with fork() as child:
+        child.terminate()
+        return exit_code(child)
+
+
+@pytest.mark.parametrize("function", [end_a_program, end_a_fork])
+def test_descendants_of_a_fork_can_be_ended_while_the_worker_is_stopping(function):
+    with ShutdownSignals() as signals, fork() as child:
+        signals.stop_notice.announce()
+        assert child.call(function) == -signal.SIGTERM
+
+
+TASKS = """
+import asyncio, multiprocessing, os, pathlib, time
+from concurrent.futures import ProcessPoolExecutor
+from telha_queue import App
+
+app, FORK = App(PATH), multiprocessing.get_context("fork")
+
+def wait_for_test():
+    pathlib.Path("pids").write_text(f"{os.getppid()} {os.getpid()}\\n")
+    while not os.path.exists("signalled"):
+        time.sleep(0.01)
+
+def use_pool():
+    with FORK.Pool(1) as pool:
+        pool.apply(wait_for_test)
+        pool.apply_async(time.sleep, [600]).wait(0.05)  # leaving the block must terminate it
+
+def use_nested_pools():
+    with ProcessPoolExecutor(1, FORK) as pool:
+        pool.submit(use_pool).result()
+
+@app.task
+def thread():
+    use_nested_pools()
+
+@app.task
+async def coroutine():
+    use_nested_pools()
+
+@app.task(process=True)
+def process():
+    use_nested_pools()
+"""
+
+
+@pytest.mark.matrix
+@pytest.mark.parametrize(
+    ("kind", "options"), [("thread", ""), ("coroutine", ""), ("process", ""), ("thread", "--processes 2")]
+)
+def test_signal_to_the_whole_service_drains_a_job_with_nested_pools(shared_path, tmp_path, kind, options):
+    (tmp_path / "tasks.py").write_text(TASKS.replace("PATH", repr(str(shared_path))))
+    with Queue.open(shared_path) as queue:
+        job = queue.enqueue(Scope.named("app"), kind, b"{}", max_attempts=1)
+    command = [sys.executable, "-m", "telha_queue.cli", "worker", "tasks:app", *options.split()]
+    with subprocess.Popen(command, cwd=tmp_path, start_new_session=True) as worker:
+        try:
+            pids = tmp_path / "pids"
+            wait_until(lambda: pids.exists() and pids.read_text().endswith("\n"), 120)
+            for group in {worker.pid, *(os.getpgid(int(pid)) for pid in pids.read_text().split())}:
+                os.killpg(group, signal.SIGTERM)
+            (tmp_path / "signalled").touch()
+            assert worker.wait(60) == 0
+        finally:
+            with suppress(ProcessLookupError):
+                os.killpg(worker.pid, signal.SIGKILL)
+    with Queue.open(shared_path, shared=True) as queue:
+        assert queue.find(job.job_id).state is JobState.COMPLETED
