@@ -36,7 +36,7 @@ _running: ContextVar[Job | list[Job]] = ContextVar("telha_app_job")
 
 
 def current_job() -> Job:
-    """Return the job that an `App`'s task or workflow is running in this thread or asyncio task.
+    """Return the job that this thread or asyncio task runs for an `App`, or for the Django backend.
 
     Raises JobError outside a job, as when the function is called directly, and in a batch task: see `current_jobs`.
     """
