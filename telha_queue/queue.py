@@ -67,6 +67,7 @@ from telha_queue.errors import (
 from telha_queue.facade import arguments as check
 from telha_queue.facade import limit_arguments as check_limit
 from telha_queue.facade.arguments import Failures
+from telha_queue.facade.batch_sizes import separate_batch_sizes
 from telha_queue.facade.full_limits import separate_limits
 from telha_queue.facade.process_settings import ProcessSettings
 from telha_queue.facade.repeated_keys import Holder, adopt_payloads, read_holder, resolve_conflicts
@@ -1179,7 +1180,8 @@ class Queue(QueueBase):
         server or the owner of a shared queue is an older release.
         """
         workers = self._engine.workers(None if scope is None else scope_key(scope), self._now_us())
-        return sorted(map(separate_limits, workers), key=lambda each: (each.worker_id, each.started_at))
+        decoded = (separate_batch_sizes(separate_limits(each)) for each in workers)
+        return sorted(decoded, key=lambda each: (each.worker_id, each.started_at))
 
     def announce_worker(
         self,

@@ -248,7 +248,7 @@ class WorkerInfo(NamedTuple):
     A `Worker` announces itself from a thread of its own, and a failed announcement does not affect jobs. Towards the
     limits of `Queue.announce_worker`, it counts once for every 256 tasks, and a periodic task counts as four.
 
-    `full_limits` is only an attribute: unpacking and indexing omit it.
+    `full_limits` and `batch_sizes` are only attributes: unpacking and indexing omit them.
     """
 
     worker_id: str
@@ -271,6 +271,8 @@ class WorkerInfo(NamedTuple):
     The labels are "processes", "for KIND" (a task's own `concurrency`), "in lane NAME" and "outside lanes". It is empty
     if `running` is None.
     """
+    batch_sizes: tuple[tuple[str, int], ...] = ()
+    """The kind and the `batch` of each batch task. Workers before 0.6.0 report none."""
 
     def serves(self, kind: str) -> bool:
         """Return whether the worker leases jobs of this kind, regardless of scope."""

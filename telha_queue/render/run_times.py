@@ -1,7 +1,7 @@
 """Estimates each kind's run time and share of the workers' time, from the event trails of a sample of jobs.
 
 A trail shows how long a job was leased, which can be longer than it had a slot. The jobs of a batch share one slot,
-and a prefetched job waits for one. The concurrency that a worker announces corrects for both.
+and a prefetched job waits for one. The batch sizes and the concurrency that workers announce correct for both.
 """
 
 from __future__ import annotations
@@ -12,6 +12,7 @@ from heapq import heappop, heappush
 from math import inf
 from typing import NamedTuple
 
+from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.errors import UnsupportedByEngine
 from telha_queue.job import FINISHED_STATES, JobRecord, JobState, listed_at
 from telha_queue.render.control_jobs import INTERNAL_KINDS
@@ -56,11 +57,14 @@ class RunTimes(NamedTuple):
     kinds: list[KindTime]
     runs: int
     since_us: int
+    may_repeat_batches: bool
+    """Whether jobs have ended together, and no worker is listed that could say whether they were a batch."""
 
     def summary(self, now_us: int) -> str:
         """Say what was sampled."""
         period = duration(max(now_us - self.since_us, 0))
-        return f"Estimated from the leases of the newest jobs: {plural(self.runs, 'run')} in the last {period}."
+        text = f"Estimated from the leases of the newest jobs: {plural(self.runs, 'run')} in the last {period}."
+        return f"{text} Without its worker, a batch may count once per job." if self.may_repeat_batches else text
 
 
 class _Run(NamedTuple):
@@ -72,6 +76,8 @@ class _Run(NamedTuple):
     worker_id: str
     outcome: str
     """The event that ended it. Empty if it goes on."""
+    is_first: bool
+    """Whether the job had not been leased before."""
     jobs: int = 1
 
 
@@ -93,25 +99,32 @@ def run_times(queue: Source, scope: Scope | None, workers: Iterable[WorkerInfo])
         max(run.end_us for run in leases) - _MAX_PERIOD_US,
         *(_covered_since(pages[state].jobs) for state in FINISHED_STATES if pages[state].after is not None),
     )
-    slots = {worker.worker_id: worker.concurrency for worker in workers}
-    runs = [run for run in _in_slots(_merge_batches(leases, slots), slots) if run.end_us >= since_us]
-    return RunTimes(_by_kind(runs, since_us), sum(run.jobs for run in runs), since_us) if runs else None
+    listed = list(workers)
+    slots = {worker.worker_id: worker.concurrency for worker in listed}
+    sizes, doubtful = _batch_sizes(leases, listed)
+    runs = [run for run in _in_slots(_merge_batches(leases, sizes), slots) if run.end_us >= since_us]
+    has_doubt = any(run.kind in doubtful for run in runs)
+    return RunTimes(_by_kind(runs, since_us), sum(run.jobs for run in runs), since_us, has_doubt) if runs else None
 
 
 def _leases(job: JobRecord, now_us: int) -> Iterator[_Run]:
     """Omit the leases that have expired, because the time at which their worker stopped is unknown."""
     lease = None
-    for event in job.events:
+    events = job.events
+    first = next((event for event in events if event.transition == "leased"), None)
+    for event in events:
         if event.transition == "leased":
             lease = event
         elif lease is not None and event.transition in _OUTCOME_EVENTS:
             if event.detail != f"lease of {lease.detail} expired":
-                yield _Run(lease.at, max(event.at, lease.at), job.kind, lease.detail or "", event.transition)
+                yield _Run(
+                    lease.at, max(event.at, lease.at), job.kind, lease.detail or "", event.transition, lease is first
+                )
             lease = None
         elif event.transition in ("reaped", "restored"):
             lease = None
     if lease is not None and (job.lease_deadline or 0) >= now_us:
-        yield _Run(lease.at, max(now_us, lease.at), job.kind, lease.detail or "", "")
+        yield _Run(lease.at, max(now_us, lease.at), job.kind, lease.detail or "", "", lease is first)
 
 
 def _covered_since(newest: list[JobRecord]) -> int:
@@ -125,18 +138,53 @@ def _covered_since(newest: list[JobRecord]) -> int:
     return min(listed_at(ran[-1]), max(map(leased_at, ran)))
 
 
-def _merge_batches(leases: list[_Run], slots: dict[str, int]) -> Iterator[_Run]:
-    """A kind runs in batches if one write has completed more of its jobs than their worker has slots."""
-    together: defaultdict[tuple[str, str, int], list[_Run]] = defaultdict(list)
-    for run in leases:
-        together[run.kind, run.worker_id, run.end_us].append(run)
-    batch_kinds = {
-        kind
-        for (kind, worker_id, _), runs in together.items()
-        if sum(run.outcome == "completed" for run in runs) > slots.get(worker_id, _DEFAULT_CONCURRENCY)
+def _batch_sizes(leases: list[_Run], workers: list[WorkerInfo]) -> tuple[dict[str, int], set[str]]:
+    """Return the batch size of each kind that runs in batches, and the kinds for which that is in doubt.
+
+    Where no worker announces a size, because it has stopped or is of an earlier release, the only evidence is a write
+    that completed more jobs than their worker has slots.
+    """
+    slots = {worker.worker_id: worker.concurrency for worker in workers}
+    writes = Counter((run.kind, run.worker_id, run.end_us) for run in leases if run.outcome == "completed")
+    sizes = {
+        kind: MAX_BATCH_JOBS
+        for (kind, worker_id, _), jobs in writes.items()
+        if jobs > slots.get(worker_id, _DEFAULT_CONCURRENCY)
     }
-    for (kind, _, _), runs in together.items():
-        yield from [min(runs)._replace(jobs=len(runs))] if kind in batch_kinds else runs
+    sizes |= dict(sorted(pair for worker in workers for pair in worker.batch_sizes))  # the largest of each kind
+    shared_writes = {kind for (kind, _, _), jobs in writes.items() if jobs > 1 and kind not in sizes}
+    return sizes, {kind for kind in shared_writes if not any(worker.serves(kind) for worker in workers)}
+
+
+def _merge_batches(leases: list[_Run], sizes: dict[str, int]) -> list[_Run]:
+    """Make one run of each batch.
+
+    A batch's outcomes can take several writes, so parts that were leased together are joined if they fit. Retries are
+    not, because those that are leased together form several smaller batches.
+    """
+    runs = [run for run in leases if run.kind not in sizes]
+    leased_with: dict[tuple[str, str, int], int] = {}  # the index in `runs` of the latest batch with such a lease
+    for part in _ended_together([run for run in leases if run.kind in sizes], sizes):
+        batch = part[0]._replace(jobs=len(part))
+        keys = [(run.kind, run.worker_id, run.start_us) for run in part if run.is_first]
+        earlier = (leased_with[key] for key in keys if key in leased_with)
+        index = next((index for index in earlier if runs[index].jobs + batch.jobs <= sizes[batch.kind]), len(runs))
+        if index == len(runs):
+            runs.append(batch)
+        else:
+            start_us, jobs = min(runs[index].start_us, batch.start_us), runs[index].jobs + batch.jobs
+            runs[index] = batch._replace(start_us=start_us, jobs=jobs)
+        leased_with |= dict.fromkeys(keys, index)
+    return runs
+
+
+def _ended_together(leases: list[_Run], sizes: dict[str, int]) -> Iterator[list[_Run]]:
+    """Yield the runs that each write has ended, in the order of the writes, and at most a batch at a time."""
+    writes: defaultdict[tuple[int, str, str], list[_Run]] = defaultdict(list)
+    for run in sorted(leases):
+        writes[run.end_us, run.kind, run.worker_id].append(run)
+    for (_, kind, _), runs in sorted(writes.items()):
+        yield from (runs[first : first + sizes[kind]] for first in range(0, len(runs), sizes[kind]))
 
 
 def _in_slots(runs: Iterable[_Run], slots: dict[str, int]) -> Iterator[_Run]:

@@ -62,7 +62,7 @@ _ADDED_DEFAULTS: dict[type, tuple[object, ...]] = {
     LimitSpec: (None, None),
     NewJob: (1, 0, None),
     Pause: (None,),
-    WorkerInfo: ((),),
+    WorkerInfo: ((), ()),
 }
 """The defaults of the last fields, which revision 0 lacks. They are omitted, so that it can decode the value."""
 _TYPES = {cls.__name__: cls for cls in _FIELDS}

@@ -6,6 +6,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from telha_queue.engines.interface import kind_pairs
+from telha_queue.facade.batch_sizes import batch_sizes_as_kinds
 from telha_queue.facade.full_limits import limits_as_kinds
 from telha_queue.reports import WorkerInfo, WorkerSchedule
 from telha_queue.wire import messages
@@ -16,7 +17,9 @@ def worker_message(worker: WorkerInfo) -> Any:
     """Encode a worker."""
     fields = worker._asdict()
     limits = limits_as_kinds(fields.pop("full_limits"))
-    kinds = kinds_message(kind_pairs(worker.kinds and worker.kinds + limits))
+    # A tenant sees only some of a shared worker's kinds.
+    batches = batch_sizes_as_kinds(pair for pair in fields.pop("batch_sizes") if worker.serves(pair[0]))
+    kinds = kinds_message(kind_pairs(worker.kinds and worker.kinds + limits + batches))
     schedules = [each._asdict() | {"scope": scope_message(each.scope)} for each in worker.schedules]
     scope = None if worker.scope is None else scope_message(worker.scope)
     return messages.Worker(**fields | {"scope": scope, "kinds": kinds, "schedules": schedules})

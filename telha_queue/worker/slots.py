@@ -69,7 +69,7 @@ class Slots:
         self.shares: Sequence[Share] = permits.shares
         self.spare = permits.spare
         self._prefetch = prefetch
-        self._batch_kinds = {task.kind for task in tasks if task.limits.batch is not None}
+        self.batch_sizes = {task.kind: task.limits.batch for task in tasks if task.limits.batch is not None}
         self._lock = threading.Lock()
         self._changed = threading.Condition(self._lock)
         self._drained = threading.Condition(self._lock)
@@ -208,7 +208,7 @@ class Slots:
 
         Prefetching only a share's other kinds would starve these, because the backlog takes every freed slot.
         """
-        kinds = kinds | self._batch_kinds
+        kinds = kinds | set(self.batch_sizes)
         with self._lock:
             self._shares_without_prefetch = {share.name for share in self.shares if kinds.intersection(share.kinds)}
 
@@ -259,7 +259,7 @@ class Slots:
     def may_hold(self) -> bool:
         """False if held jobs could overtake others, or count toward `jobs_left` without running."""
         is_limited = self._permits.lanes or (self._limits and self._limits.reached) or self._jobs_left != _UNLIMITED
-        return self._permits.general.total > 1 and not (is_limited or self._batch_kinds)
+        return self._permits.general.total > 1 and not (is_limited or self.batch_sizes)
 
     def hold(self, jobs: Sequence[RunningJob], until: float) -> None:
         """Hold leased jobs, while no others are held. None of them gets a slot after the monotonic time `until`."""

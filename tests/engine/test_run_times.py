@@ -4,6 +4,7 @@ import pytest
 
 from telha_queue import Exact, JobSpec, JobState, Scope
 from telha_queue.errors import UnsupportedByEngine
+from telha_queue.facade.batch_sizes import batch_sizes_as_kinds
 from telha_queue.render import run_times as estimate
 from telha_queue.render.run_times import run_times
 
@@ -104,3 +105,34 @@ def test_a_server_that_cannot_search_has_no_estimate():
             raise UnsupportedByEngine("searching needs a newer server")
 
     assert run_times(Older(), None, []) is None
+
+
+def announce_batches(queue, worker_id="w", **sizes):
+    kinds = [*map(Exact, sizes), Exact("parse"), *batch_sizes_as_kinds(sizes.items())]
+    queue.announce_worker(None, kinds, worker_id=worker_id, started_at=1, concurrency=16)
+
+
+@pytest.mark.parametrize("worker_id", ["w", "its successor"])
+def test_an_announced_batch_counts_once_whatever_its_size(queue, clock, worker_id):
+    announce_batches(queue, worker_id, embed=4)
+    run(queue, clock, "embed", 1, jobs=2)
+    run(queue, clock, "embed", 1, jobs=8)  # two batches that end together
+    leases = lease(queue, "embed", 2)
+    clock.advance(1)
+    queue.complete(leases[0])
+    clock.advance(1)
+    queue.fail(leases[1], "no", delay_secs=100)
+    run(queue, clock, "parse", 1, jobs=5)
+    assert times(queue) == {"embed": (0.42, 50), "parse": (1, 50)}
+    [worker] = queue.workers()
+    assert (worker.kinds, worker.batch_sizes) == (("embed", "parse"), (("embed", 4),))
+
+
+def test_the_summary_admits_batches_that_it_cannot_recognize(queue, clock):
+    def summary():
+        return run_times(queue, None, queue.workers()).summary(queue.now_us())
+
+    run(queue, clock, "embed", 1, jobs=2)
+    assert "a batch may count once per job" in summary()
+    announce_batches(queue, embed=2)
+    assert "batch" not in summary()

@@ -18,6 +18,7 @@ from telha_queue.shared.values import to_fields
 from telha_queue.testing import run_due
 from telha_queue.worker import Permanent, Worker, periodic, task
 from tests.conftest import TIMEOUT_SECS
+from tests.polling import wait_until
 from tests.server.conftest import ACME, GLOBEX
 
 LEASE = [Permission.LEASE]
@@ -71,6 +72,17 @@ def test_full_limits_are_no_kinds_and_those_of_a_shared_worker_are_private(jobs,
         [worker] = tenant.workers(ACME)
     assert (worker.kinds, worker.full_limits) == (("mail",), ())
     assert to_fields(worker) == ("WorkerInfo", *worker)  # the form that an earlier client of an owner decodes
+
+
+def test_tenant_sees_the_batch_sizes_of_its_own_kinds(jobs, serve, make_token):
+    sizes = {"m" * 128: 4, "zip": 16}
+    tasks = [task(kind, batch=size)(lambda jobs: None) for kind, size in sizes.items()]
+    jobs.enqueue(ACME, "zip")
+    address = serve(http=None).listeners[0].address
+    with Worker(jobs, tasks=tasks), connect(address, token=make_token("acme", ACME)) as tenant:
+        [own], [worker] = wait_until(lambda: tenant.workers(ACME)), jobs.workers()
+    assert (worker.kinds, dict(worker.batch_sizes)) == (tuple(sizes), sizes)
+    assert (own.kinds, own.batch_sizes) == (("zip",), (("zip", 16),))
 
 
 def test_tenant_learns_nothing_about_other_tenants(jobs, clock, client):

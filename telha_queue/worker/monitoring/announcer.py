@@ -9,6 +9,7 @@ from contextlib import suppress
 
 from telha_queue.config import MAX_FILTER_KINDS
 from telha_queue.errors import JobError, StorageError, UnsupportedByEngine
+from telha_queue.facade.batch_sizes import batch_sizes_as_kinds
 from telha_queue.facade.full_limits import limits_as_kinds
 from telha_queue.job import Exact
 from telha_queue.queue import Queue
@@ -87,14 +88,15 @@ class Announcer:
         with suppress(JobError, MemoryError):
             self._queue.withdraw_worker(self._worker_id, self._started_at)
 
-    def _kinds_and_full_limits(self) -> tuple[Exact, ...]:
-        return (*self._kinds, *limits_as_kinds(self._slots.full_limits().items()))[:MAX_FILTER_KINDS]
+    def _kinds_and_details(self) -> tuple[Exact, ...]:
+        limits = limits_as_kinds(self._slots.full_limits().items())
+        return (*self._kinds, *limits, *batch_sizes_as_kinds(self._slots.batch_sizes.items()))[:MAX_FILTER_KINDS]
 
     def _announce(self) -> None:
         try:
             self._queue.announce_worker(
                 self._scope,
-                Exact(DRAINING_KIND) if self._is_draining() else self._kinds_and_full_limits(),
+                Exact(DRAINING_KIND) if self._is_draining() else self._kinds_and_details(),
                 worker_id=self._worker_id,
                 started_at=self._started_at,
                 concurrency=self._concurrency,
