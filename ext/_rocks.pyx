@@ -70,7 +70,8 @@ from store.notify cimport finished_ticket, ready_ticket, wait_for_notification, 
 from store.pauses cimport pause, resume
 from store.receipts cimport SLOT_BYTES, expire_receipts, load_receipt, thread_call
 from store.store cimport (
-    CallGuard, DeferredWrites, FeedBounds, Store as CoreStore, check_reads, close_all_stores, slice_of_bytes,
+    CallGuard, Counted, DeferredWrites, FeedBounds, Store as CoreStore, check_reads, close_all_stores, slice_of_bytes,
+    thread_repeats,
 )
 from telha_queue._internal._codec cimport JobRecord
 from telha_queue._internal._facade cimport NewJob, LeaseToken
@@ -218,6 +219,10 @@ cdef class Store:
         raise_for(&status)
 
     # Serving other processes.
+
+    def count_repeats(self, int counted):
+        """Choose which repeats this thread's operations count. See telha_queue/model/repeats.py."""
+        thread_repeats().counted = <Counted>counted
 
     def begin_call(self, bytes slot not None, int64_t sequence, bint is_retry):
         """Make this thread's next operation take effect once. Unless this raises, `end_call` must follow.

@@ -22,7 +22,7 @@ from store.apply cimport MAX_INLINE_BYTES, put_new_job
 from store.lookup cimport find_locked, find_row, get_value
 from store.notify cimport notify_enqueued
 from store.receipts cimport ENQUEUE_RECEIPT, is_replay, put_receipt, replay
-from store.store cimport CallGuard, Store, bytes_of, decode_row, reset_thread_batch, slice_of
+from store.store cimport CallGuard, Store, bytes_of, decode_row, reset_thread_batch, slice_of, thread_repeats
 
 
 cdef inline Status enqueue(
@@ -106,6 +106,10 @@ cdef inline Status stage_new_jobs(
     cdef Outcome* outcome
     cdef Status status
     for i in range(n):
+        if has_duplicates:  # settle the previous outcome before reading another row
+            status = thread_repeats().add_enqueue(out)
+            if not status.ok():
+                return status
         outcome = out.add()
         row_key = NULL
         if not is_nil(jobs[i].idempotency_key):
@@ -136,7 +140,7 @@ cdef inline Status stage_new_jobs(
                 _stage_job(store, scope, &jobs[i], NULL, now_us, row_key, batch, outcome)
         if not outcome.status.ok() and (atomic or not _is_per_job_error(outcome.status.code)):
             return outcome.status
-    return Status()
+    return thread_repeats().add_enqueue(out) if has_duplicates else Status()
 
 
 cdef inline Status _stage_constrained(

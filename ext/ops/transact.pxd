@@ -22,7 +22,7 @@ from storage.storage cimport CODE_NOT_FOUND, CODE_STORAGE, DATA, IDEMPOTENCY, UN
 from store.lookup cimport find_row, get_job, get_value
 from store.notify cimport notify_enqueued, notify_updated
 from store.receipts cimport TRANSACT_RECEIPT, is_replay, put_receipt, replay
-from store.store cimport CallGuard, Store, decode_row, reset_thread_batch, slice_of, slice_of_bytes
+from store.store cimport CallGuard, Store, decode_row, reset_thread_batch, slice_of, slice_of_bytes, thread_repeats
 
 
 # The new jobs of one scope: Transaction.jobs[first:first + count].
@@ -117,7 +117,9 @@ cdef inline Status transact(
         is_accepted = stage_updates(
             store, txn.updates, txn.updates_count, has_duplicate_jobs, txn.atomic, now_us, batch, &pending, updated
         ) or not txn.atomic
-    if is_accepted and admission.is_active():
+    if status.ok() and has_duplicate_jobs:
+        status = thread_repeats().status()
+    if is_accepted and status.ok() and admission.is_active():
         status = count_updates(store, &pending, &admission)
     if is_accepted and status.ok():
         status = _stage_groups(store, txn, &row_keys, has_duplicate_keys, &pending, &admission, now_us, batch, enqueued)

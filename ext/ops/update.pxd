@@ -19,7 +19,7 @@ from store.lookup cimport find_locked, is_unchanged
 from store.notify cimport notify_updated
 from store.receipts cimport UPDATE_RECEIPT, is_replay, put_receipt, replay
 from store.scheduling cimport free_slot, load_limits
-from store.store cimport CallGuard, Store, reset_thread_batch
+from store.store cimport CallGuard, Store, reset_thread_batch, thread_repeats
 
 
 # A command for one job. A NULL scope matches any scope.
@@ -53,7 +53,9 @@ cdef inline Status update_jobs(
     store.advance_time(now_us)
     has_duplicates = lock_updates(store, updates, n, &ids, out)
     is_aborted = not stage_updates(store, updates, n, has_duplicates, atomic, now_us, batch, NULL, out) and atomic
-    if batch.Count() > 0 and not is_aborted:
+    if has_duplicates:
+        status = thread_repeats().status()
+    if batch.Count() > 0 and not is_aborted and status.ok():
         put_receipt(store, batch, UPDATE_RECEIPT, out, NULL)
         status = store.commit(batch)
     lock = MutexLock(store.mutex)
@@ -156,6 +158,8 @@ cdef inline bint stage_updates(
 
     `out` must have `n` outcomes, initialized with the rows from `find_leased`. With `atomic`, stops at the first
     rejection. Retries require `pending` and the extra locks that `transact` takes; other callers pass NULL.
+
+    Once the repeats exceed their limit, it rejects the remaining updates, and the caller must refuse the whole call.
     """
     cdef Row row
     cdef size_t i
@@ -168,6 +172,8 @@ cdef inline bint stage_updates(
             out.at(i).status = apply_command(store, row, &updates[i].command, now_us, batch, out.at(i))
             if not is_nil(updates[i].command.external_result) and out.at(i).status.ok():
                 put_result(store, batch, out.at(i).row, updates[i].command.external_result)
+        if has_duplicates:
+            thread_repeats().add_update(out, i)
         all_accepted = all_accepted and out.at(i).status.ok()
         if atomic and not all_accepted:
             break
@@ -181,6 +187,8 @@ cdef inline Status _current_row(
     cdef State likely_state = _likely_state(updates[i].command.operation)
     cdef size_t j = i if has_duplicates else 0
     cdef Status status
+    if has_duplicates and not thread_repeats().status().ok():
+        return thread_repeats().status()
     while j > 0:
         j -= 1
         if out.at(j).status.ok() and memcmp(updates[j].job_id, updates[i].job_id, JOB_ID_BYTES) == 0:

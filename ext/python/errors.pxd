@@ -6,8 +6,8 @@ from libc.stdint cimport uint64_t
 from record.command cimport RETRY
 from storage.storage cimport (
     CODE_AWAITED, CODE_BACKLOG_FULL, CODE_CLOSED, CODE_CORRUPT, CODE_FORKED, CODE_IDEMPOTENCY_CONFLICT,
-    CODE_INVALID_TRANSITION, CODE_LEASE_CONFLICT, CODE_NO_RECEIPT, CODE_NOT_FOUND, CODE_UNIQUE_CONFLICT,
-    CODE_UNSUPPORTED_VERSION, CODE_WRITE_FAILED, PROBE_BYTES, Status, resolve_pinned,
+    CODE_INVALID_TRANSITION, CODE_LEASE_CONFLICT, CODE_NO_RECEIPT, CODE_NOT_FOUND, CODE_TOO_MANY_REPEATS,
+    CODE_UNIQUE_CONFLICT, CODE_UNSUPPORTED_VERSION, CODE_WRITE_FAILED, PROBE_BYTES, Status, resolve_pinned,
 )
 from store.store cimport check_reads
 
@@ -42,6 +42,10 @@ cdef inline object error_of(
         return errors.JobAwaited(job)
     if status.code == CODE_BACKLOG_FULL:
         return errors.BacklogFull(status.limit_name().decode("utf-8", "replace"), waiting=status.generation)
+    if status.code == CODE_TOO_MANY_REPEATS:
+        from telha_queue.model.repeats import too_many_repeats
+
+        return too_many_repeats(status.generation)
     if status.code == CODE_CORRUPT:
         return errors.CorruptRecord(f"job {job}: {status.reason.decode()}" if job else status.reason.decode())
     if status.code == CODE_UNSUPPORTED_VERSION and status.rocks_status().ok():

@@ -27,6 +27,8 @@ enum class StatusCode : int {
   kStorage,      // `cause` is the RocksDB error; `generation`, unless 0, is the free space that writes need
   kNoReceipt,    // the result of a retried call is unavailable; `reason` says why
   kBacklogFull,  // `generation` is the `waiting` bound of the limit named by limit_name()
+  // Refuses a whole call, so no receipt has it. `generation` is the size of the repeats in bytes.
+  kTooManyRepeats,
 };
 
 struct Status {

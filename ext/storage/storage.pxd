@@ -22,6 +22,7 @@ cdef extern from "storage/status.hpp" namespace "telha" nogil:
         CODE_STORAGE "telha::StatusCode::kStorage"
         CODE_NO_RECEIPT "telha::StatusCode::kNoReceipt"
         CODE_BACKLOG_FULL "telha::StatusCode::kBacklogFull"
+        CODE_TOO_MANY_REPEATS "telha::StatusCode::kTooManyRepeats"
 
     cdef cppclass Status:
         Status() noexcept

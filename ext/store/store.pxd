@@ -4,8 +4,8 @@ from libc.stdint cimport int64_t, uint64_t
 from libcpp.string cimport string
 
 from cache.cache cimport (
-    CountDeltas, FinishedDeltas, FinishedWindows, JobCounts, JobLocks, KnownScopes, LeasedRows, Mutex, ReadyWindows,
-    Scheduler, TimerHeap, Waiters, WriteBarrier,
+    CountDeltas, FinishedDeltas, FinishedWindows, JobCounts, JobLocks, KnownScopes, LeasedRows, List, Mutex, Outcome,
+    ReadyWindows, Scheduler, TimerHeap, Waiters, WriteBarrier,
 )
 from record.record cimport Bytes, RecordView, decode, kOk, kUnsupportedVersion, matches_key
 from storage.rocksdb cimport ColumnFamilyHandle, Slice, Snapshot, WriteBatch
@@ -127,12 +127,23 @@ cdef extern from "store/cursor.hpp" namespace "telha" nogil:
         Status status() noexcept
         bint skip_prefix(const char* scope, size_t size) noexcept
 
+cdef extern from "store/repeats.hpp" namespace "telha" nogil:
+    cdef enum Counted "telha::Counted":
+        pass
+
+    cdef cppclass Repeats:
+        Counted counted
+        Status status() noexcept
+        void add_update(List[Outcome]* outcomes, size_t index) noexcept
+        Status add_enqueue(List[Outcome]* outcomes) noexcept
+
 cdef extern from "store/write_batch.hpp" namespace "telha" nogil:
     # Clears and returns the calling thread's batch, invalidating any earlier use of it.
     WriteBatch* reset_thread_batch() noexcept
     # The deltas of that batch.
     CountDeltas* thread_count_deltas() noexcept
     FinishedDeltas* thread_finished_deltas() noexcept
+    Repeats* thread_repeats() noexcept
 
 
 cdef inline Slice slice_of(const string& text) noexcept nogil:

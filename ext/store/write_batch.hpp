@@ -12,6 +12,7 @@
 #include "storage/group_commit.hpp"
 #include "storage/status.hpp"
 #include "store/client_calls.hpp"
+#include "store/repeats.hpp"
 
 namespace telha {
 
@@ -22,6 +23,7 @@ struct ThreadBatch {
   FinishedDeltas finished_deltas;
   IdSet finished;  // jobs with dependents to release; accumulates across an operation's batches
   ClientCall call;
+  Repeats repeats;
   GroupCommit::Deferral deferral;
   Status lost_read;  // set if the current operation may have read a write that was then lost
 
@@ -72,8 +74,12 @@ inline rocksdb::WriteBatch* reset_thread_batch() noexcept {
   }
   state.deltas.clear();
   state.finished_deltas.clear();
+  state.repeats.bytes = 0;
   return &state.batch;
 }
+
+// The repeats of the calling thread's batch.
+inline Repeats* thread_repeats() noexcept { return &ThreadBatch::of_thread().repeats; }
 
 // The deltas of the calling thread's batch.
 inline CountDeltas* thread_count_deltas() noexcept { return &ThreadBatch::of_thread().deltas; }

@@ -40,6 +40,7 @@ from telha_queue.facade.wakeup_queue import WakeupQueue, always_connected
 from telha_queue.job import Exact, Failure, JobRecord, JobSpec, KindArgument, Lease
 from telha_queue.limits import Limit, LimitOverride, LimitUsage, WaitReason
 from telha_queue.model import postponed_rows
+from telha_queue.model.repeats import Counted, limiting_repeats
 from telha_queue.queue import MAX_LIST, Queue
 from telha_queue.render import overrides
 from telha_queue.render.disk import DiskUsage, disk_usage
@@ -67,6 +68,7 @@ Overrides = list[LimitOverride]
 Usages = list[LimitUsage]
 Reasons = list[WaitReason]
 Workers = list[WorkerInfo]
+T = TypeVar("T")
 KeyRow = TypeVar("KeyRow", LimitUsage, LimitOverride)
 
 _TICKET_TIME_SHIFT = 64
@@ -537,6 +539,12 @@ class Session(Operations):
             with suppress(JobNotFound):
                 return self._target.get(scope, job_id)
         raise JobNotFound(job_id)
+
+
+def serve_call(session: Session, work: Callable[..., T], *args: object, sends_records: bool) -> T:
+    """Call `work` under the limit of model/repeats.py. `sends_records` means that its reply has whole jobs."""
+    counted = Counted.ALL if sends_records and session.principal.may_read else Counted.CHANGED
+    return limiting_repeats(session._target._engine, counted, work, *args)
 
 
 def _served_kinds(info: WorkerInfo, kinds: list[Exact]) -> tuple[str, ...] | None:

@@ -21,7 +21,7 @@ from telha_queue.server.grpc.caller import Caller
 from telha_queue.server.grpc.handlers import HANDLERS
 from telha_queue.server.grpc.lease_stream import LeaseSupplier, lease_stream
 from telha_queue.server.grpc.reply_cache import ReplyCache
-from telha_queue.server.session import Session, SessionFactory
+from telha_queue.server.session import Session, SessionFactory, serve_call
 from telha_queue.wire import headers, messages
 from telha_queue.wire.features import FEATURES
 from telha_queue.wire.messages import Call
@@ -64,6 +64,7 @@ class Dispatcher:
             self._handlers[call.name],
             Caller(session, headers.ROWS in metadata, self._is_stopping, *hooks),
         )
+        handler = partial(serve_call, session, handler, sends_records=True)
         if headers.SKIP_LOCKED in metadata:
             handler = partial(skipping_locked, handler)
         try:

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Annotated, Any
+from uuid import UUID
 
 from fastapi import APIRouter, Body
 from pydantic import WrapValidator
@@ -12,6 +13,7 @@ from starlette.responses import JSONResponse
 from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS
 from telha_queue.errors import InvalidArgument, JobError, JobNotFound, short_repr
 from telha_queue.job import JobRecord, JobSpec
+from telha_queue.model.repeats import MAX_REPEATED_BYTES, too_many_repeats
 from telha_queue.render import describe, scopes
 from telha_queue.scope import Scope
 from telha_queue.server.denial_log import DENIAL_LOG
@@ -19,7 +21,7 @@ from telha_queue.server.http import models
 from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import openapi_errors, status_of
 from telha_queue.server.http.route import ApiRoute
-from telha_queue.server.session import Session
+from telha_queue.server.session import Session, serve_call
 from telha_queue.worker.codecs.job_fields import job_of
 
 router = APIRouter(route_class=ApiRoute, prefix="/v1", tags=["work items"])
@@ -79,7 +81,8 @@ def bulk_enqueue(session: CurrentSession, items: Items) -> JSONResponse:
     for scope, specs in by_scope.items():
         for batch in _split_by_size(specs):
             outcomes.update(zip(batch, _enqueue_batch(session, scope, batch), strict=True))
-    entries = [_outcome_json(index, outcomes[index]) for index in range(len(items))]
+    bounded = _within_limit(outcomes[index] for index in range(len(items)))
+    entries = [_outcome_json(index, outcome) for index, outcome in enumerate(bounded)]
     statuses = [entry["status"] for entry in entries]
     created, existing = statuses.count(201), statuses.count(200)
     return JSONResponse(
@@ -116,7 +119,7 @@ def _split_by_size(specs: Batch) -> Iterator[Batch]:
 def _enqueue_batch(session: Session, scope: Scope, batch: Batch) -> list[Outcome]:
     """Return an outcome for each job, even if the write fails: other batches may be stored already."""
     try:
-        outcomes: list[Outcome] = [*session.enqueue_many(scope, [*batch.values()])]
+        outcomes = serve_call(session, session.enqueue_many, scope, [*batch.values()], sends_records=False)
     except JobError as error:
         DENIAL_LOG.record(error)
         return [error] * len(batch)
@@ -126,6 +129,22 @@ def _enqueue_batch(session: Session, scope: Scope, batch: Batch) -> list[Outcome
         elif isinstance(outcome, JobNotFound):
             _name_dependency(outcome, scope)
     return outcomes
+
+
+def _within_limit(outcomes: Iterable[Outcome]) -> Iterator[Outcome]:
+    """Refuse the repeats whose JSON exceeds the limit. An item that returns an unchanged job has written nothing."""
+    latest: dict[UUID, JobRecord] = {}
+    size_bytes = 0
+    for outcome in outcomes:
+        if isinstance(outcome, JobRecord):
+            earlier, latest[outcome.job_id] = latest.get(outcome.job_id), outcome
+            if earlier == outcome:
+                if size_bytes <= MAX_REPEATED_BYTES:
+                    size_bytes += len(JSONResponse(_stored_json(outcome)).body)
+                if size_bytes > MAX_REPEATED_BYTES:
+                    yield too_many_repeats(size_bytes)
+                    continue
+        yield outcome
 
 
 def _outcome_json(index: int, outcome: Outcome) -> dict[str, Any]:
