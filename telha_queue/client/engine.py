@@ -64,6 +64,7 @@ from telha_queue.wire import messages
 from telha_queue.wire.features import (
     DIAGNOSE_FEATURE,
     FINISH_FEATURE,
+    HOLDERS_FEATURE,
     KEYS_FEATURE,
     METERING_FEATURE,
     PURGE_COMPLETED_FEATURE,
@@ -93,6 +94,7 @@ _WAKE_COUNT_MASK = (1 << 64 - TICKET_BITS) - 1
 
 Pauses = list[Pause]  # inside the class, the `list` method shadows the builtin
 LeaseStatuses = list[LeaseStatus]
+LeaseTokens = list[LeaseToken]
 Limits = list[LimitSpec]
 Overrides = list[OverrideSpec]
 Workers = list[WorkerInfo]
@@ -174,6 +176,12 @@ class ServerEngine:
         request = messages.CheckLeasesRequest(packed=pack_tokens(tokens))
         with self._server.requiring("check_leases", RECLAIM_FEATURE):
             return [*self.transport.call("CheckLeases", request).statuses]
+
+    def held_leases(self, scope: bytes | None, holder: str) -> LeaseTokens:
+        request = messages.HeldLeasesRequest(scope=_scope_message(scope), holder=holder)
+        with self._server.requiring("finding a worker's leases", HOLDERS_FEATURE):
+            leases = self.transport.call("HeldLeases", request).leases
+        return [LeaseToken(each.scope_key, each.job_id, each.worker_id, each.lease_generation) for each in leases]
 
     def update_many(
         self, tokens: Sequence[LeaseToken], commands: Sequence[Command], atomic: bool, now_us: int

@@ -68,6 +68,13 @@ class LeaseChecker(Protocol):
     def check_leases(self, tokens: Sequence[LeaseToken]) -> list[LeaseStatus]: ...
 
 
+class LeaseFinder(Protocol):
+    """Would otherwise download every leased job to find those of one worker."""
+
+    def held_leases(self, scope: bytes | None, holder: str) -> list[LeaseToken]:
+        """Return the leases whose worker id ends with `holder`. Raises UnsupportedByEngine for an older release."""
+
+
 class AddressedEngine(Protocol):
     """Reaches a server or a database."""
 
@@ -110,6 +117,11 @@ def has_address(engine: object) -> TypeGuard[AddressedEngine]:
 def checks_leases(engine: object) -> TypeGuard[LeaseChecker]:
     """True in shared mode, for PostgreSQL and for a server's client."""
     return hasattr(engine, "check_leases")
+
+
+def finds_leases(engine: object) -> TypeGuard[LeaseFinder]:
+    """True in shared mode, for PostgreSQL and for a server's client."""
+    return hasattr(engine, "held_leases")
 
 
 def reads_key_owners(engine: object) -> TypeGuard[KeyReader]:

@@ -34,6 +34,7 @@ from telha_queue.errors import (
     UnsupportedByEngine,
 )
 from telha_queue.facade.arguments import blob, integer, worker, worker_schedules
+from telha_queue.facade.held_leases import held_leases
 from telha_queue.facade.limit_arguments import limit_name, page_key, throttle_us
 from telha_queue.facade.operations import OPERATIONS, Check, Operations
 from telha_queue.facade.wakeup_queue import WakeupQueue, always_connected
@@ -465,6 +466,11 @@ class Session(Operations):
         """Return a job's scope, which a caller needs to change the job. Raises like `find`."""
         self.principal.require(Permission.WRITE)
         return self._find(job_id).scope
+
+    def held_leases(self, scope: Scope | None, holder: str) -> builtins.list[LeaseToken]:
+        """Return the leases whose worker id ends with `holder`. None requires all scopes."""
+        self.principal.check(Permission.READ, scope)
+        return held_leases(self._target._engine, None if scope is None else scope.key, worker(holder))
 
     @contextmanager
     def transaction(self) -> Iterator[SessionTransaction]:

@@ -156,6 +156,9 @@ class SharedEngine(BridgedCalls):
     def check_leases(self, tokens: Sequence[LeaseToken]) -> builtins.list[LeaseStatus]:
         return [*self._pool.call("check_leases", (tokens,))]
 
+    def held_leases(self, scope: bytes | None, holder: str) -> builtins.list[LeaseToken]:
+        return [*self._pool.call("held_leases", (scope, holder))]
+
     def wake(self) -> None:
         with suppress(JobError):  # closing, or losing the owner, has already ended every wait
             self._pool.call("wake")

@@ -44,6 +44,7 @@ from telha_queue.errors import (
     short_repr,
 )
 from telha_queue.facade.arguments import blob
+from telha_queue.facade.held_leases import held_leases
 from telha_queue.facade.tickets import COUNTER_MASK, TICKET_BITS, pack_ticket, unpack_time_us
 from telha_queue.facade.waiting import finished_among
 from telha_queue.facade.wakeup_queue import Waiter, WakeupQueue
@@ -58,7 +59,14 @@ from telha_queue.shared.older_releases import older_functions
 from telha_queue.shared.payloads import read_payloads
 from telha_queue.shared.protocol import METHODS, NEW_JOBS, PROPERTIES, PROTOCOL, REVISION, SOCKET_NAME, Greeting, encode
 from telha_queue.shared.settings import to_settings
-from telha_queue.shared.validation import CALL_CHECKS, check_keys, check_many_tokens, check_time, checks_by_method
+from telha_queue.shared.validation import (
+    CALL_CHECKS,
+    HOLDER_CHECKS,
+    check_keys,
+    check_many_tokens,
+    check_time,
+    checks_by_method,
+)
 
 STALL_SECS = 60.0
 """A client that stops in the middle of a frame for this long is disconnected, which frees the frame's memory."""
@@ -324,6 +332,8 @@ class Service:
         read_finished = partial(_finished_among, self._queue)
         routes["finished_among"] = Route("finished_among", (check_keys,), read_finished, True, True)
         routes["check_leases"] = Route("check_leases", (check_many_tokens,), self._queue.check_leases, False)
+        find_leases = partial(held_leases, self._queue._engine)
+        routes["held_leases"] = Route("held_leases", HOLDER_CHECKS, find_leases, False, True)
         routes["advance_clock"] = Route("advance_clock", (check_time,), self._queue._advance_clock, False)
         routes["advance_to_lead"] = Route("advance_to_lead", (check_time,), self._queue._now_us.advance_to_lead, True)
         return routes

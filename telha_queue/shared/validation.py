@@ -220,6 +220,8 @@ check_time = partial(check.integer, "a time in microseconds", low=0, high=MAX_TI
 _duration = _integer("a duration in microseconds", 0, MAX_US)
 _lease_ttl = _integer("ttl_us", 1, MAX_US)
 _scope = _cached(lambda key: Scope(key).key)
+HOLDER_CHECKS = _optional(_scope), worker
+"""For the arguments of `held_leases`."""
 
 
 def _job_id(job_id: bytes) -> bytes:

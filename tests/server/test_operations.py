@@ -19,7 +19,7 @@ from telha_queue.wire.messages import CALLS, METERED
 
 DISPATCHER_RPCS = {"Greet", "LeaseStream"}
 UNDECLARED_RPCS = {"Transact", "DataGet", "DataScan", "Payload", "Result", "ScopeOfJob", "Health", "ListFiltered"}
-UNDECLARED_RPCS |= {"Diagnose"}
+UNDECLARED_RPCS |= {"Diagnose", "HeldLeases"}
 """RPCs that correspond to no single `Queue` method."""
 SECOND_NAMES = {name for name in CALLS if name.endswith(METERED)}
 DERIVED = {name: op.rpc for name, op in OPERATIONS.items() if op.rpc and op.rpc not in handlers._CUSTOM_HANDLERS}

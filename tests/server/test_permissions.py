@@ -222,6 +222,7 @@ ROWS: dict[str, Row] = {
     "pause": Row(WRITE, lambda s, j: s.pause(ACME)),
     "pause:timed": Row(WRITE, lambda s, j: s.pause(ACME, duration_secs=5)),
     "resume": Row(WRITE, lambda s, j: s.resume(ACME)),
+    "held_leases": Row(READ, lambda s, j: [each.worker_id for each in s.held_leases(ACME, "worker")], True),
     "scope_of_job": Row(WRITE, lambda s, j: s.scope_of_job(j.dead.job_id), reach="id"),
     "get": Row(READ, lambda s, j: s.get(ACME, j.dead.job_id), True),
     "find": Row(READ, lambda s, j: s.find(j.dead.job_id), True, "id"),

@@ -176,7 +176,8 @@ def test_every_operation_that_takes_a_list_has_a_case(jobs, directory, http_clie
         if re.search(r"Sequence|list\[|Iterable|JobRecords|NewJob", str(parameter.annotation))
     }
     undeclared = routes - declared - {name for name in METHODS if "token" in METHODS[name].parameters}
-    without_lists = {"retry", "cancel", "reschedule", "load_payload", "load_result", "clients", "describe"}
+    without_lists = {"retry", "cancel", "reschedule", "load_payload", "load_result", "held_leases"}
+    without_lists |= {"clients", "describe"}
     without_lists |= {"failure", "recovered", "corrupt_rows", "now_us", "advance_clock", "advance_to_lead"}
     assert {OWNER_NAMES.get(name, name) for name in takes_list | undeclared - without_lists} == covered | {*OWNER_CASES}
 

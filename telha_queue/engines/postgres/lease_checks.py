@@ -1,4 +1,7 @@
-"""`Queue.check_leases`, which reads a job's record only if the status of its lease may have changed."""
+"""Checks and finds leases without downloading every leased job.
+
+`Queue.check_leases` reads a job's record only if the status of its lease may have changed.
+"""
 
 from __future__ import annotations
 
@@ -6,7 +9,8 @@ import time
 from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
 
-from telha_queue.config import MAX_CHECKED_LEASES, MAX_WORKER_ID_BYTES
+from telha_queue._internal._facade import token as token_of
+from telha_queue.config import MAX_CHECKED_LEASES, MAX_INLINE_BYTES, MAX_WORKER_ID_BYTES
 from telha_queue.engines.interface import LeaseToken
 from telha_queue.engines.lease_status import status_of
 from telha_queue.engines.postgres.base import EngineBase
@@ -30,6 +34,17 @@ _RECORDS = f"""
         FROM unnest($1::bytea[]) WITH ORDINALITY AS wanted (job_id, n),
             LATERAL (SELECT {_CURRENT_CLAIM}, {ROW_COLUMNS} FROM {{schema}}.job WHERE id = job_id LIMIT 1) job
     ) page WHERE earlier_bytes < $2 ORDER BY n"""
+# No column has the holder once a lease is in the record. There, the worker id is followed by the deadline, which tells
+# it from the ids in the event trail, and of the fields before them only the inline payload can be long. MessagePack
+# encodes any time after the first 72 minutes of 1970 as 0xcf and eight bytes.
+_HELD = f"""
+    SELECT id FROM {{schema}}.job WHERE state = 1 AND scope = coalesce($1, scope) AND CASE
+        WHEN stamp_worker IS NOT NULL THEN substr(stamp_worker, length(stamp_worker) - length($2::bytea) + 1) = $2
+        ELSE position(
+            $2 || CASE WHEN deadline >> 32 > 0 THEN decode('cf', 'hex') || int8send(deadline) ELSE '' END
+            IN substr(record, 1, {2 * MAX_INLINE_BYTES})
+        ) > 0
+    END"""
 
 _LeaseKey = tuple[bytes, str, int]
 
@@ -101,6 +116,11 @@ class LeaseChecks(EngineBase):
                 statuses[index] = "lost" if job is None else status_of(tokens[index], job)
                 self._findings.put(tokens[index], statuses[index], stored)
         return statuses
+
+    def held_leases(self, scope: bytes | None, holder: str) -> list[LeaseToken]:
+        """See `LeaseFinder`."""
+        candidates = self._read_records([row[0] for row in self.database.read(_HELD, (scope, holder.encode()))])
+        return [token_of(job) for _, _, job in candidates if job is not None and (job.worker_id or "").endswith(holder)]
 
     def _known_status(self, token: LeaseToken, stored: _Stored) -> LeaseStatus | None:
         finding = self._findings.get(token)

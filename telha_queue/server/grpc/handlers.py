@@ -33,7 +33,7 @@ from telha_queue.wire.limits import (
 from telha_queue.wire.messages import CALLS, METERED
 from telha_queue.wire.settings import settings_message, values_of
 from telha_queue.wire.status_codes import utf8_safe
-from telha_queue.wire.values import job_id_of, scope_message, scope_of, secs_of
+from telha_queue.wire.values import job_id_of, lease_message, scope_message, scope_of, secs_of
 from telha_queue.wire.workers import worker_message
 
 Handler = Callable[[Caller, Any], Any]
@@ -288,6 +288,11 @@ def _scope_of_job(caller: Caller, request: Any) -> Any:
     return scope_message(caller.session.scope_of_job(job_id_of(request.job_id)))
 
 
+def _held_leases(caller: Caller, request: Any) -> Any:
+    (scope, holder), _ = caller.arguments(request, "scope", "holder")
+    return messages.LeaseList(leases=map(lease_message, caller.session.held_leases(scope, holder)))
+
+
 def _changes(caller: Caller, request: Any) -> Any:
     (scope,), kwargs = caller.arguments(request, "scope")
     page = caller.session.changes(scope=scope, **kwargs)
@@ -377,6 +382,7 @@ _CUSTOM_HANDLERS: dict[str, Handler] = {
     "CountsByKind": _counts_by_kind,
     "KnownScope": _known_scope,
     "ScopeOfJob": _scope_of_job,
+    "HeldLeases": _held_leases,
     "Changes": _changes,
     "DataGet": _data_get,
     "DataScan": _data_scan,

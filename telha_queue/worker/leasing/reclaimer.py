@@ -13,14 +13,18 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from functools import cache
 from typing import BinaryIO
+from uuid import UUID
 
+from telha_queue._internal._facade import LeaseToken
 from telha_queue._internal.skip_locked import skipping_locked
 from telha_queue.config import MAX_CHECKED_LEASES
+from telha_queue.engines.optional import finds_leases
 from telha_queue.errors import JobError, JobLocked, JobNotFound, LeaseConflict, PermissionDenied, UnsupportedByEngine
 from telha_queue.job import WORKER_DIED, DeadJob, JobRecord, JobState, Lease
 from telha_queue.model.workflow_rows import Rows
 from telha_queue.queue import MAX_LIST, Queue
 from telha_queue.reaper import log_dead
+from telha_queue.scope import Scope
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.execution.stop_deadline import StopDeadline
 from telha_queue.worker.leasing.lock_file import (
@@ -43,6 +47,8 @@ INTERVAL_SECS = 1.0
 _CAUSE_WAIT_SECS = 0.25
 """Time for a supervisor to record how its worker ended."""
 _STOP_TIMEOUT_SECS = 1.0
+
+_Listing = Callable[[Search], list[Lease]]
 
 
 class Reclaimer:
@@ -114,35 +120,47 @@ class Reclaimer:
                 except (UnsupportedByEngine, PermissionDenied, ValueError) as error:  # an older server, or damage
                     discard(file, str(error))
 
-    def _reclaim_file(
-        self, directory: LockDirectory, file: BinaryIO, list_leases: Callable[[Search], list[Lease] | None]
-    ) -> None:
+    def _reclaim_file(self, directory: LockDirectory, file: BinaryIO, list_leases: _Listing) -> None:
         if (worker := read_dead_worker(file)) is None:
             discard(file, "it is damaged or a copy")
-        elif worker.search is None or (leases := list_leases(worker.search)) is None:
+        elif worker.search is None or (found := self._find(worker.search, worker.worker_id, list_leases)) is None:
             skipping_locked(self._reclaim, worker, worker.leases)
             os.unlink(file.name)
         else:
-            # A server prefixes a holder with its token's name. It does the same to these, which fences other tokens'.
-            holder = worker.worker_id
-            found = [lease._replace(worker_id=holder) for lease in leases if lease.worker_id.endswith(holder)]
-            if found and directory.has_live_namesake(file, holder):
+            if found and directory.has_live_namesake(file, worker.worker_id):
                 found = []
             skipping_locked(self._reclaim, worker, [*dict.fromkeys(worker.leases + found)])
             schedule_search(file)
 
-    def _list_leases(self, search: Search) -> list[Lease] | None:
-        """Return the leases of all holders, or None if the token cannot read."""
-        leases: list[Lease] = []
-        after = None
+    def _find(self, search: Search, holder: str, list_leases: _Listing) -> list[Lease] | None:
+        """Return the leases of a dead worker, or None if the token cannot read."""
         try:
-            while page := self._queue.list(search.scope, state=JobState.LEASED, limit=MAX_LIST, after=after):
-                leases += (Lease(job.scope, job.job_id, job.worker_id or "", job.lease_generation) for job in page)
-                after = page[-1]
+            leases = self._held_leases(search, holder)
+            if leases is None:
+                leases = list_leases(search)
         except PermissionDenied:
             return None
         except JobError as error:  # it must not delay the leases in the file, and the search is repeated
             log.debug("could not search for the leases of a dead worker: %s", error)
+            return []
+        # A server prefixes a holder with its token's name. It does the same to these, which fences other tokens'.
+        return [lease._replace(worker_id=holder) for lease in leases if lease.worker_id.endswith(holder)]
+
+    def _held_leases(self, search: Search, holder: str) -> list[Lease] | None:
+        """Have the process that stores the jobs select them. Returns None if it is this one, or an older release."""
+        if finds_leases(engine := self._queue._engine):
+            with suppress(UnsupportedByEngine):
+                tokens = engine.held_leases(None if search.scope is None else search.scope.key, holder)
+                return [*map(_lease_of, tokens)]
+        return None
+
+    def _list_leases(self, search: Search) -> list[Lease]:
+        """Return the leases of all holders."""
+        leases: list[Lease] = []
+        after = None
+        while page := self._queue.list(search.scope, state=JobState.LEASED, limit=MAX_LIST, after=after):
+            leases += (Lease(job.scope, job.job_id, job.worker_id or "", job.lease_generation) for job in page)
+            after = page[-1]
         return leases
 
     def _reclaim(self, worker: DeadWorker, candidates: list[Lease]) -> None:
@@ -185,3 +203,8 @@ class Reclaimer:
             log_dead(DeadJob(job.scope, job.job_id, job.kind, job.attempts, lease.worker_id, job.dead_reason))
         elif self._on_reclaimed is not None:
             self._on_reclaimed(job)
+
+
+def _lease_of(token: LeaseToken) -> Lease:
+    assert token.scope is not None
+    return Lease(Scope(token.scope), UUID(bytes=token.job_id), token.worker_id, token.lease_generation)
