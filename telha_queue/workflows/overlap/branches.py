@@ -8,6 +8,8 @@ from collections import deque
 from collections.abc import Awaitable, Callable
 from contextvars import ContextVar, copy_context
 from functools import partial
+from itertools import count, takewhile
+from operator import itemgetter
 from typing import Any, TypeVar
 from weakref import WeakSet
 
@@ -20,6 +22,8 @@ from telha_queue.workflows.replay import InvalidStep, Suspended
 from telha_queue.workflows.steps import Step
 
 R = TypeVar("R")
+_Sleeper = tuple[int, asyncio.Future[None]]
+"""The lowest number is woken first."""
 
 CANCELLATION_SECS = 5
 """How long a replayed branch waits for a sibling's error to cancel it, before its call counts as a mismatch."""
@@ -49,8 +53,11 @@ class Branches:
         self._writes: deque[tuple[Callable[[], Any], asyncio.Future[Any]]] = deque()
         self._write: asyncio.Future[Any] | None = None
         self._executor: LoopExecutor | None = None
-        self._sleepers: dict[FlowCall | None, list[asyncio.Future[None]]] = {}
-        self._replayed: list[tuple[int, asyncio.Future[None]]] = []
+        self._orders = count(1)
+        self._beginning = asyncio.Lock()
+        """Lets one step at a time wait for its turn, so that a write does not wake thousands."""
+        self._sleepers: list[_Sleeper] = []
+        self._replayed: list[_Sleeper] = []
         self._is_closed = False
         _after.set(0)
 
@@ -77,16 +84,10 @@ class Branches:
 
     async def _in_reverse_order(self, step: Step) -> None:
         """In a test, let the later of two steps return first, to expose code that depends on which one does."""
-
-        def release() -> None:
-            replayed, self._replayed = self._replayed, []
-            for _, future in sorted(replayed, key=lambda each: -each[0]):
-                _wake(future)
-
         loop = asyncio.get_running_loop()
         if not self._replayed:
-            loop.call_soon(release)
-        self._replayed.append((step.number, turn := loop.create_future()))
+            loop.call_soon(_wake, self._replayed)
+        self._replayed.append((-step.number, turn := loop.create_future()))
         await turn
 
     async def raise_stored(self, step: Step) -> None:
@@ -94,7 +95,7 @@ class Branches:
         call = self._new_call(step.name, None)
         self._failing.add(call)
         try:
-            await self._until(self._is_idle)
+            await self._until(self._is_idle, call)
             self._replay.raise_stored(step)
         except Exception as error:
             if step.overlaps:
@@ -113,9 +114,11 @@ class Branches:
         replay = self._replay
         call = await self._enter(name, digest)
         try:
-            await self._await_turn(call, self._may_begin)
-            replay.caller, begin = call, partial(replay.begin, "step", name, digest, arguments)
-            step = await self._submit(begin) if replay.blocks_to_begin else begin()
+            await self._let_siblings_call(call)
+            async with self._beginning:
+                await self._await_turn(call, self._may_begin)
+                begin = partial(replay.begin, "step", name, digest, arguments)
+                step = await self._submit(begin) if replay.blocks_to_begin else begin()
             self._follow(call)
             if step.ended_at is not None:
                 return step
@@ -175,8 +178,8 @@ class Branches:
                 if other := next(iter(self._waiting), None):
                     replay.halt(InvalidStep(f"{name!r} cannot wait while {other.name!r} does; {ONE_AT_A_TIME}"))
                 self._waiting.add(call)
+            await self._let_siblings_call(call)
             await self._await_turn(call, lambda: self._may_begin() and not self._steps_in_progress)
-            replay.caller = call
             return await self._submit(blocking)
         except Exception as error:
             if replay.is_overlapping:
@@ -190,7 +193,7 @@ class Branches:
         if (outer := running_call.get()) is not None and outer in self._running:
             self._replay.reject_nested(name, outer)
         task = asyncio.current_task()
-        call = FlowCall(name, digest, task, task is not self._own_task, _after.get())
+        call = FlowCall(name, digest, task, task is not self._own_task, _after.get(), next(self._orders))
         if task is not None and call.is_branch:
             self._tasks.add(task)
         return call
@@ -205,10 +208,13 @@ class Branches:
         self._steps_in_progress += digest is not None
         return call
 
+    async def _let_siblings_call(self, call: FlowCall) -> None:
+        """Tasks that were created together make their calls before any of their steps begins."""
+        if call.is_branch or self._replay.unused:
+            await asyncio.sleep(0)
+
     async def _await_turn(self, call: FlowCall, may_begin: Callable[[], bool]) -> None:
         replay = self._replay
-        if call.is_branch or replay.unused:
-            await asyncio.sleep(0)  # tasks that were created together make their calls before any step begins
         await self._until(may_begin, call)
         while replay.raised and replay.has_unstored_errors and not self._is_closed:
             # During this write, an unhandled error reaches the workflow's function, so no sibling goes on after it.
@@ -217,13 +223,14 @@ class Branches:
         if self._is_closed:
             raise Suspended
         call.is_last_branch = len(self._calls) == 1 and not self._has_other_branch(call.task)
+        call.is_only_step, replay.caller = self._steps_in_progress == 1, call
 
     def _has_other_branch(self, task: asyncio.Task[Any] | None) -> bool:
-        while self._tasks and (other := next((each for each in self._tasks if each is not task), None)):
-            if not other.done():
-                return True
-            self._tasks.discard(other)
-        return False
+        if not self._tasks:
+            return False
+        others = (each for each in self._tasks if each is not task)
+        self._tasks.difference_update([*takewhile(lambda each: each.done(), others)])
+        return any(each is not task for each in self._tasks)
 
     def _follow(self, call: FlowCall) -> None:
         if not call.is_branch and call.after != self._replay.unused.after:
@@ -274,17 +281,13 @@ class Branches:
 
     async def _until(self, is_ready: Callable[[], bool], call: FlowCall | None = None) -> None:
         while not is_ready():
-            self._sleepers.setdefault(call, []).append(future := asyncio.get_running_loop().create_future())
+            self._sleepers.append((call.order if call else 0, future := asyncio.get_running_loop().create_future()))
             await future
 
     def _notify(self) -> None:
-        """Wake the waiting calls in their order. While functions run, only the end of a write can let one begin."""
-        if not self._sleepers or self._writes or (self._running and self._failing):
-            return
-        sleepers, self._sleepers = self._sleepers, {}
-        for call in (*self._calls, None):
-            for future in sleepers.get(call, ()):
-                _wake(future)
+        """Wake the waiting calls in their order, unless none of them could go on."""
+        if self._sleepers and not self._writes and not (self._running and self._failing):
+            _wake(self._sleepers)
 
     def _submit(self, blocking: Callable[..., R], *args: Any) -> asyncio.Future[R]:
         """Call a function in a thread after those submitted earlier, even if the returned future is cancelled."""
@@ -340,9 +343,11 @@ class Branches:
             task.add_done_callback(_ignore_unwinding)
 
 
-def _wake(future: asyncio.Future[None]) -> None:
-    if not future.done():  # its task may have been cancelled
-        future.set_result(None)
+def _wake(sleepers: list[_Sleeper]) -> None:
+    for _, future in sorted(sleepers, key=itemgetter(0)):
+        if not future.done():  # its task may have been cancelled
+            future.set_result(None)
+    sleepers.clear()
 
 
 def _ignore_unwinding(task: asyncio.Task[Any]) -> None:

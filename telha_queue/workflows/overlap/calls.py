@@ -22,6 +22,10 @@ class FlowCall:
     is_branch: bool
     after: int
     """The call cannot take a stored step up to this number, since its task began or went on after that step."""
+    order: int
+    """Its position among the calls of the run."""
+    is_only_step: bool = False
+    """Whether no other call of `AsyncFlow.step` was in progress when it began."""
     is_last_branch: bool = False
     """Whether no other call is in progress and no other branch is alive, so far as the flow has seen them."""
     step: Step | None = None

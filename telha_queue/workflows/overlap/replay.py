@@ -166,8 +166,8 @@ class OverlappingReplay(Replay):
             if self._shared is not None:
                 self._shared.forget_repeats()
         if self.is_overlapping and (step.overlaps or step.ended_at is None):
-            for each in self._running:
-                if each.is_last_branch and each.step is not None:  # it began before the stretch did
+            for each in [*self._running] if len(self._running) == 1 else ():  # it may have begun before the stretch
+                if each.step is not None:
                     self._claim(each, each.step)
             self._claim(call, step)
         elif call.is_branch:
@@ -248,18 +248,14 @@ class OverlappingReplay(Replay):
         if step_type == "step" and step.ended_at is None:
             caller.step, caller.span, self._active, self.span = step, self.span, None, None
             self._running.add(caller)
-            is_alone = len(self._running) == 1 and not any(map(_will_run, self._others(caller)))
             if self._shared is not None:
                 caller.items = StepItems()
                 caller.items.start = step.output
-                if is_alone:
+                if caller.is_only_step:
                     self._shared.make_live(caller.items)
             if self.is_overlapping:
                 self._checkpoints.before_step(step.number, f"{name}\n{digest}")  # a sibling may get this number
         return step
-
-    def _others(self, call: FlowCall) -> Iterable[FlowCall]:
-        return (each for each in self.calls.copy() if each is not call)
 
     def reject_nested(self, name: str, outer: FlowCall) -> NoReturn:
         """Halt, because a step's function has called the flow."""
@@ -447,7 +443,3 @@ class OverlappingReplay(Replay):
             number = self._last_number + 1
             with self.writing() as tx:
                 self.put_open(tx, withdrawn[0]._replace(number=number, ended_at=None, exception=None))
-
-
-def _will_run(call: FlowCall) -> bool:
-    return call.digest is not None
