@@ -16,7 +16,7 @@ from weakref import WeakSet
 from telha_queue.worker.execution.event_loop import LoopExecutor
 from telha_queue.worker.monitoring import tracing
 from telha_queue.workflows.inputs import Call
-from telha_queue.workflows.overlap.calls import FlowCall, RaisedError, running_call
+from telha_queue.workflows.overlap.calls import FlowCall, RaisedError, branch_position, running_call
 from telha_queue.workflows.overlap.replay import ONE_AT_A_TIME, OverlappingReplay
 from telha_queue.workflows.replay import InvalidStep, Suspended
 from telha_queue.workflows.steps import Step
@@ -60,6 +60,12 @@ class Branches:
         self._replayed: list[_Sleeper] = []
         self._is_closed = False
         _after.set(0)
+        branch_position.set(None)
+
+    @property
+    def is_in_branch(self) -> bool:
+        """Whether the current asyncio task is not the workflow's own."""
+        return asyncio.current_task() is not self._own_task
 
     # Stored steps
 
@@ -70,6 +76,8 @@ class Branches:
 
     async def stored(self, step_type: str, name: str, digest: str = "") -> Step | None:
         """Return the stored step of any call, if finding it does not block."""
+        if self.is_in_branch:
+            branch_position.set((step_type, name, digest))
         if self._writes or self._is_closed:
             return None
         call = self._new_call(name, digest)

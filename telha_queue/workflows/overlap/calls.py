@@ -39,6 +39,12 @@ class FlowCall:
 running_call: ContextVar[FlowCall | None] = ContextVar("telha_running_call", default=None)
 """Set in a step's function, and so in the tasks and threads that it starts."""
 
+branch_position: ContextVar[tuple[str, ...] | None] = ContextVar("telha_branch_position", default=None)
+"""The type, name and digest of a branch's last step, wait or sleep. A task inherits it from its creator.
+
+It is the same in a replay, and differs between branches that have taken a step, so an integration can tell them apart.
+"""
+
 
 @dataclass(slots=True, eq=False)
 class RaisedError:
