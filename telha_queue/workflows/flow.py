@@ -326,7 +326,7 @@ class AsyncFlow(_BaseFlow):
     - Which step ends first differs between runs, so do not use `asyncio.as_completed` or `FIRST_COMPLETED`, or collect
       values in a shared list. Use `first` for a race.
     - An error is raised or retried once no step is running, and no step begins meanwhile. One step must therefore
-      not wait for another that has yet to begin. A stopping worker likewise stores the running steps first.
+      never wait for another. A stopping worker likewise stores the running steps first.
     - An error counts as handled once a step is called in its `except` or `finally` block, or after the branches have
       ended. Otherwise, if the workflow fails with it, the next attempt runs that step again.
     - The attempts are reset once the steps that ran together at the start of an attempt are all stored.
@@ -334,7 +334,8 @@ class AsyncFlow(_BaseFlow):
       wait at once raise InvalidStep, as do `added` and `removed` in a branch.
     - A step's output is held until the step is stored, and a durable checkpoint raises InvalidStep, unless the step
       runs alone. When a sibling begins, what a step has emitted so far is retracted and held.
-    - A branch may be cancelled only because of a step's error. A timeout around a step raises InvalidStep.
+    - A `TaskGroup` may cancel branches because of an error. Their running steps are still stored, but how far each
+      branch got can differ in a replay. Any other cancellation, such as a timeout around a step, raises InvalidStep.
     """
 
     _replay: OverlappingReplay

@@ -82,6 +82,8 @@ class Step(NamedTuple):
     """Whether the step is one of several that could run at once, and so is matched by its name and input."""
     emitted: str = ""
     """For such a step, the checksums of the items between steps that it has made final."""
+    follows_cancellation: bool = False
+    """Whether an error cancelled a branch among the overlapping steps before this one."""
 
 
 _FIELDS = frozenset(field_names(Step)) - {"value"}

@@ -13,7 +13,6 @@ from telha_queue.errors import JobError
 from telha_queue.model.workflow_rows import Rows, step_fields
 from telha_queue.worker import JSON, Permanent, Worker, task
 from telha_queue.workflows import retry_from
-from telha_queue.workflows.overlap import branches
 from telha_queue.workflows.status import read_status
 from tests.polling import TIMEOUT_SECS, wait_until
 from tests.workflows.harness import ACME, Calls, Run, child, workflow_task
@@ -164,23 +163,24 @@ def test_workflow_may_return_after_catching_an_error_from_gather(queue):
     assert Run(queue, flow_function).result() == "fallback"
 
 
-def test_running_steps_are_stored_when_a_branch_raises_between_steps(queue, clock):
+@together
+def test_running_steps_are_stored_when_a_branch_raises_between_steps(queue, clock, together):
     tools, errors = Tools(), [ValueError()]
 
     async def flow_function(flow):
-        started = asyncio.Event()
+        has_raised = asyncio.Event()
 
         async def slow():
-            started.set()
-            return await tools.call("slow")
+            await has_raised.wait()
+            return await asyncio.to_thread(tools, "slow")
 
         async def buggy():
+            await tools.chain(flow, "quick")
+            has_raised.set()
             if errors:
-                await started.wait()
-                await tools.call("between")
                 raise errors.pop()
 
-        await asyncio.gather(flow.step("slow", slow), buggy())
+        await together(flow.step("slow", slow), buggy())
 
     assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
     assert tools.count("slow") == 1
@@ -205,6 +205,157 @@ def test_attempts_apply_to_each_round_of_failures(queue, clock):
         await asyncio.gather(tools.chain(flow, *"abcdefghijkl"), tools.chain(flow, *names))
 
     assert finish(Run(queue, flow_function, max_attempts=3), clock).state is JobState.COMPLETED
+
+
+@pytest.mark.parametrize("slots", [1, 2])
+def test_sibling_that_stores_an_error_does_not_reset_its_attempts(queue, clock, slots):
+    tools = Tools(bad=[ValueError() for _ in range(99)])
+
+    async def flow_function(flow):
+        semaphore = asyncio.Semaphore(slots)
+
+        async def limited(name):
+            async with semaphore:
+                await tools.chain(flow, name)
+
+        await asyncio.gather(*map(limited, ["bad", *"abc"]))
+
+    assert finish(Run(queue, flow_function, max_attempts=3), clock).state is JobState.DEAD
+    assert tools.count("bad") == 3
+
+
+def test_errors_that_branches_catch_do_not_use_up_the_attempts(queue, clock):
+    errors = {str(number): [ValueError()] for number in range(0, 32, 2)}
+    tools = Tools(**errors, **{str(number): [ConnectionError()] for number in range(7, 32, 8)})
+
+    async def flow_function(flow):
+        semaphore = asyncio.Semaphore(3)
+
+        async def page(number):
+            async with semaphore:
+                with suppress(ValueError):
+                    await tools.chain(flow, str(number))
+
+        await asyncio.gather(*map(page, range(32)))
+
+    assert finish(Run(queue, flow_function, max_attempts=3), clock).state is JobState.COMPLETED
+
+
+def test_error_that_gather_returns_is_handled_by_the_next_step(queue, clock):
+    tools = Tools(charge=[ValueError()], notify=[KeyError()])
+
+    async def flow_function(flow):
+        await asyncio.gather(tools.chain(flow, "charge"), return_exceptions=True)
+        await tools.chain(flow, "notify")
+
+    assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
+    assert tools == ["charge", "notify", "notify"]
+
+
+@together
+def test_replay_raises_the_same_errors_after_the_same_steps(queue, clock, together):
+    tools, seen = Tools(first=[ValueError()], second=[KeyError()]), []
+
+    async def flow_function(flow):
+        finished, is_last = [], asyncio.Event()
+
+        async def booking():
+            finished.append(await asyncio.gather(tools.chain(flow, "a"), tools.chain(flow, "b")))
+
+        async def fail(name):
+            if name == "first":
+                is_last.set()
+            await is_last.wait()
+            tools(name)
+
+        async def late():
+            await asyncio.gather(tools.chain(flow, "c"), tools.chain(flow, "d"))
+            await flow.step("fail", fail, "first")
+
+        try:
+            await together(late(), flow.step("fail", fail, "second"), booking())
+        except (KeyError, ValueError, ExceptionGroup) as error:
+            seen.append((finished.copy(), [*map(type, getattr(error, "exceptions", [error]))]))
+            await tools.chain(flow, "undo")
+        await flow.sleep("pause", 1)
+
+    record = finish(Run(queue, flow_function), clock)
+    assert (record.state, record.attempts, seen[1:]) == (JobState.COMPLETED, 0, seen[:1])
+    assert seen[0] == ([[["a"], ["b"]]], [KeyError] if together is asyncio.gather else [KeyError, ValueError])
+
+
+def test_branches_that_an_error_cancelled_are_cancelled_in_a_replay(queue, clock):
+    tools = Tools(**{"get 3": [ValueError()]})
+
+    async def flow_function(flow):
+        semaphore = asyncio.Semaphore(2)
+
+        async def item(number):
+            for action in "get", "put":
+                async with semaphore:
+                    await tools.chain(flow, f"{action} {number}")
+
+        with suppress(ExceptionGroup):
+            await in_task_group(*map(item, range(6)))
+        await flow.sleep("pause", 1)
+
+    record = finish(Run(queue, flow_function), clock)
+    assert (record.state, record.lease_generation, len(tools)) == (JobState.COMPLETED, 2, len(set(tools)))
+
+
+def test_step_that_begins_while_an_error_unwinds_is_stored(queue, clock):
+    tools = Tools(bad=[ValueError()])
+
+    async def flow_function(flow):
+        has_begun, is_raised = asyncio.Event(), asyncio.Event()
+
+        async def failing():
+            try:
+                await tools.chain(flow, "bad")
+            except ValueError:
+                await has_begun.wait()  # like closing a connection
+                is_raised.set()
+                raise
+
+        async def refund():
+            has_begun.set()
+            await is_raised.wait()
+            await asyncio.to_thread(tools, "refund")
+
+        async def sibling():
+            await tools.chain(flow, "slow")
+            await flow.step("refund", refund)
+
+        await in_task_group(failing(), sibling())
+
+    assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
+    assert tools == ["bad", "slow", "refund", "bad"]
+
+
+def test_equal_branches_may_follow_each_wait(queue, clock):
+    tools = Tools()
+
+    async def flow_function(flow):
+        for _ in range(3):
+            await asyncio.gather(tools.chain(flow, "cpu"), tools.chain(flow, "disk"))
+            await flow.sleep("interval", 1)
+
+    assert (finish(Run(queue, flow_function), clock).state, len(tools)) == (JobState.COMPLETED, 6)
+
+
+def test_workflow_that_raises_does_not_wait_for_a_lone_step(queue):
+    async def flow_function(flow):
+        has_begun = asyncio.Event()
+
+        async def hang():
+            has_begun.set()
+            await asyncio.Event().wait()
+
+        background = asyncio.create_task(flow.step("hang", hang))
+        await has_begun.wait()
+        raise Permanent(f"too slow: {background.done()}")
+
+    assert "too slow: False" in Run(queue, flow_function).run().last_error
 
 
 async def _alike(flow):
@@ -247,7 +398,7 @@ async def _checkpointed(flow):
 @pytest.mark.parametrize(
     ("function", "remedy"),
     [
-        (_alike, "pass the item as an argument"),
+        (_alike, "as an argument of the step"),
         (_nested, "a step cannot contain another"),
         (_two_waits, "make each branch a child workflow"),
         (_declared, "call it before the branches begin"),
@@ -378,8 +529,7 @@ def test_changed_argument_is_a_new_call_until_the_workflow_has_gone_past_it(queu
     assert ("StepMismatch" in run.run().last_error, "d" in tools) == (True, False)
 
 
-def test_changed_code_after_a_handled_error_is_a_mismatch(queue, clock, monkeypatch):
-    monkeypatch.setattr(branches, "CANCELLATION_SECS", 0)
+def test_changed_code_after_a_handled_error_is_a_mismatch(queue, clock):
     tools, names = Tools(a=[KeyError()]), ["a", "b"]
 
     async def flow_function(flow):

@@ -112,7 +112,10 @@ class Execution:
 
     async def _take_time(self):
         for _ in range(self._rng.randrange(4)):
-            await self._rng.choice([lambda: asyncio.sleep(0), lambda: asyncio.to_thread(int)])()
+            if self._rng.random() < 0.5:
+                await asyncio.sleep(0)  # sleep: one turn of the event loop
+            else:
+                await asyncio.to_thread(int)
 
     def _suffer(self, job, mishap):
         if mishap == "stop":

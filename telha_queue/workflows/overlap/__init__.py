@@ -1,7 +1,7 @@
 """Lets the steps of an async workflow overlap, as under `asyncio.gather`.
 
 The order of overlapping calls differs between runs, so they are identified by what they are: their method, name and
-digest. Nothing here repeats an order or counts iterations of the event loop.
+digest. A replay repeats no order of values. It only keeps each error behind the steps that were stored before it.
 
 A *branch* is any asyncio task that calls the flow, other than the workflow's own. A *stretch* begins when two calls are
 in progress at once, and lasts until the workflow's own task makes a call after all branches have ended. Each step of a
@@ -9,6 +9,7 @@ stretch is stored when it ends, with the next number and with `Step.overlaps`.
 
     branches   on the event loop: when a call may begin, store its step or raise its error
     replay     what `Replay` does differently in a stretch
+    stretch    the state of the current stretch
     unused     the stored steps that no call has taken
     output     the live output of steps that run together
     calls      the state of one call

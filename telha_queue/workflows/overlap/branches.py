@@ -8,10 +8,9 @@ from collections import deque
 from collections.abc import Awaitable, Callable
 from contextvars import ContextVar, copy_context
 from functools import partial
-from itertools import count, takewhile
+from itertools import count
 from operator import itemgetter
 from typing import Any, TypeVar
-from weakref import WeakSet
 
 from telha_queue.worker.execution.event_loop import LoopExecutor
 from telha_queue.worker.monitoring import tracing
@@ -25,8 +24,8 @@ R = TypeVar("R")
 _Sleeper = tuple[int, asyncio.Future[None]]
 """The lowest number is woken first."""
 
-CANCELLATION_SECS = 5
-"""How long a replayed branch waits for a sibling's error to cancel it, before its call counts as a mismatch."""
+STALL_SECS = 2
+"""How long a replayed error waits, once per run, for earlier steps that no call takes, as after a deploy."""
 
 _after: ContextVar[int] = ContextVar("telha_after_step", default=0)
 """For `FlowCall.after`. A task inherits it from its creator."""
@@ -42,7 +41,8 @@ class Branches:
     def __init__(self, replay: OverlappingReplay) -> None:
         self._replay, self._calls = replay, replay.calls
         self._own_task = asyncio.current_task()
-        self._tasks: WeakSet[asyncio.Task[Any]] = WeakSet()
+        self._tasks: set[asyncio.Task[Any]] = set()
+        """The branches that have made a call, until they end."""
         self._running: set[FlowCall] = set()
         """The calls whose functions are running."""
         self._failing: set[FlowCall] = set()
@@ -58,7 +58,7 @@ class Branches:
         """Lets one step at a time wait for its turn, so that a write does not wake thousands."""
         self._sleepers: list[_Sleeper] = []
         self._replayed: list[_Sleeper] = []
-        self._is_closed = False
+        self._is_closed = self._has_stalled = False
         _after.set(0)
         branch_position.set(None)
 
@@ -78,12 +78,12 @@ class Branches:
         """Return the stored step of any call, if finding it does not block."""
         if self.is_in_branch:
             branch_position.set((step_type, name, digest))
-        if self._writes or self._is_closed:
-            return None
-        call = self._new_call(name, digest)
-        if (step := self._replay.take_for(call, (step_type, name, digest))) is None:
+        call, identity = self._new_call(name, digest), (step_type, name, digest)
+        await self._until(lambda: not (self._writes and self._replay.may_take(identity)), call)
+        if self._writes or self._is_closed or (step := self._replay.take_for(call, identity)) is None:
             return None
         self._follow(call)
+        self._notify()
         if step.overlaps and self._replay.is_checked:
             await self._in_reverse_order(step)
         elif call.is_branch and not step.overlaps:
@@ -99,8 +99,12 @@ class Branches:
         await turn
 
     async def raise_stored(self, step: Step) -> None:
-        """Raise the error of a stored step, once no sibling is running."""
+        """Raise the error of a stored step as it was first raised: after the earlier steps, and while none runs."""
         call = self._new_call(step.name, None)
+        call.order = step.number
+        if step.overlaps:
+            await self._until_replayed(lambda: self._replay.is_due(step), call)
+            self._write_later(lambda: None)  # while the error was recorded, branches that were finishing could do so
         self._failing.add(call)
         try:
             await self._until(self._is_idle, call)
@@ -112,6 +116,13 @@ class Branches:
         finally:
             self._failing.discard(call)
             self._notify()
+
+    async def _until_replayed(self, is_ready: Callable[[], bool], call: FlowCall) -> None:
+        try:
+            async with asyncio.timeout(STALL_SECS):
+                await self._until(lambda: self._has_stalled or is_ready(), call)
+        except TimeoutError:
+            self._has_stalled = True
 
     # New steps
 
@@ -131,7 +142,10 @@ class Branches:
             if step.ended_at is not None:
                 return step
             value = await self._run(call, run)
-            return await self._submit(lambda: end(replay.resume(call), value))
+            step = await self._submit(lambda: end(replay.resume(call), value))
+            if call.is_cancelled:
+                raise asyncio.CancelledError
+            return step
         except asyncio.CancelledError:
             self._on_cancelled(call)
             raise
@@ -141,19 +155,19 @@ class Branches:
     async def _run(self, call: FlowCall, run: Callable[[], Awaitable[Any]]) -> Any:
         self._running.add(call)
         try:
-            if len(self._calls) > 1:
-                await asyncio.sleep(0)  # its siblings begin first, since they would have to wait for its write
             token = running_call.set(call)
             try:
                 with tracing.use_span(call.span):
-                    return await run()
+                    return await (run() if self._replay.stretch is None else self._shielded(call, run))
             finally:
                 running_call.reset(token)
         except Exception as error:
+            if call.is_cancelled:
+                raise asyncio.CancelledError from None
             call.error = error
             self._running.discard(call)
             await self._record_error(call)
-            if call.is_branch or self._replay.is_overlapping:
+            if call.is_branch or self._replay.stretch is not None:
                 self._replay.raised.append(RaisedError(error, call.task))
             raise
         except BaseException as error:
@@ -164,16 +178,47 @@ class Branches:
         finally:
             self._running.discard(call)
 
+    async def _shielded(self, call: FlowCall, run: Callable[[], Awaitable[Any]]) -> Any:
+        """Await a function in a task of its own, so that it is stored even if a sibling's error cancels its call."""
+        inner, lost = asyncio.create_task(_outcome_of(run)), None
+        while not inner.done():
+            try:
+                await asyncio.wait([inner])
+            except asyncio.CancelledError:
+                if not self._is_cut_short():
+                    inner.cancel()
+                    call.is_cancelled |= inner.done()
+                elif lost is None:  # a `TaskGroup` cancels only once, so it would not pass on the job's timeout
+                    call.is_cancelled, lost = True, asyncio.ensure_future(self._replay.job.lost)
+                    lost.add_done_callback(inner.cancel)
+        if lost is not None:
+            lost.cancel()
+        value, error = inner.result()
+        del inner  # the traceback refers to this frame
+        if error is None:
+            return value
+        try:
+            raise error
+        finally:
+            del error
+
+    def _is_cut_short(self) -> bool:
+        """Whether a cancellation comes from a sibling's error, and not from a timeout or the worker."""
+        replay = self._replay
+        if (stretch := replay.stretch) is None or self._is_closed or replay.job.lost:
+            return False
+        return stretch.has_failed_branch or any(each.task is self._own_task for each in replay.raised)
+
     async def _record_error(self, call: FlowCall) -> None:
         """Record the errors of all siblings together, so that each is raised, in the order of the calls."""
         self._failing.add(call)
         self._notify()
         await self._until(self._is_idle, call)
         if self._is_closed:
-            self._submit(self._replay.drop, call).cancel()
+            self._write_later(self._replay.drop, call)
             raise Suspended
         if call.error is not None:
-            self._submit(self._replay.fail_calls, [each for each in self._calls if each in self._failing]).cancel()
+            self._write_later(self._replay.fail_calls, [each for each in self._calls if each in self._failing])
             await self._until(self._is_idle, call)
         self._replay.raise_if_halted()
 
@@ -190,7 +235,7 @@ class Branches:
             await self._await_turn(call, lambda: self._may_begin() and not self._steps_in_progress)
             return await self._submit(blocking)
         except Exception as error:
-            if replay.is_overlapping:
+            if replay.stretch is not None:
                 replay.raised.append(RaisedError(error, call.task))
             raise
         finally:
@@ -202,14 +247,26 @@ class Branches:
             self._replay.reject_nested(name, outer)
         task = asyncio.current_task()
         call = FlowCall(name, digest, task, task is not self._own_task, _after.get(), next(self._orders))
-        if task is not None and call.is_branch:
+        if task is not None and call.is_branch and task not in self._tasks:
             self._tasks.add(task)
+            task.add_done_callback(self._on_branch_ended)
         return call
+
+    def _on_branch_ended(self, task: asyncio.Task[Any]) -> None:
+        """Reading the exception also keeps asyncio from logging Suspended for a task that is never awaited."""
+        self._tasks.discard(task)
+        has_failed = not task.cancelled() and task.exception() is not None
+        if (stretch := self._replay.stretch) is not None:
+            stretch.has_cancellation |= task.cancelled() and stretch.has_error
+            stretch.has_failed_branch |= has_failed
+            stretch.has_error |= has_failed
 
     async def _enter(self, name: str, digest: str | None) -> FlowCall:
         call, replay = self._new_call(name, digest), self._replay
-        if replay.has_error and not replay.expects(call):
-            await asyncio.sleep(CANCELLATION_SECS)
+        if not self._writes and replay.was_cancelled(call):
+            if call.is_branch:  # waiting for the error could deadlock, since the branch may hold a semaphore
+                raise asyncio.CancelledError
+            await self._until_replayed(lambda: False, call)
         if self._calls:
             replay.begin_stretch()
         self._calls[call] = None
@@ -218,7 +275,7 @@ class Branches:
 
     async def _let_siblings_call(self, call: FlowCall) -> None:
         """Tasks that were created together make their calls before any of their steps begins."""
-        if call.is_branch or self._replay.unused:
+        if call.is_branch or self._replay.stretch is not None:
             await asyncio.sleep(0)
 
     async def _await_turn(self, call: FlowCall, may_begin: Callable[[], bool]) -> None:
@@ -230,24 +287,23 @@ class Branches:
             await self._until(may_begin, call)
         if self._is_closed:
             raise Suspended
+        if len(self._calls) > 1:  # another call may have ended the stretch since this one arrived
+            replay.begin_stretch()
         call.is_last_branch = len(self._calls) == 1 and not self._has_other_branch(call.task)
         call.is_only_step, replay.caller = self._steps_in_progress == 1, call
 
     def _has_other_branch(self, task: asyncio.Task[Any] | None) -> bool:
-        if not self._tasks:
-            return False
-        others = (each for each in self._tasks if each is not task)
-        self._tasks.difference_update([*takewhile(lambda each: each.done(), others)])
-        return any(each is not task for each in self._tasks)
+        return any(each is not task and not each.done() for each in self._tasks)
 
     def _follow(self, call: FlowCall) -> None:
         if not call.is_branch and call.after != self._replay.unused.after:
             _after.set(self._replay.unused.after)
 
     def _on_cancelled(self, call: FlowCall) -> None:
-        if self._replay.has_error:
-            self._submit(self._replay.drop, call).cancel()
-        elif call.step is not None or (self._writes and self._replay.caller is call):
+        if (stretch := self._replay.stretch) is not None and self._is_cut_short():
+            stretch.has_cancellation = True
+            self._write_later(self._replay.drop, call)
+        elif call.step is not None or call.is_cancelled or (self._writes and self._replay.caller is call):
             self._replay.interrupted = call
 
     def _leave(self, call: FlowCall) -> None:
@@ -267,7 +323,7 @@ class Branches:
     def require_outside_stretch(self, method: str, name: str) -> None:
         """Halt if the answer to a declaration could depend on the order of calls."""
         task = asyncio.current_task()
-        is_branch = self._replay.is_overlapping and (task is not self._own_task or self._has_other_branch(task))
+        is_branch = self._replay.stretch is not None and (task is not self._own_task or self._has_other_branch(task))
         if is_branch or any(each is not running_call.get() for each in self._calls):
             problem = f"flow.{method}({name!r}) is called while steps overlap; call it before the branches begin"
             self._replay.halt(InvalidStep(problem))
@@ -305,8 +361,12 @@ class Branches:
             self._start_write()
         return result
 
+    def _write_later(self, blocking: Callable[..., object], *args: Any) -> None:
+        """Like `_submit`, for a function that reports its errors by halting the run."""
+        self._submit(blocking, *args).cancel()
+
     def _start_write(self) -> None:
-        if self._executor is None and self._replay.is_overlapping:
+        if self._executor is None and self._replay.stretch is not None:
             self._executor = LoopExecutor(0)  # the default one may be full of the steps' own functions
         self._write = asyncio.get_running_loop().run_in_executor(self._executor, self._writes[0][0])
         self._write.add_done_callback(self._on_written)
@@ -327,12 +387,12 @@ class Branches:
     # Ending the run
 
     async def close(self, *, is_cancelled: bool) -> None:
-        """Begin no more steps. Let the running ones end, unless the job is being cancelled."""
+        """Begin no more steps. Let overlapping ones end, unless the job is being cancelled."""
         self._is_closed = True
         try:
-            while not is_cancelled and (self._calls or self._writes):
+            if not is_cancelled:
                 self._notify()
-                await self._until(lambda: not self._calls and not self._writes)
+                await self._until(lambda: not self._writes and not (self._calls and self._replay.stretch))
         finally:
             self._abort()
 
@@ -347,8 +407,6 @@ class Branches:
         if self._executor is not None:
             self._executor.shutdown()
             self._executor = None
-        for task in self._tasks:
-            task.add_done_callback(_ignore_unwinding)
 
 
 def _wake(sleepers: list[_Sleeper]) -> None:
@@ -358,7 +416,9 @@ def _wake(sleepers: list[_Sleeper]) -> None:
     sleepers.clear()
 
 
-def _ignore_unwinding(task: asyncio.Task[Any]) -> None:
-    """Keep asyncio from logging Suspended for a task that the workflow had yet to await."""
-    if not task.cancelled():
-        task.exception()
+async def _outcome_of(run: Callable[[], Awaitable[Any]]) -> tuple[Any, BaseException | None]:
+    """A task changes some exceptions, and lets SystemExit stop the loop."""
+    try:
+        return await run(), None
+    except BaseException as error:  # noqa: BLE001  # the caller raises it
+        return None, error

@@ -34,6 +34,8 @@ class FlowCall:
     items: StepItems | None = None
     error: Exception | None = None
     """What its function has raised, until that is recorded."""
+    is_cancelled: bool = False
+    """Whether its task was cancelled while its function went on."""
 
 
 running_call: ContextVar[FlowCall | None] = ContextVar("telha_running_call", default=None)

@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-import asyncio
 from collections.abc import Iterable, Sequence
 from contextlib import AbstractContextManager, suppress
 from typing import Any, NoReturn
-from weakref import ref
 
 from telha_queue.transaction import Transaction
 from telha_queue.worker import Job
@@ -16,11 +14,14 @@ from telha_queue.workflows.input_order import has_input
 from telha_queue.workflows.inputs import Call
 from telha_queue.workflows.overlap.calls import FlowCall, RaisedError, running_call
 from telha_queue.workflows.overlap.output import SharedOutput, StepItems
+from telha_queue.workflows.overlap.stretch import Callers, FirstRound, Stretch
 from telha_queue.workflows.overlap.unused import Identity, UnusedSteps, identity_of
 from telha_queue.workflows.replay import InvalidStep, Replay, StepMismatch, Suspended
 from telha_queue.workflows.steps import Step
 
-_TELL_APART = "pass the item as an argument of the step, or give the steps different names"
+_TELL_APART = "pass the item, or the round of a loop, as an argument of the step, or give the steps different names"
+_LAST_SIBLING = "last_sibling"
+"""In a stored exception: the number of the last error that was raised together with it."""
 ONE_AT_A_TIME = "only flow.step may overlap, so wait in one branch at a time, or make each branch a child workflow"
 
 
@@ -35,29 +36,35 @@ class OverlappingReplay(Replay):
         """Those in progress, in order. Only the event loop changes this."""
         self.caller: FlowCall
         """The call for which `begin` runs."""
-        self.is_overlapping = False
-        """Whether the run is in a stretch."""
-        self.has_error = False
-        """Whether a step of the stretch has raised, or will when it is replayed. That may cancel other branches."""
+        self.stretch: Stretch | None = None
         self.raised: list[RaisedError] = []
+        """The errors that no step is known to handle."""
         self.unused = UnusedSteps()
         self.interrupted: FlowCall | None = None
         """A call whose step has neither returned nor raised an error, after which no other may begin."""
-        self._running: set[FlowCall] = set()
+        self._begun: set[FlowCall] = set()
+        """The calls whose steps have begun, and whose outcomes are not yet recorded."""
         self._highest = 0
-        self._tasks: dict[Identity, ref[asyncio.Task[Any]]] = {}
-        self._unproven: set[Identity] | None = None
+        self._turn_takers = Callers()
+        self._first_round: FirstRound | None = None
+        self._resets_attempts = True
+        """Whether the step that is being stored does so, or else the last one has."""
         super().__init__(job, checkpoints, **options)
         self._shared: SharedOutput | None = None
         if isinstance(self._output, OutputWriter):
             self._output = self._shared = SharedOutput(self._output)
         checkpoints.before_save = self._before_checkpoint
 
+    @property
+    def has_error(self) -> bool:
+        """See `Stretch.has_error`."""
+        return (stretch := self.stretch) is not None and stretch.has_error
+
     # Matching calls to the stored steps
 
     def take_in_sequence(self, step_type: str, name: str, digest: str) -> Step | None:
         """Like `take_for`, but faster, for the workflow's own task while nothing overlaps."""
-        if self.is_overlapping or self.calls or self.raised or not self._ahead or self._ahead[0].overlaps:
+        if self.stretch or self.calls or self.raised or not self._ahead or self._ahead[0].overlaps:
             return None
         step = self.take(step_type, name, digest)
         if step is not None and self._shared is not None:
@@ -71,16 +78,21 @@ class OverlappingReplay(Replay):
         self._enter_stretch()
         if (step := self._take_unused(call, identity, may_be_open=False)) or (step := self.take(*identity)):
             with self.halting():
-                self._on_found(call, step)
+                self._on_stored_step(call, step)
         return step
 
-    def expects(self, call: FlowCall) -> bool:
-        """Whether a call is new, or resembles a stored step that comes next. Does not block."""
-        if not self._ahead:
-            return True
-        compares_input = call.digest is not None and call.is_branch
-        candidates = (each for each in (self._ahead[0], *self.unused) if each.name == call.name)
-        return any(not compares_input or has_input(each, call.digest or "") for each in candidates)
+    def may_take(self, identity: Identity) -> bool:
+        """Whether `take_for` may find a step. Does not block."""
+        return bool(self._ahead) or self.unused.has(identity)
+
+    def was_cancelled(self, call: FlowCall) -> bool:
+        """Whether the workflow has gone on without a call, because an error cancelled its task. Does not block."""
+        self._enter_stretch()
+        if self.stretch is None or not self._ahead or not self._ahead[0].follows_cancellation:
+            return False
+        if not call.is_branch and call.name == self._ahead[0].name:
+            return False
+        return not any(each.name == call.name and call.digest in (None, identity_of(each)[2]) for each in self.unused)
 
     def may_have_stored(self, name: str) -> bool:
         """Whether a call may still find a step that has ended. Does not block."""
@@ -102,8 +114,8 @@ class OverlappingReplay(Replay):
 
     def _on_set_aside(self, step: Step) -> None:
         self._highest = max(self._highest, step.number)
-        self.is_overlapping |= step.overlaps
-        self.has_error |= step.overlaps and step.exception is not None
+        if step.overlaps:
+            self.begin_stretch().has_error |= step.exception is not None
         if self._shared is not None:
             self._shared.expect(step.emitted)
 
@@ -133,8 +145,8 @@ class OverlappingReplay(Replay):
                 del self._ahead[index]
                 self._on_set_aside(step)
                 return step
-        if self.is_overlapping:
-            raise self._mismatch(f"reached {step_type} {name!r}{' with another input' * has_same_name}")
+        if self.stretch is not None:
+            raise self._mismatch(f"reached {step_type} {name!r}{' with another input' if has_same_name else ''}")
         return None
 
     def _find(self, step_type: str, name: str, digest: str, call: Call | None) -> Step:
@@ -144,38 +156,57 @@ class OverlappingReplay(Replay):
         if step is None and self._ahead and caller.is_branch:
             step = self._take_later(caller, identity)
         if step is None and not self._ahead:
-            self._before_new(caller, step_type)
+            return self._create_for(caller, step_type, digest)
         step = step or super()._find(step_type, name, digest, call)
-        self._on_found(caller, step)
+        self._on_stored_step(caller, step)
         return step
 
-    def _before_new(self, call: FlowCall, step_type: str) -> None:
-        self._last_number = max(self._last_number, self._highest)
-        # Unused steps may belong to a task that has yet to start, so only a step that runs alone gives them up.
-        may_skip = step_type != "step" or self.has_error or not self.unused
-        if self.is_overlapping and may_skip and call.is_last_branch and not call.is_branch:
-            self._end_stretch(self._last_number, f"reached {step_type} {call.name!r}")
-        if step_type != "step" and self.unused.open_step is not None:
-            raise self._open_step_mismatch(f"reached {step_type} {call.name!r}")
-
-    def _on_found(self, call: FlowCall, step: Step) -> None:
-        if step.ended_at is not None and not step.overlaps:
-            if self.is_overlapping and not call.is_branch:
+    def _on_stored_step(self, call: FlowCall, step: Step) -> None:
+        if not step.overlaps and (step.ended_at is not None or len(self.calls) == 1):
+            if self.stretch is not None and not call.is_branch:
+                self.stretch.has_error |= step.follows_cancellation
                 self._end_stretch(step.number - 1, f"reached {step.type} {step.name!r}")
             self.raised.clear()
             if self._shared is not None:
                 self._shared.forget_repeats()
-        if self.is_overlapping and (step.overlaps or step.ended_at is None):
-            for each in [*self._running] if len(self._running) == 1 else ():  # it may have begun before the stretch
-                if each.step is not None:
-                    self._claim(each, each.step)
-            self._claim(call, step)
-        elif call.is_branch:
             self._warn_if_alike(call, step)
+        elif self.stretch is not None:
+            self.stretch.callers.replace(step, call.task)
 
-    def _claim(self, call: FlowCall, step: Step) -> None:
+    def _create_for(self, call: FlowCall, step_type: str, digest: str) -> Step:
+        action, follows_cancellation = f"reached {step_type} {call.name!r}", False
+        self._last_number = max(self._last_number, self._highest)
+        # Unused steps may belong to a task that has yet to start, so only a step that runs alone gives them up.
+        may_skip = step_type != "step" or self.has_error or not self.unused
+        if self.stretch is not None and may_skip and call.is_last_branch and not call.is_branch:
+            follows_cancellation, self.raised = self.stretch.has_cancellation, []
+            self.store_errors()
+            self._end_stretch(self._last_number, action)
+        if step_type != "step" and self.unused.open_step is not None:
+            raise self._open_step_mismatch(action)
+        step = self._create(step_type, call.name, digest)
+        if self.stretch is None:
+            self._on_step_in_turn(call, step)
+        else:
+            self._reject_alike(self.stretch, call, step)
+        return step._replace(follows_cancellation=True) if follows_cancellation else step
+
+    def _on_step_in_turn(self, call: FlowCall, step: Step) -> None:
+        """A step outside a stretch handles every earlier error, and has attempts of its own."""
+        self.raised.clear()
+        if not self._resets_attempts:
+            self._resets_attempts = True
+            with self.writing(is_progress=True):
+                pass
+        self._warn_if_alike(call, step)
+
+    def _reject_alike(self, stretch: Stretch, call: FlowCall, step: Step) -> None:
         """Reject equal calls from different tasks, since a replay could not tell which value belongs to which."""
-        if call.task is not None and self._tasks.setdefault(identity_of(step), ref(call.task))() is not call.task:
+        if len(self._begun) == 1:  # that step may have begun before the stretch
+            [first] = self._begun
+            assert first.step is not None
+            stretch.callers.replace(first.step, first.task)
+        if stretch.callers.replace(step, call.task) is not None:
             raise InvalidStep(
                 f"{step.type} {step.name!r} is called with the same arguments from different asyncio tasks, "
                 f"so a replay could exchange the values; {_TELL_APART}"
@@ -183,20 +214,22 @@ class OverlappingReplay(Replay):
 
     def _warn_if_alike(self, call: FlowCall, step: Step) -> None:
         """Branches that take turns are matched by position, which works only while they arrive in the same order."""
-        if call.task is None:
-            return
-        other = self._tasks[identity]() if (identity := identity_of(step)) in self._tasks else None
-        self._tasks[identity] = ref(call.task)
-        if other is not None and other is not call.task and not other.done():
-            problem = "workflow %s (%s): different asyncio tasks call step %r with the same arguments, so a replay may "
+        earlier = self._turn_takers.replace(step, call.task) if call.is_branch else None
+        if earlier is not None and (task := earlier()) is not None and not task.done():
             self._warnings.warn(
-                "alike", problem + "exchange the values; %s", self.job.job_id, self.job.kind, step.name, _TELL_APART
+                "alike",
+                "workflow %s (%s): different asyncio tasks call step %r with the same arguments, "
+                "so a replay may exchange the values; %s",
+                self.job.job_id,
+                self.job.kind,
+                step.name,
+                _TELL_APART,
             )
 
-    def begin_stretch(self) -> None:
+    def begin_stretch(self) -> Stretch:
         """Mark the steps that end from now on. Does not block."""
-        if not self.is_overlapping:
-            self._tasks, self.is_overlapping = {}, True
+        stretch = self.stretch = self.stretch or Stretch()
+        return stretch
 
     def _end_stretch(self, last_number: int, action: str) -> None:
         if (open_step := self.unused.open_step) is not None:
@@ -205,10 +238,9 @@ class OverlappingReplay(Replay):
             self._skip(open_step)
         left = self.unused.end_stretch(last_number)
         if left and not self.has_error:
-            step, others = left[0], f" and {len(left) - 1} more" * (len(left) > 1)
-            self._report(f"no call has taken the overlapping step {step.number} ({step.name!r}){others}")
-        self.is_overlapping, self.has_error = len(self.calls) > 1, False
-        self._tasks, self.raised, self._unproven = {}, [], set()
+            others = f" and {len(left) - 1} more" if len(left) > 1 else ""
+            self._report(f"no call has taken the overlapping step {left[0].number} ({left[0].name!r}){others}")
+        self.stretch, self.raised, self._first_round = None, [], FirstRound(())
 
     def _skip(self, step: Step) -> None:
         self.unused.remove(step)
@@ -238,7 +270,7 @@ class OverlappingReplay(Replay):
     def blocks_to_begin(self) -> bool:
         """Whether `begin` may use the queue, or should give an error time to cancel the caller."""
         is_retracting = self._shared is not None and self._shared.blocks_to_begin
-        return super().blocks_to_begin or is_retracting or self.has_error
+        return super().blocks_to_begin or is_retracting or self.has_error or not self._resets_attempts
 
     def begin(self, step_type: str, name: str, digest: str = "", call: Call | None = None) -> Step:
         """See `Replay.begin`. The step of a function is then set aside in `caller`."""
@@ -247,13 +279,13 @@ class OverlappingReplay(Replay):
         step, caller = super().begin(step_type, name, digest, call), self.caller
         if step_type == "step" and step.ended_at is None:
             caller.step, caller.span, self._active, self.span = step, self.span, None, None
-            self._running.add(caller)
+            self._begun.add(caller)
             if self._shared is not None:
                 caller.items = StepItems()
                 caller.items.start = step.output
                 if caller.is_only_step:
                     self._shared.make_live(caller.items)
-            if self.is_overlapping:
+            if self.stretch is not None:
                 self._checkpoints.before_step(step.number, f"{name}\n{digest}")  # a sibling may get this number
         return step
 
@@ -265,10 +297,10 @@ class OverlappingReplay(Replay):
         """Make a call's step the active one, so that it can end, and return it with the next number."""
         step, call.step = call.step, None
         assert step is not None
-        self._running.discard(call)
+        self._begun.discard(call)
         self._active, self.span, self._last_number = step.name, call.span, max(self._last_number, self._highest)
         if self._shared is not None:
-            self._shared.step, self._shared.is_shared = call.items, self.is_overlapping
+            self._shared.step, self._shared.is_shared = call.items, self.stretch is not None
         if (number := self._last_number + 1) <= step.number:
             return step
         if call.span is not None:
@@ -277,17 +309,24 @@ class OverlappingReplay(Replay):
 
     def fail_calls(self, calls: Sequence[FlowCall]) -> None:
         """Record the errors of some functions. The run halts if any is to be retried, and otherwise all are raised."""
+        already_held = len(self._failures.held)
         for call in calls:
             error, call.error = call.error, None
             if error is not None:
                 with suppress(Suspended):
                     self.fail(self.resume(call), error)
+        for step, _ in self._failures.held[already_held:-1]:
+            assert step.exception is not None
+            step.exception[_LAST_SIBLING] = self._last_number
+
+    def is_due(self, failure: Step) -> bool:
+        """Whether the replay has taken the steps before a stored error, and those that were raised with it."""
+        return not self.unused.has_ended_up_to((failure.exception or {}).get(_LAST_SIBLING, failure.number))
 
     def fail(self, step: Step, error: Exception, invalid_signal: bytes | None = None) -> None:
         """See `Replay.fail`."""
-        if self.is_overlapping:
-            self.has_error = True
-            self._prove_later(identity_of(step))
+        if self.stretch is not None:
+            self.stretch.has_error = True
         self._highest = max(self._highest, step.number)
         try:
             super().fail(step, error, invalid_signal)
@@ -307,14 +346,10 @@ class OverlappingReplay(Replay):
     ) -> Step:
         """See `Replay.end`."""
         is_failure = step.exception is not None
-        if self.is_overlapping:
-            self._prove_later(*(() if is_failure else self._first_round()))
-            if is_failure:  # it may be withdrawn, so it must make no output final
-                step = step._replace(output=0, emitted="")
-            elif self._unproven:
-                self._unproven.discard(identity_of(step))
-        elif not is_failure:
-            self.raised = []
+        may_be_withdrawn = is_failure and any(each.error is self._failures.held[0][1] for each in self.raised)
+        self._resets_attempts = (self.stretch is None or self._ends_first_round(step)) and not may_be_withdrawn
+        if self.stretch is not None and is_failure:  # it may be deleted again, so it must make no output final
+            step = step._replace(output=0, emitted="")
         step = super().end(step, consumed_key, rows, **fields)
         self._highest = max(self._highest, step.number)
         if self._shared is not None and not (is_failure and step.overlaps):
@@ -328,7 +363,7 @@ class OverlappingReplay(Replay):
             self._shared.step = None
 
     def _encode(self, step: Step, **fields: Any) -> tuple[Step, bytes]:
-        if self.is_overlapping and step.type != "restart":
+        if self.stretch is not None and step.type != "restart":
             fields.update(overlaps=True, excludes_0_2=True)
             if self._shared is not None and step.exception is None:
                 fields["emitted"] = step.emitted + self._shared.checksums
@@ -340,37 +375,35 @@ class OverlappingReplay(Replay):
             super().put_open(tx, step)
 
     def _is_stopping(self) -> bool:
-        return super()._is_stopping() and not self._running
+        return super()._is_stopping() and not self._begun
 
     def _check_replay(self, action: str, digest: str = "") -> None:
         """In a stretch, the next action differs between runs. The test then fails if a stored step is not taken."""
-        if self._check is not None and self.is_overlapping:
+        if self._check is not None and self.stretch is not None:
             self._check.forget(self.job.job_id)
         else:
             super()._check_replay(action, digest)
 
     # Attempts
 
-    def _first_round(self) -> list[Identity]:
-        """Until a step is stored, return those that may have ended the last attempt."""
-        if self._unproven is not None:
-            return []
-        failed = [identity_of(self._history.failed)] if self._history.failed is not None else []
-        return failed + [("step", each.name, each.digest) for each in self.calls.copy() if each.digest is not None]
-
-    def _prove_later(self, *identities: Identity) -> None:
-        self._unproven = (self._unproven or set()).union(identities) if identities else self._unproven
+    def _ends_first_round(self, step: Step) -> bool:
+        if self._first_round is None:
+            identities = [("step", each.name, each.digest) for each in self.calls.copy() if each.digest is not None]
+            if self._history.failed is not None:
+                identities.append(identity_of(self._history.failed))
+            self._first_round = FirstRound(identities)
+        return self._first_round.is_complete_with(step)
 
     def writing(self, *, is_progress: bool = False) -> AbstractContextManager[Transaction]:
-        """A branch that loops must not keep a failing sibling alive, so only the whole first round resets attempts."""
-        return super().writing(is_progress=is_progress and not (self.is_overlapping and self._unproven))
+        """See `Replay.writing`."""
+        return super().writing(is_progress=is_progress and self._resets_attempts)
 
     # What the job asks of its workflow
 
     @property
     def is_in_step(self) -> bool:
         """See `Replay.is_in_step`."""
-        return bool(self._running) or super().is_in_step
+        return bool(self._begun) or super().is_in_step
 
     def on_emit(self, writer: OutputWriter, items: Sequence[bytes]) -> None:
         """See `RunningWorkflow`."""
@@ -380,15 +413,15 @@ class OverlappingReplay(Replay):
 
     def filter_progress(self, update: tuple[float, str | None]) -> bool:
         """See `Replay.filter_progress`."""
-        return super().filter_progress(update) and (bool(self._running) or not self.unused)
+        return super().filter_progress(update) and (bool(self._begun) or not self.unused)
 
     def _before_checkpoint(self, has_owner: bool) -> None:
-        if len(self._running) > 1 or (self._running and not has_owner):
+        if len(self._begun) > 1 or (self._begun and not has_owner):
             raise InvalidStep(
                 "a step that overlaps another cannot save a durable checkpoint, because a job has only one; "
                 "split the step, or run it in a child task"
             )
-        if self._shared is not None and self._running:
+        if self._shared is not None and self._begun:
             self._shared.on_checkpoint()
 
     # Ending the run
@@ -399,7 +432,7 @@ class OverlappingReplay(Replay):
 
     def conclude(self, value: Any, error: BaseException | None) -> Any:
         """See `Replay.conclude`."""
-        unended = [*self._running]
+        unended = [*self._begun]
         try:
             return super().conclude(value, error)
         finally:
@@ -412,7 +445,7 @@ class OverlappingReplay(Replay):
     def _check_ending(self, value: Any, error: BaseException | None) -> None:
         if self.interrupted is not None:
             self._active = self.interrupted.name
-        if error is None and self.is_overlapping and not self._ahead:
+        if error is None and self.stretch is not None and not self._ahead:
             self._end_stretch(self._highest, "returned")
         if isinstance(error, Exception):
             self._withdraw_errors(error)
@@ -427,11 +460,8 @@ class OverlappingReplay(Replay):
         for each in self.raised:
             if (step := self._failures.stored_step(each.error)) is None:
                 continue
-            if step.overlaps:
-                is_unhandled = each.is_part_of(ending) or each.has_escaped_its_task()
-            else:  # the branches take turns. No later step is stored, or `raised` would be empty
-                is_unhandled = each.has_escaped_its_task()
-            if is_unhandled:
+            # One that does not overlap is the last stored step, since another would have emptied `raised`.
+            if each.has_escaped_its_task() or (step.overlaps and each.is_part_of(ending)):
                 withdrawn.append(step)
                 self._failures.withdraw(each.error)
         if withdrawn:

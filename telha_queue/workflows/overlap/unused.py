@@ -46,6 +46,15 @@ class UnusedSteps:
         if step.ended_at is None:
             self.open_step = step
 
+    def has(self, identity: Identity) -> bool:
+        """Whether a step with this identity is left."""
+        return bool(self._by_identity.get(identity))
+
+    def has_ended_up_to(self, number: int) -> bool:
+        """Whether the current stretch has a step left that has ended, and has at most this number."""
+        first = next((step for step in self if step.ended_at is not None), None)
+        return first is not None and first.number <= number
+
     def take(self, identity: Identity, after: int) -> Step | None:
         """Remove and return the first step with this identity and a number above `after`, if any."""
         for step in self._by_identity.get(identity, ()):

@@ -1,0 +1,52 @@
+"""What a run knows about the steps that currently overlap."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Iterable
+from typing import Any
+from weakref import ref
+
+from telha_queue.workflows.overlap.unused import Identity, identity_of
+from telha_queue.workflows.steps import Step
+
+
+class Callers:
+    """The task that last made each distinct call. It keeps no task alive."""
+
+    def __init__(self) -> None:
+        self._tasks: dict[Identity, ref[asyncio.Task[Any]]] = {}
+
+    def replace(self, step: Step, task: asyncio.Task[Any] | None) -> ref[asyncio.Task[Any]] | None:
+        """Record a call, and return the task that made an equal one before, unless it is the same."""
+        if task is None:
+            return None
+        earlier, self._tasks[identity_of(step)] = self._tasks.get(identity_of(step)), ref(task)
+        return None if earlier is None or earlier() is task else earlier
+
+
+class Stretch:
+    """One stretch. See the package's docstring."""
+
+    def __init__(self) -> None:
+        self.callers = Callers()
+        self.has_error = False
+        """Whether a step or a branch has raised, or a step will when it is replayed. That may cut others short."""
+        self.has_failed_branch = False
+        """Whether a branch has ended with an exception, after which a `TaskGroup` cancels the others."""
+        self.has_cancellation = False
+
+
+class FirstRound:
+    """The steps that may have ended the last attempt: the one that failed, and those in progress at the first write.
+
+    A branch that loops must not keep a failing sibling alive, so the attempts are reset only once all are stored.
+    """
+
+    def __init__(self, identities: Iterable[Identity]) -> None:
+        self._unstored = set(identities)
+
+    def is_complete_with(self, step: Step) -> bool:
+        """Record that a step is being stored, and return whether none is left."""
+        self._unstored.discard(identity_of(step))
+        return not self._unstored
