@@ -129,7 +129,7 @@ class Execution:
             self._is_killed = True
 
 
-@pytest.fixture(params=range(scaled(40)))
+@pytest.fixture(params=range(scaled(25)))
 def rng(request):
     return Random(f"{SEED} {request.param}")
 

@@ -15,7 +15,7 @@ from typing import Any, TypeVar
 from telha_queue.worker.execution.event_loop import LoopExecutor
 from telha_queue.worker.monitoring import tracing
 from telha_queue.workflows.inputs import Call
-from telha_queue.workflows.overlap.calls import FlowCall, RaisedError, branch_position, running_call
+from telha_queue.workflows.overlap.calls import FlowCall, RaisedError, branch_position, branch_turns, running_call
 from telha_queue.workflows.overlap.replay import ONE_AT_A_TIME, OverlappingReplay
 from telha_queue.workflows.replay import InvalidStep, Suspended
 from telha_queue.workflows.steps import Step
@@ -250,6 +250,8 @@ class Branches:
         if task is not None and call.is_branch and task not in self._tasks:
             self._tasks.add(task)
             task.add_done_callback(self._on_branch_ended)
+        if (turns := branch_turns.get()) is not None:
+            call.turn = turns, turns.count
         return call
 
     def _on_branch_ended(self, task: asyncio.Task[Any]) -> None:

@@ -12,6 +12,19 @@ from telha_queue.workflows.steps import Step
 
 
 @dataclass(slots=True, eq=False)
+class Turns:
+    """Set in `branch_turns` by an integration that does the turns of one loop in different asyncio tasks.
+
+    A turn begins after the last has ended, so it may repeat that one's calls, as a single task may.
+    """
+
+    count: int = 0
+
+
+branch_turns: ContextVar[Turns | None] = ContextVar("telha_branch_turns", default=None)
+
+
+@dataclass(slots=True, eq=False)
 class FlowCall:
     """A call that is in progress."""
 
@@ -26,6 +39,7 @@ class FlowCall:
     """Its position among the calls of the run."""
     is_only_step: bool = False
     """Whether no other call of `AsyncFlow.step` was in progress when it began."""
+    turn: tuple[Turns, int] | None = None
     is_last_branch: bool = False
     """Whether no other call is in progress and no other branch is alive, so far as the flow has seen them."""
     step: Step | None = None
@@ -36,6 +50,10 @@ class FlowCall:
     """What its function has raised, until that is recorded."""
     is_cancelled: bool = False
     """Whether its task was cancelled while its function went on."""
+
+    def follows(self, turn: tuple[Turns, int] | None) -> bool:
+        """Whether this call belongs to a later turn of the same loop."""
+        return turn is not None and self.turn is not None and turn[0] is self.turn[0] and turn[1] < self.turn[1]
 
 
 running_call: ContextVar[FlowCall | None] = ContextVar("telha_running_call", default=None)

@@ -171,7 +171,7 @@ class OverlappingReplay(Replay):
                 self._shared.forget_repeats()
             self._warn_if_alike(call, step)
         elif self.stretch is not None:
-            self.stretch.callers.replace(step, call.task)
+            self.stretch.callers.replace(step, call)
 
     def _create_for(self, call: FlowCall, step_type: str, digest: str) -> Step:
         action, follows_cancellation = f"reached {step_type} {call.name!r}", False
@@ -205,8 +205,8 @@ class OverlappingReplay(Replay):
         if len(self._begun) == 1:  # that step may have begun before the stretch
             [first] = self._begun
             assert first.step is not None
-            stretch.callers.replace(first.step, first.task)
-        if stretch.callers.replace(step, call.task) is not None:
+            stretch.callers.replace(first.step, first)
+        if stretch.callers.replace(step, call) is not None:
             raise InvalidStep(
                 f"{step.type} {step.name!r} is called with the same arguments from different asyncio tasks, "
                 f"so a replay could exchange the values; {_TELL_APART}"
@@ -214,7 +214,7 @@ class OverlappingReplay(Replay):
 
     def _warn_if_alike(self, call: FlowCall, step: Step) -> None:
         """Branches that take turns are matched by position, which works only while they arrive in the same order."""
-        earlier = self._turn_takers.replace(step, call.task) if call.is_branch else None
+        earlier = self._turn_takers.replace(step, call) if call.is_branch else None
         if earlier is not None and (task := earlier()) is not None and not task.done():
             self._warnings.warn(
                 "alike",

@@ -7,6 +7,7 @@ from collections.abc import Iterable
 from typing import Any
 from weakref import ref
 
+from telha_queue.workflows.overlap.calls import FlowCall, Turns
 from telha_queue.workflows.overlap.unused import Identity, identity_of
 from telha_queue.workflows.steps import Step
 
@@ -15,14 +16,15 @@ class Callers:
     """The task that last made each distinct call. It keeps no task alive."""
 
     def __init__(self) -> None:
-        self._tasks: dict[Identity, ref[asyncio.Task[Any]]] = {}
+        self._last: dict[Identity, tuple[ref[asyncio.Task[Any]], tuple[Turns, int] | None]] = {}
 
-    def replace(self, step: Step, task: asyncio.Task[Any] | None) -> ref[asyncio.Task[Any]] | None:
-        """Record a call, and return the task that made an equal one before, unless it is the same."""
-        if task is None:
+    def replace(self, step: Step, call: FlowCall) -> ref[asyncio.Task[Any]] | None:
+        """Record a call, and return the task that made an equal one before, unless this call must come after it."""
+        if call.task is None:
             return None
-        earlier, self._tasks[identity_of(step)] = self._tasks.get(identity_of(step)), ref(task)
-        return None if earlier is None or earlier() is task else earlier
+        earlier, turn = self._last.get(identity_of(step), (None, None))
+        self._last[identity_of(step)] = ref(call.task), call.turn
+        return None if earlier is None or earlier() is call.task or call.follows(turn) else earlier
 
 
 class Stretch:
