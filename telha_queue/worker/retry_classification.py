@@ -160,6 +160,12 @@ def _longest_delay(errors: Iterable[Retry | Released]) -> float | None:
     return max((secs for each in errors if (secs := _clamped_secs(each, each.delay_secs)) is not None), default=None)
 
 
+def advise(error: BaseException, advice: Retry | Permanent) -> None:
+    """Classify a library's exception like `advice`, unless a rule names its class. `except` still sees the original."""
+    vars(error)[_ADVICE] = advice
+
+
+_ADVICE = "__telha_advice__"
 TRANSIENT = (LeaseConflict, StorageError, ConnectionError, TimeoutError, InterruptedError, BlockingIOError)
 TRANSIENT_TEXTS = (
     "read or write conflict",
@@ -241,7 +247,8 @@ class ErrorRules:
                 continue
             seen.add(id(error))
             if (is_retryable := self._match(error)) is not None:
-                verdicts.append((error, is_retryable))
+                advice = vars(error).get(_ADVICE)  # it has the delay
+                verdicts.append((advice if isinstance(advice, Retry) else error, is_retryable))
             elif isinstance(error, BaseExceptionGroup):
                 stack.extend(error.exceptions)
             elif error.__cause__ is not None:
@@ -255,6 +262,8 @@ class ErrorRules:
         if isinstance(error, (Permanent, Retry, Released)):
             return not isinstance(error, Permanent)
         for error_class in type(error).__mro__:
+            if error_class is Exception and _ADVICE in vars(error):  # more specific than a catch-all rule
+                return isinstance(vars(error)[_ADVICE], Retry)
             if error_class in (Exception, BaseException) and isinstance(error, BaseExceptionGroup):
                 return None  # a catch-all rule applies to the members
             if error_class in self.permanent:

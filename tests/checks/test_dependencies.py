@@ -16,6 +16,7 @@ EXTRAS = {
     "server/": "server",
     "contrib/celery/": "celery,client",
     "contrib/django/": "django",
+    "contrib/pydantic_ai/": "pydantic-ai",
     "engines/postgres/": "postgres",
     "postgres/": "postgres",
     "copying/postgres": "postgres",
@@ -35,6 +36,7 @@ DISTRIBUTIONS = {
     "grpc_health": "grpcio-health-checking",
     "grpc_reflection": "grpcio-reflection",
     "opentelemetry": "opentelemetry-api",
+    "pydantic_ai": "pydantic-ai-slim",
     # These are parts of a declared package, which requires a recent version of each.
     "asgiref": "django",
     "billiard": "celery",

@@ -1,0 +1,115 @@
+"""Gives each run of an agent, and each operation in it, an identity that is the same in a replay.
+
+The workflow's own task makes its runs in order, so they are numbered. Branches reach their runs in another order on
+replay. A run in a branch is therefore identified by its prompt, and by the last step and the last run of that branch.
+*Twins*, for which all that is equal, are numbered, and are rejected if a replay could start them in another order.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from collections import Counter
+from contextvars import ContextVar
+from dataclasses import dataclass, field
+from typing import Any
+from weakref import WeakKeyDictionary
+
+from telha_queue.workflows import AsyncFlow, InvalidStep
+from telha_queue.workflows.inputs import value_digest
+from telha_queue.workflows.overlap.calls import Turns, branch_position
+
+
+@dataclass(eq=False)
+class Run:
+    """One call of `Agent.run` or the like."""
+
+    owner: Runs
+    is_in_branch: bool
+    position: object
+    """What its branch has done last."""
+    order: int
+    wave: int
+    """Shared by the runs that start in one pass of the event loop, as those of one `gather` do."""
+    task_wave: int
+    """The first wave at which its task existed."""
+    turns: Turns
+    """Shared by the runs of one task. It lets a handler wait for the same signal after each reply of the model."""
+    key: str = ""
+    """Empty until its prompt is known."""
+    is_active: bool = False
+    _counts: Counter[tuple[object, ...]] = field(default_factory=Counter)
+
+    def next_key(self, *operation: object) -> tuple[object, ...]:
+        """Return the identity of the next operation with this description."""
+        self._counts[operation] += 1
+        return self.key, *operation, self._counts[operation]
+
+    def may_precede(self, twin: Run) -> bool:
+        """Whether this run could come before a twin that has come first."""
+        return self.order < twin.order or self.task_wave <= twin.wave < self.wave
+
+
+_last_run: ContextVar[Run | None] = ContextVar("telha_last_agent_run", default=None)
+_by_flow: WeakKeyDictionary[AsyncFlow, Runs] = WeakKeyDictionary()
+
+
+class Runs:
+    """The agents' runs in one call of a workflow's function. It must not refer to the flow, which is its weak key."""
+
+    def __init__(self) -> None:
+        self.by_id: dict[str | None, Run] = {}
+        """By the library's run id, which differs in a replay."""
+        self._twins: dict[str, list[Run]] = {}
+        self._count = self._wave = 0
+        self._is_wave_open = False
+        self._task_waves: WeakKeyDictionary[asyncio.Task[Any], int] = WeakKeyDictionary()
+        self._turns: WeakKeyDictionary[asyncio.Task[Any], Turns] = WeakKeyDictionary()
+
+    @staticmethod
+    def of(flow: AsyncFlow) -> Runs:
+        """Return those of a flow."""
+        return _by_flow.get(flow) or _by_flow.setdefault(flow, Runs())
+
+    def start(self, flow: AsyncFlow, run_id: str | None) -> Run:
+        """Record a run. Must be called in the task of the agent's caller."""
+        if run_id in self.by_id:
+            require_inactive(flow, self.by_id[run_id], run_id)
+        is_in_branch, position, task_wave = flow._branches.is_in_branch, None, 0
+        task = asyncio.current_task()
+        assert task is not None
+        if is_in_branch:
+            self._open_wave()
+            last = _last_run.get()  # it survives a restart
+            position = branch_position.get(), last.key if last is not None and last.owner is self else None
+            task_wave = self._task_waves.get(task, self._wave)
+        self._count += 1
+        turns = self._turns.setdefault(task, Turns())
+        run = self.by_id[run_id] = Run(self, is_in_branch, position, self._count, self._wave, task_wave, turns)
+        _last_run.set(run)
+        return run
+
+    def _open_wave(self) -> None:
+        if not self._is_wave_open:
+            self._wave, self._is_wave_open = self._wave + 1, True
+            asyncio.get_running_loop().call_soon(setattr, self, "_is_wave_open", False)
+            for task in asyncio.all_tasks():
+                self._task_waves.setdefault(task, self._wave)
+
+    def identify(self, flow: AsyncFlow, run: Run, agent_name: str, prompt: object) -> None:
+        """Set the key of a run."""
+        description = value_digest([agent_name, run.position, prompt if run.is_in_branch else None])
+        twins = self._twins.setdefault(description, [])
+        if twins and run.is_in_branch and run.may_precede(twins[-1]):
+            problem = (
+                f"agent {agent_name!r} is started with the same prompt at different times in different asyncio tasks, "
+                "so a replay could exchange the answers; vary the prompt, or first call a step with each task's item"
+            )
+            flow._replay.halt(InvalidStep(problem))
+        twins.append(run)
+        run.key = f"{description}.{len(twins)}"
+
+
+def require_inactive(flow: AsyncFlow, run: Run, run_id: str | None) -> None:
+    """Halt if two runs at once have one id, since their operations could not be told apart."""
+    if run.is_active:
+        flow._replay.halt(InvalidStep(f"two agent runs at once have the run_id {run_id!r}; give each its own, or none"))
