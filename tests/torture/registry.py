@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from tests.torture.agents import kills as agent_kills
 from tests.torture.api import arguments
 from tests.torture.clock import backoff, jumps
 from tests.torture.concurrency import contention, schedules, wakeups
@@ -54,6 +55,8 @@ HARNESSES: tuple[Harness, ...] = (
     kills.POSTGRES,
     kills.SHARED,
     kills.EMBEDDED,
+    agent_kills.POSTGRES,
+    agent_kills.SHARED,
     workflow_kills.POSTGRES,
     workflow_kills.SHARED,
     workflow_kills.POSTGRES_OUTPUT,

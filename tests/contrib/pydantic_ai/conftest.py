@@ -1,0 +1,23 @@
+"""Importing pydantic-ai takes seconds, so the quick suite runs only the first example of docs/guides/agents.md."""
+
+import gc
+import logging
+import os
+
+import pytest
+
+os.environ.setdefault("PYDANTIC_AI_NO_BANNER", "1")
+
+
+def pytest_ignore_collect(config):
+    return True if config.getoption("--quick") else None
+
+
+@pytest.fixture(autouse=True)
+def quiet_log(caplog):
+    """Suspending a workflow unwinds the library's tasks, none of which may be left with an unread exception."""
+    yield
+    gc.collect()
+    records = caplog.get_records("call") + caplog.records
+    noise = [each for each in records if each.levelno >= logging.WARNING and not each.name.startswith("telha_queue")]
+    assert [each.getMessage() for each in noise] == []

@@ -1,0 +1,211 @@
+"""Which errors of an agent are retried, when the app has no rules for them."""
+
+import asyncio
+import importlib
+import sys
+
+import pydantic_ai
+import pytest
+from pydantic_ai import Agent, CallDeferred, DeferredToolRequests, ModelRetry, UsageLimits, exceptions
+from pydantic_ai.exceptions import ModelHTTPError
+from pydantic_ai.models.fallback import FallbackModel
+from pydantic_ai.models.function import FunctionModel
+from pydantic_ai.models.openai import OpenAIChatModel
+from pydantic_ai.providers.openai import OpenAIProvider
+
+from telha_queue import App, AsyncFlow, JobState, QueueConfig
+from telha_queue.contrib.pydantic_ai import TelhaDurability
+from telha_queue.testing import ManualClock, memory_queue
+from telha_queue.worker import ErrorRules, Permanent, Retry, Throttled
+from tests.contrib.pydantic_ai.support import Counted, Script, answering
+from tests.torture.agents.chat import final_items
+from tests.torture.agents.model_server import ModelServer
+from tests.torture.agents.worker import emit_text
+from tests.workflows.harness import Run
+
+
+@pytest.fixture
+def clock():
+    return ManualClock()
+
+
+@pytest.fixture
+def queue(clock):
+    with memory_queue(QueueConfig(max_attempts=3, backoff_base_secs=0), clock) as queue:
+        yield queue
+
+
+def http_error(status_code, category=None, **options):
+    return ModelHTTPError.for_category(category, status_code=status_code, model_name="m", **options)
+
+
+def catching(agent, seen, **options):
+    async def workflow(flow):
+        try:
+            return await answering(agent, **options)(flow)
+        except Exception as error:  # noqa: BLE001
+            seen.append(error)
+        return await flow.wait("resume")
+
+    return workflow
+
+
+TRANSIENT = {
+    "429": lambda: http_error(429, exceptions.ModelRateLimitError),
+    "plain 429": lambda: http_error(429),
+    "500": lambda: http_error(500, exceptions.ModelServerError),
+    "plain 502": lambda: http_error(502),
+    "cut": lambda: exceptions.ModelConnectionError("m", "cut"),
+}
+FINAL = {  # the default rules would retry these texts
+    "400": lambda: http_error(400, exceptions.ModelRequestRejectedError, body="timeout is invalid"),
+    "plain 422": lambda: http_error(422, body="timeout is invalid"),
+    "quota": lambda: http_error(429, exceptions.ModelQuotaExceededError, body="rate limit"),
+    "behavior": lambda: exceptions.UnexpectedModelBehavior("timed out"),
+}
+
+
+@pytest.mark.parametrize("name", TRANSIENT)
+def test_transient_error_is_retried_before_the_caller_sees_it(queue, name):
+    script, seen = Script(errors=[TRANSIENT[name](), TRANSIENT[name]()]), []
+    assert (Run(queue, catching(script.agent(), seen)).result(), seen) == ("go #3", [])
+
+
+@pytest.mark.parametrize("name", [*TRANSIENT, *FINAL])
+def test_caller_sees_the_librarys_error_also_in_a_replay(queue, name):
+    make = (TRANSIENT | FINAL)[name]
+    script, seen = Script(errors=[make() for _ in range(9)]), []
+    run = Run(queue, catching(script.agent(), seen))
+    run.run()
+    run.signal("resume")
+    run.result()
+    assert script.requests == (3 if name in TRANSIENT else 1)
+    assert [(type(each), str(each)) for each in seen] == [(type(make()), str(make()))] * 2
+
+
+@pytest.mark.parametrize("name", FINAL)
+def test_uncaught_final_error_is_not_retried(queue, name):
+    script = Script(errors=[FINAL[name]()])
+    record = Run(queue, answering(script.agent())).run()
+    assert (record.dead_reason, script.requests) == ("not_retryable", 1)
+    assert type(FINAL[name]()).__name__ in record.last_error.splitlines()[0]
+
+
+def test_usage_limit_is_not_retried(queue):
+    workflow = answering(Script("a", "a").agent(Counted("a").tool), usage_limits=UsageLimits(request_limit=1))
+    record = Run(queue, workflow).run()
+    assert (record.dead_reason, record.attempts) == ("not_retryable", 1)
+
+
+@pytest.mark.parametrize(
+    ("rules", "requests"),
+    [(ErrorRules(permanent=(ModelHTTPError,)), 1), (ErrorRules(permanent=(Exception,), unknown="dead"), 2)],
+)
+def test_only_a_rule_that_names_the_class_overrides(queue, rules, requests):
+    script = Script(errors=[http_error(500)])
+    Run(queue, answering(script.agent())).run(rules=rules)
+    assert script.requests == requests
+
+
+def test_retry_after_is_honored(queue, clock):
+    script = Script(errors=[http_error(429, exceptions.ModelRateLimitError, headers={"retry-after": "77"})])
+    run = Run(queue, answering(script.agent()))
+    assert run.run().not_before == queue.now_us() + 77_000_000
+    clock.advance(77)
+    assert run.result() == "go #2"
+
+
+@pytest.mark.parametrize(("second", "state"), [("429", JobState.COMPLETED), ("400", JobState.DEAD)])
+def test_fallback_model_is_retried_if_one_model_may_recover(queue, second, state):
+    scripts = Script(errors=[FINAL["400"](), FINAL["400"]()]), Script(errors=[(TRANSIENT | FINAL)[second]()])
+    model = FallbackModel(*(FunctionModel(each.respond) for each in scripts), fallback_on=(ModelHTTPError,))
+    assert Run(queue, answering(Agent(model, name="support", capabilities=[TelhaDurability()]))).run().state is state
+
+
+@pytest.mark.parametrize(
+    ("error", "state", "attempts", "delay_secs"),
+    [
+        (Permanent("no"), JobState.DEAD, 1, 0),
+        (Retry(delay_secs=5), JobState.PENDING, 1, 5),
+        (Throttled(delay_secs=7), JobState.PENDING, 0, 7),
+    ],
+)
+def test_tool_chooses_its_outcome_and_its_sibling_runs_once(queue, clock, error, state, attempts, delay_secs):
+    script, failing, refund = Script("failing refund"), Counted("failing", error), Counted("refund")
+    run = Run(queue, answering(script.agent(failing.tool, refund.tool)))
+    record = run.run()
+    assert (record.state, record.attempts) == (state, attempts)
+    if state is JobState.DEAD:
+        run.retry()
+    else:
+        assert record.not_before == queue.now_us() + delay_secs * 1_000_000
+        clock.advance(delay_secs)
+    assert run.result() == "go failing2 refund1 #2"
+
+
+def test_unknown_error_of_a_tool_waits_for_a_slower_sibling(queue):
+    failing, refunds = Counted("failing", RuntimeError("bug")), []
+
+    async def refund() -> str:
+        refunds.append(None)
+        for _ in range(200):
+            await asyncio.sleep(0)  # sleep: takes no time
+        return "refunded"
+
+    run = Run(queue, answering(Script("failing refund").agent(failing.tool, refund)))
+    assert (run.result(), len(refunds)) == ("go failing2 refunded #2", 1)
+
+
+def test_control_flow_of_a_tool_is_stored_as_its_result(queue):
+    a, b = Counted("a", ModelRetry("timeout")), Counted("b", CallDeferred())
+    agent = Script("a", "b").agent(a.tool, b.tool, output_type=[str, DeferredToolRequests])
+
+    async def workflow(flow):
+        [call] = (await agent.run("go")).output.calls
+        await flow.wait("resume")
+        return call.tool_name
+
+    run = Run(queue, workflow)
+    assert run.run().last_error is None
+    run.signal("resume")
+    assert (run.result(), a.calls, b.calls) == ("b", 1, 1)
+
+
+@pytest.mark.parametrize(
+    ("value", "remedy"), [(object(), "convert to JSON"), ("x" * 2**20, "max_payload_bytes")], ids=[0, 1]
+)
+def test_unstorable_result_names_the_remedy(queue, value, remedy):
+    async def a():
+        return value
+
+    record = Run(queue, answering(Script("a").agent(a))).run()
+    assert record.dead_reason == "not_retryable"
+    assert remedy in record.last_error
+
+
+def test_faults_of_a_real_client_leave_the_stream_exact():
+    app, faults = App("unused"), ["429", "500", "cut"]
+
+    @app.workflow(output=str)
+    async def chat(flow: AsyncFlow) -> str:
+        provider = OpenAIProvider(base_url=server.url, api_key="unused")
+        provider.client.max_retries = 0
+        capabilities = [TelhaDurability(event_stream_handler=emit_text)]
+        async with Agent(OpenAIChatModel("mock", provider=provider), name="chat", capabilities=capabilities) as agent:
+            return (await agent.run("hello")).output
+
+    with ModelServer(lambda body: (["one ", "two"], [], faults.pop(0) if faults else None)) as server, app.testing():
+        run = chat.enqueue()
+        assert run.result(timeout_secs=3600) == "".join(final_items(run.output())) == "one two"
+    assert faults == []
+
+
+@pytest.mark.parametrize("version", ["2.84.9", "3.0.0", None])
+def test_missing_or_unsupported_library_is_reported(monkeypatch, version):
+    monkeypatch.setattr(pydantic_ai, "__version__", version)
+    if version is None:
+        monkeypatch.setitem(sys.modules, "pydantic_ai", None)
+    for name in ("telha_queue.contrib.pydantic_ai", "telha_queue.contrib.pydantic_ai.version"):
+        monkeypatch.delitem(sys.modules, name)
+    with pytest.raises(ImportError, match=f"2.85 or a later 2.x, not {version}: " if version else "pydantic-ai extra"):
+        importlib.import_module("telha_queue.contrib.pydantic_ai")
