@@ -53,7 +53,9 @@ def test_all_examples_are_collected() -> None:
 
 
 @pytest.mark.parametrize(("program", "output"), EXAMPLES)
-@pytest.mark.matrix(keep=["getting-started-1", "tasks-1", "workflows-1", "schedules-1", "server-1", "postgres-1"])
+@pytest.mark.matrix(
+    keep=["agents-1", "getting-started-1", "tasks-1", "workflows-1", "schedules-1", "server-1", "postgres-1"]
+)
 def test_example_output(shared_directory: Path, program: str, output: str, request, monkeypatch) -> None:
     if "DATABASE_URL" in program:
         monkeypatch.setenv("DATABASE_URL", request.getfixturevalue("database_url"))
