@@ -20,6 +20,7 @@ from tests.compat import (
     stored_documents,
     stored_export,
     stored_output,
+    stored_overlap,
 )
 from tests.compat.stored_postgres import load
 from tests.compat.stored_queue import ACME, CONFIG, STORED
@@ -119,6 +120,19 @@ def test_stored_dismissed_guard_enqueues_nothing(app):
     stored_deaths.declare(app, effects := [])
     assert [job.kind for job in run_due(app.queue, app.tasks)] == ["telha.guard"]
     assert (effects, [job.kind for job in app.queue.list()]) == ([], ["parse"])
+
+
+@pytest.mark.parametrize("app", ["format_1_overlap"], indirect=True)
+def test_stored_overlapping_steps_and_postponed_reaction_continue(app):
+    trip = stored_overlap.declare(app, effects := [])
+    stored_deaths.declare(app, effects)
+    assert app.queue.list(ACME, kinds="report") == []
+    app.queue.remove_limit("backlog")
+    handle = trip.handle(app.queue.list(ACME, kinds="trip")[0].job_id)
+    handle.signal("end", True)
+    run_due(app.queue, app.tasks)
+    assert (handle.result(0), [item.value for item in handle.output()]) == (["hotel", "car"], ["searching"])
+    assert effects == [("failed", "unreadable")]
 
 
 def test_clean_up_waits_only_for_the_stored_handler_that_has_not_stopped(tmp_path):
