@@ -1,1 +1,1 @@
-"""Integrations with other frameworks. Each needs its framework installed, and uses only the public API."""
+"""Integrations with other frameworks. Each needs its framework installed."""
