@@ -40,7 +40,7 @@ system-packages:
 .venv/.installed: pyproject.toml .venv/.made
 	@$(SYSTEM) $(TELHA_ROCKSDB) ldb || true # only some tests need it, and they report its absence
 	@echo "telha-queue: installing runtime and test dependencies" >&2
-	@$(INSTALL) ".[test]"
+	@$(INSTALL) ".[test,test-examples]"
 	@touch $@ .venv/.cli
 
 .venv/.lint: .venv/.installed

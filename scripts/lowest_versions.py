@@ -9,7 +9,7 @@ import tomllib
 from collections.abc import Iterator
 from pathlib import Path
 
-DEVELOPMENT_EXTRAS = {"bench", "dev", "docs", "peers", "test", "typecheck", "wheels"}
+DEVELOPMENT_EXTRAS = {"bench", "dev", "docs", "peers", "test", "test-examples", "typecheck", "wheels"}
 TEST_MINIMUMS = ["anyio>=4.10"]  # the test tools cannot be installed with the declared minimum
 
 PROJECT = tomllib.loads((Path(__file__).parents[1] / "pyproject.toml").read_text())

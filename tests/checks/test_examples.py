@@ -7,6 +7,7 @@ import re
 import subprocess
 import sys
 from collections.abc import Iterator
+from importlib.util import find_spec
 from pathlib import Path
 
 import pytest
@@ -57,6 +58,8 @@ def test_all_examples_are_collected() -> None:
     keep=["agents-1", "getting-started-1", "tasks-1", "workflows-1", "schedules-1", "server-1", "postgres-1"]
 )
 def test_example_output(shared_directory: Path, program: str, output: str, request, monkeypatch) -> None:
+    if "from agents import" in program and find_spec("agents") is None:
+        pytest.skip("the extra test-examples is not installed")
     if "DATABASE_URL" in program:
         monkeypatch.setenv("DATABASE_URL", request.getfixturevalue("database_url"))
     result = run_example(program, shared_directory)
