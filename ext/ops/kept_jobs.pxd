@@ -9,7 +9,7 @@ from libcpp.string cimport string
 
 from ops.dependencies cimport DEPENDENT_AT, LINK_BYTES, find_without_lock, is_awaited
 from ops.unique cimport encode_unique_row, owns_unique_key
-from record.keys cimport COMPLETED, DEAD, JOB_ID_BYTES, LEASED, PENDING, key_state
+from record.keys cimport DEAD, JOB_ID_BYTES, LEASED, PENDING, key_state
 from record.record cimport RecordView, Row, equal, is_nil, text
 from storage.rocksdb cimport PinnableSlice
 from storage.storage cimport CODE_NOT_FOUND, LINKS, UNIQUE, ColumnFamily, Status
@@ -43,7 +43,7 @@ cdef inline bint must_keep(
     """Whether a unique key, a dependent or a workflow still needs a finished job."""
     return (
         _holds_timed_key(store, row, job, now_us)
-        or (job.state == COMPLETED and known.may_exist and _is_result_needed(store, job, known))
+        or (known.may_exist and _is_outcome_needed(store, job, known))
         or is_needed_dead(store, job, counts_guards=True)
         or (
             not is_nil(job.idempotency_key)
@@ -76,7 +76,7 @@ cdef inline bint _holds_timed_key(Store* store, const Row& row, const RecordView
     return owner.size() == JOB_ID_BYTES and memcmp(owner.data(), row.job_id(), JOB_ID_BYTES) == 0
 
 
-cdef inline bint _is_result_needed(Store* store, const RecordView* job, KnownDependents* known) noexcept nogil:
+cdef inline bint _is_outcome_needed(Store* store, const RecordView* job, KnownDependents* known) noexcept nogil:
     """This ignores `has_dependents`, which a dependent does not set on a job that has finished before it."""
     cdef Cursor links
     cdef char[LINK_BYTES] prefix
@@ -84,14 +84,14 @@ cdef inline bint _is_result_needed(Store* store, const RecordView* job, KnownDep
     links.set_source(LINKS, NULL)
     links.open(store, prefix, DEPENDENT_AT)
     while links.valid():
-        if links.key().size() == LINK_BYTES and _reads_results(store, links.key().data() + DEPENDENT_AT, known):
+        if links.key().size() == LINK_BYTES and _reads_outcomes(store, links.key().data() + DEPENDENT_AT, known):
             return True
         links.next()
     return not links.status().ok()
 
 
-cdef inline bint _reads_results(Store* store, const char* dependent_id, KnownDependents* known) noexcept nogil:
-    """Whether a job may still read the results of its dependencies. A wake job never does."""
+cdef inline bint _reads_outcomes(Store* store, const char* dependent_id, KnownDependents* known) noexcept nogil:
+    """Whether a job may still read the outcomes of its dependencies. A wake job never does."""
     cdef Row row
     cdef RecordView job
     cdef Status status

@@ -3,7 +3,7 @@
 import pytest
 
 from telha_queue import JobState, Scope
-from telha_queue.config import GUARD_KIND
+from telha_queue.config import GUARD_KIND, WAKE_KIND
 
 ACME = Scope.named("acme")
 
@@ -19,7 +19,7 @@ def job_with_dependents(queue, *kinds):
 @pytest.mark.parametrize("ending", ["complete", "die"])
 def test_dead_job_stays_while_its_guard_may_run(queue, clock, archive_secs, ending):
     queue.configure(archive_after_secs=archive_secs, purge_after_secs=100)
-    dead = queue.fail(job_with_dependents(queue, "mail", GUARD_KIND, "mail"), "down", retryable=False)
+    dead = queue.fail(job_with_dependents(queue, WAKE_KIND, GUARD_KIND, WAKE_KIND), "down", retryable=False)
     clock.advance(101)
     assert queue.reap_expired().purged == 0
     queue.release(queue.lease_next(ACME, GUARD_KIND, worker_id="w"), delay_secs=10)
@@ -41,14 +41,17 @@ def test_dead_job_stays_while_its_guard_may_run(queue, clock, archive_secs, endi
     assert queue.fsck().is_clean
 
 
-def test_other_dependents_keep_no_dead_job_and_a_guard_keeps_a_completed_one(queue, clock):
+def test_other_dependents_keep_a_dead_job_and_a_guard_keeps_a_completed_one(queue, clock):
     queue.configure(purge_after_secs=100)
-    queue.fail(job_with_dependents(queue, "mail"), "down", retryable=False)
+    dead = queue.fail(job_with_dependents(queue, "mail"), "down", retryable=False)
+    queue.enqueue(ACME, "late", depends_on=[dead], dependency_policy="proceed")
     queue.complete(job_with_dependents(queue, GUARD_KIND))
     clock.advance(101)
-    assert queue.reap_expired().purged == 1
-    queue.complete(queue.lease_next(ACME, GUARD_KIND, worker_id="w"))
-    assert queue.reap_expired().purged == 1
+    purged = [queue.reap_expired().purged]
+    for kind in GUARD_KIND, "mail", "late":
+        queue.complete(queue.lease_next(ACME, kind, worker_id="w"))
+        purged.append(queue.reap_expired().purged)
+    assert purged == [0, 1, 0, 1]
 
 
 def test_guard_does_not_prevent_a_purge_by_id(queue):

@@ -45,7 +45,7 @@ _LOAD_DEPENDENTS = f"""
 """
 _FIRST_DEPENDENTS = "SELECT id, ARRAY(SELECT {schema}.pending_dependents_v1(id, '', 1)) FROM unnest($1::bytea[]) id"
 KEEPS_DEPENDENCY = f"""
-    CASE dependency_state WHEN 4 THEN kind = '{GUARD_KIND}' AND state <> 2
+    CASE WHEN dependency_state = 4 AND kind = '{GUARD_KIND}' THEN state <> 2
     ELSE kind NOT IN ('{WAKE_KIND}', '') AND state < 2 END
 """
 """`dependencies.keeps_dependency` for a row of `job`. A corrupt job, whose kind is empty, keeps nothing."""

@@ -72,8 +72,8 @@ def keeps_dependency(job: RecordFields, dependency: RecordFields) -> bool:
     A guard reads why a job died, and may be retried if it dies itself. A wake job reads no result. The same rule is in
     `KEEPS_DEPENDENCY` (postgres/working_set.py) and in ext/ops/kept_jobs.pxd.
     """
-    if dependency.state == JobState.DEAD:
-        return job.kind == GUARD_KIND and job.state != JobState.COMPLETED
+    if dependency.state == JobState.DEAD and job.kind == GUARD_KIND:
+        return job.state != JobState.COMPLETED
     return job.kind != WAKE_KIND and job.state not in FINISHED_STATES
 
 

@@ -115,9 +115,8 @@ def _reason_to_keep(
     """Return why a job must outlast its purge age, or None. ext/ops/kept_jobs.pxd has the same rule."""
     if _holds_timed_key(store, job, now_us):
         return job.fields.unique_until
-    # A dependent does not set `has_dependents` on a job that has completed before it.
-    may_be_needed = job.fields.has_dependents or job.fields.state == JobState.COMPLETED
-    if may_be_needed and (dependent_id := store.keeping_dependent(job) or dependencies.awaited_by(store, job)):
+    # This ignores `has_dependents`, which a dependent does not set on a job that has finished before it.
+    if dependent_id := store.keeping_dependent(job) or dependencies.awaited_by(store, job):
         return dependent_id
     place = place_of(job.fields)
     return place if place is not None and is_uncollected(place, job.scope, read_row) else None
