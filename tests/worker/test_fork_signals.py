@@ -1,4 +1,4 @@
-"""A handler's fork obeys its parent's signals at once, and others unless the worker is stopping."""
+"""A handler's fork obeys its parent's signals at once, and postpones others while the worker is stopping."""
 
 import multiprocessing
 import os
@@ -6,6 +6,7 @@ import signal
 import subprocess
 import sys
 from contextlib import contextmanager, suppress
+from functools import partial
 
 import pytest
 
@@ -89,7 +90,7 @@ def test_fork_that_outlives_the_worker_can_be_ended_again():
 
 
 @pytest.mark.matrix
-def test_programs_handler_gets_the_parents_signal_but_not_the_groups():
+def test_programs_handler_gets_the_parents_signal_before_the_groups():
     previous = signal.signal(signal.SIGTERM, lambda *_: os._exit(5))
     try:
         with ShutdownSignals() as signals, fork() as child:
@@ -100,6 +101,64 @@ def test_programs_handler_gets_the_parents_signal_but_not_the_groups():
             assert exit_code(child) == 5
     finally:
         signal.signal(signal.SIGTERM, previous)
+
+
+@pytest.mark.matrix(keep=["TERM"])
+@pytest.mark.parametrize("name", ["TERM", "INT"])
+def test_postponed_signal_takes_effect_when_the_worker_has_stopped(name):
+    previous = signal.signal(signal.SIGINT, signal.default_int_handler)
+    signals = ShutdownSignals().__enter__()
+    try:
+        with fork() as child, fork() as unsignalled:
+            signals.stop_notice.announce()
+            signal_from_elsewhere(child, name)
+            assert child.call(os.getpid) == child.pid
+            signals.__exit__()
+            assert exit_code(child) == {"TERM": -signal.SIGTERM, "INT": 1}[name]
+            assert unsignalled.call(os.getpid) == unsignalled.pid
+    finally:
+        signals.__exit__()
+        signal.signal(signal.SIGINT, previous)
+
+
+def run_stopping_worker(connection):
+    with ShutdownSignals() as signals, fork() as child:
+        signals.stop_notice.announce()
+        signal_from_elsewhere(child)
+        connection.send(child.call(os.getpid))
+        signal.pause()
+
+
+@pytest.mark.matrix
+def test_postponed_signal_takes_effect_when_the_worker_dies():
+    ours, theirs = FORK.Pipe()
+    worker = FORK.Process(target=run_stopping_worker, args=[theirs])
+    with ours:
+        with theirs:
+            worker.start()
+        pid = ours.recv()
+        worker.kill()
+        has_ended = ours.poll(TIMEOUT_SECS)  # the fork holds the last copy of the other end
+    if not has_ended:
+        os.kill(pid, signal.SIGKILL)
+    worker.join()
+    assert has_ended
+
+
+@pytest.mark.matrix
+def test_parents_signal_that_the_kernel_merges_with_the_groups_is_not_lost():
+    signals = ShutdownSignals().__enter__()
+    try:
+        with fork() as child:
+            signals.stop_notice.announce()
+            child.call(partial(signal.pthread_sigmask, signal.SIG_BLOCK, [signal.SIGTERM]))
+            signal_from_elsewhere(child)
+            child.terminate()
+            child.call(partial(signal.pthread_sigmask, signal.SIG_UNBLOCK, [signal.SIGTERM]))
+            signals.__exit__()
+            assert exit_code(child) == -signal.SIGTERM
+    finally:
+        signals.__exit__()
 
 
 def install_handler():

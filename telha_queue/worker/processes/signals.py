@@ -91,7 +91,7 @@ def restore_in_fork(handlers: Mapping[signal.Signals, Any], notice: socket.socke
     """Give a new fork the signal handlers of an ordinary program, except for a signal that stops the worker too.
 
     A signal from the fork's parent acts at once, because `multiprocessing` stops its processes that way. One from
-    elsewhere may have gone to the whole group, so it is dropped if `notice` says so after a second.
+    elsewhere may have gone to the whole group, so it waits for a second, and then while the worker is stopping.
     """
     for number, handler in handlers.items():
         signal.signal(number, handler)

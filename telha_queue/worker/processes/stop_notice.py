@@ -3,18 +3,18 @@
 from __future__ import annotations
 
 import socket
-import struct
-import sys
-import time
 from contextlib import suppress
 
-_TIME_MS = struct.Struct("q")
-_NOT_YET_MS = 2**63 - 1
+from telha_queue._internal.parent_sockets import close_in_forks
+
+_BUFFER_BYTES = 2**20
+"""Each fork that postpones a signal leaves a message in the socket. Linux's default has room for fewer than 300."""
 
 
 class StopNotice:
-    """A socket that holds the time until which the worker is stopping. Readers only peek, so that all of them see it.
+    """A socket that holds a byte once the worker is stopping, and closes when it has stopped or died.
 
+    Readers only peek, so that all of them see the byte.
     Unlike anonymous shared memory, it can be passed to a task process.
     """
 
@@ -25,25 +25,26 @@ class StopNotice:
     def reader(self) -> socket.socket:
         """Return the end for the forks, opening it on first use. Calls must not overlap."""
         if self._sockets is None:
-            self._sockets = socket.socketpair()
+            reader, writer = socket.socketpair()
+            self._sockets = reader, close_in_forks(writer)
+            with suppress(OSError):  # some systems reject a size above their limit
+                reader.setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, _BUFFER_BYTES)
             if self._is_announced:
-                self._send(_NOT_YET_MS)
+                self._send()
         return self._sockets[0]
 
     def announce(self) -> None:
         """Say that the worker is stopping. Takes no lock, so it is safe in any thread and in a signal handler."""
         if not self._is_announced:
             self._is_announced = True
-            self._send(_NOT_YET_MS)
+            self._send()
 
     def close(self) -> None:
-        """Say that the worker has stopped, after which signals end its remaining forks again."""
-        if self._is_announced and sys.platform != "win32":
-            self._send(time.clock_gettime_ns(time.CLOCK_MONOTONIC) // 1_000_000)
+        """Say that the worker has stopped, upon which its remaining forks get the signals that they have postponed."""
         for sock in self._sockets or ():
             sock.close()
 
-    def _send(self, until_ms: int) -> None:
+    def _send(self) -> None:
         if self._sockets is not None:
             with suppress(OSError):  # it is closed
-                self._sockets[1].send(_TIME_MS.pack(until_ms))
+                self._sockets[1].send(b"s")
