@@ -182,7 +182,7 @@ def test_filtered_root_handler_writes_every_record_as_usual(path, tmp_path, hand
 
 
 CONTEXT_SCRIPT = """
-import contextvars, logging, os, types
+import contextvars, logging, types
 from logging.handlers import RotatingFileHandler
 from telha_queue import App
 
@@ -191,13 +191,14 @@ request, handlers = contextvars.ContextVar("request", default="-"), {}
 class Lines(logging.Formatter):
     def __init__(self, prefix=""):
         super().__init__()
-        self.prefix, self.pid = prefix, os.getpid()
+        self.prefixes = {prefix}
 
     def format(self, record):
-        return f"{self.prefix}{request.get()} {getattr(record.user, 'id', 'text')} {record.getMessage()}"
+        return f"{max(self.prefixes)}{request.get()} {getattr(record.user, 'id', 'text')} {record.getMessage()}"
 
 class OwnHandle(RotatingFileHandler):
     def handle(self, record):
+        self.baseFilename = self.baseFilename.replace("handle.log", "routed.log")
         return super().handle(logging.makeLogRecord(vars(record) | {"msg": "***"}))
 
 class OwnEmit(RotatingFileHandler):
@@ -215,7 +216,7 @@ def add(name, kind=RotatingFileHandler, mode="a", formatter=None):
     handler.setFormatter(formatter or Lines())
     logging.getLogger(name).addHandler(handler)
 
-for name in "rotating", "replaced", "late":
+for name in "rotating", "replaced", "late", "changed":
     add(name)
 add("truncating", logging.FileHandler, "w")
 add("handle", OwnHandle)
@@ -237,6 +238,7 @@ if __name__ == "__main__":
     with app.worker():
         render.enqueue("one").result(60)
         handlers["late"].setFormatter(Lines())
+        handlers["changed"].formatter.prefixes.add("new ")
         render.enqueue("two").result(60)
 """
 
@@ -249,10 +251,11 @@ def test_filtered_handler_formats_in_the_task_unless_the_worker_has_changed_some
         "rotating": ["r1 7 one", "r1 7 two"],
         "truncating": ["r1 7 one", "r1 7 two"],
         "standard": ["7", "7"],
-        "handle": ["r1 7 ***", "r1 7 ***"],
+        "routed": ["- 7 ***", "- 7 ***"],
         "emit": ["- text ***", "- text ***"],
         "text": ["namespace", "namespace"],
         "replaced": ["new - text one", "new - text two"],
         "pattern": ["new one", "new two"],
         "late": ["r1 7 one", "- text two"],
+        "changed": ["r1 7 one", "new - text two"],
     }

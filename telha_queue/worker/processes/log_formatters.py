@@ -2,9 +2,20 @@
 
 from __future__ import annotations
 
+import hashlib
 import logging
+import re
+import threading
+from collections.abc import Iterator
+from contextvars import ContextVar
+from itertools import islice
+from types import FunctionType, ModuleType
 from typing import NamedTuple
 
+_MAX_PARTS = 2000
+"""Limits the cost of `describe`, which the worker calls for each record."""
+_SCALAR_TYPES = (type(None), bool, int, float, str, bytes)
+_PER_PROCESS_TYPES = (threading.local, type(threading.Lock()), type(threading.RLock()))
 _remembered: dict[int, object] = {}
 
 
@@ -14,44 +25,84 @@ def remember(formatter: object) -> int:
     return id(formatter)
 
 
-def describe(formatter: object) -> str:
-    """Return a formatter's type and configuration, which are equal in two processes if the import has created it.
+def describe(formatter: object) -> str | None:
+    """Return a digest of a formatter's type and whole state, or None if some of that cannot be read.
 
-    The worker cannot tell when the import ended, least of all in a script. Numbers and private objects are left out,
-    because they tend to be the state of one process: its id, a counter, a cache.
+    The worker cannot tell when the import ended, least of all in a script, so it compares its formatter with the copy.
+    Any difference counts, because it may be a secret that the worker's formatter must redact.
     """
-    attributes = getattr(formatter, "__dict__", {}).copy()
-    settings = {name: value for name, value in attributes.items() if isinstance(value, str) or not name.startswith("_")}
-    return repr((type(formatter).__qualname__, _outline(settings, depth=3)))
+    try:
+        parts = list(islice(_parts(formatter, ()), _MAX_PARTS + 1))
+    except Exception:  # noqa: BLE001  # any object may refuse to be copied, or change meanwhile
+        return None
+    return hashlib.sha256(repr(parts).encode()).hexdigest() if len(parts) <= _MAX_PARTS else None
 
 
-def _outline(value: object, depth: int) -> object:
-    if isinstance(value, (str, bool)):
-        return value
-    if depth and isinstance(value, dict):
-        return [_outline(item, depth) for item in value.copy().items()]
-    if depth and isinstance(value, (list, tuple)):
-        return [_outline(item, depth - 1) for item in value]
-    return type(value).__qualname__
+def _parts(value: object, owners: tuple[int, ...]) -> Iterator[str]:
+    """Yield texts that are equal for equal values in two processes. `owners` are the ids of the enclosing values."""
+    if type(value) in _SCALAR_TYPES:
+        yield repr(value)
+    elif id(value) in owners:
+        yield f"owner {owners.index(id(value))}"
+    else:
+        yield f"{type(value).__qualname__}("
+        for each in _contents(value):
+            yield from _parts(each, (*owners, id(value)))
+        yield ")"
+
+
+def _contents(value: object) -> list[object]:
+    """Return the values that determine `value`."""
+    if type(value) is list or type(value) is tuple:
+        return list(value)
+    if type(value) is dict:
+        return [each for item in value.items() for each in item]
+    if isinstance(value, (set, frozenset)):
+        return [*sorted(value, key=repr), getattr(value, "__dict__", None)]  # its order differs between processes
+    if isinstance(value, (type, FunctionType)):
+        return _definition(value)
+    if isinstance(value, re.Pattern):
+        return [value.pattern, value.flags]
+    if isinstance(value, ModuleType):
+        return [value.__name__]
+    if isinstance(value, ContextVar):
+        return [value.name]
+    if isinstance(value, _PER_PROCESS_TYPES):
+        return []
+    recipe = value.__reduce_ex__(4)  # as for `copy`: a global's name, or a constructor, its arguments, state and items
+    return [recipe] if isinstance(recipe, str) else [list(x) if isinstance(x, Iterator) else x for x in recipe]
+
+
+def _definition(value: type | FunctionType) -> list[object]:
+    """Return the name of a class or function, and what distinguishes it from others of that name."""
+    name = value.__module__ if value.__module__ != "__mp_main__" else "__main__", value.__qualname__
+    if isinstance(value, FunctionType):
+        closure = [cell.cell_contents for cell in value.__closure__ or ()]
+        return [*name, value.__code__.co_firstlineno, value.__defaults__, value.__kwdefaults__, closure]
+    if "<locals>" not in value.__qualname__:
+        return [*name]
+    return [*name, value.__bases__, {key: each for key, each in vars(value).items() if not key.startswith("__")}]
 
 
 class Formatted(NamedTuple):
-    """A record's text, and the result of `remember` for the worker's formatter that it stands for."""
+    """A record's text, and the results of `remember` and `describe` for the worker's formatter that it stands for."""
 
     text: str
     formatter_id: int
+    formatter_description: str
 
     def emit(self, handler: logging.Handler, record: logging.LogRecord, as_sent: logging.LogRecord) -> None:
         """Call the handler's `emit`, which gets the text from `format`. Requires the handler's lock.
 
-        The text is not used if the handler has another formatter by now, or if the record differs from `as_sent`,
-        as when an overridden `emit` redacts it.
+        The text is not used if the formatter has been replaced or changed by now, or if the record differs from
+        `as_sent`, as when an overridden `emit` redacts it.
         """
         own_format, was_assigned = handler.format, "format" in vars(handler)
 
         def format_record(given: logging.LogRecord) -> str:
-            is_valid = id(handler.formatter) == self.formatter_id and vars(given) == vars(as_sent)
-            return self.text if is_valid else own_format(given)
+            formatter = handler.formatter
+            is_same = id(formatter) == self.formatter_id and describe(formatter) == self.formatter_description
+            return self.text if is_same and vars(given) == vars(as_sent) else own_format(given)
 
         vars(handler)["format"] = format_record
         try:

@@ -27,10 +27,8 @@ from telha_queue.worker.processes.log_formatters import Formatted
 from telha_queue.worker.processes.log_handlers import (
     HandlerSettings,
     Proxy,
-    destination,
     identify,
     needs_worker,
-    overrides_handle,
     replaces_workers_copy,
     unwrap,
     writes_in_forks,
@@ -142,11 +140,10 @@ class LogSetup:
             return copy
         proxy = _proxy(copy, identity, send)
         has_filters = here.filter_count > 0 or type(copy).filter is not logging.Handler.filter
-        # An overridden `handle` runs with the filters. Without a file, it may keep the record in the worker's memory.
-        may_handle = not overrides_handle(copy) or bool(destination(copy))
-        proxy.runs_filters = has_filters and has_same_filters and may_handle
-        if here.formatter_description == in_worker.formatter_description:
-            proxy.formatter_id = in_worker.formatter_id
+        # The worker must call an overridden `handle`, which may redact the record, and that runs the filters there.
+        proxy.runs_filters = has_filters and has_same_filters and type(copy).handle is logging.Handler.handle
+        if here.formatter_description and here.formatter_description == in_worker.formatter_description:
+            proxy.workers_formatter = in_worker.formatter_id, here.formatter_description
         return proxy
 
     def flush(self) -> None:

@@ -11,7 +11,6 @@ from copy import copy as shallow_copy
 from logging.handlers import BaseRotatingHandler, BufferingHandler, QueueHandler
 from typing import NamedTuple
 
-from telha_queue._internal.locks import cached_property
 from telha_queue._internal.platform import IS_LINUX
 from telha_queue.worker.logs import all_loggers
 from telha_queue.worker.processes.log_formatters import Formatted, describe, remember
@@ -27,7 +26,7 @@ class HandlerSettings(NamedTuple):
     """The number of the application's own filters."""
     formatter: str
     """The name of its type."""
-    formatter_description: str
+    formatter_description: str | None
     formatter_id: int
 
     @classmethod
@@ -49,29 +48,18 @@ class Proxy(logging.Handler):
         self.copy = copy
         self.filters = copy.filters  # shared, because the import may still add some
         self.runs_filters = False
-        self.formatter_id: int | None = None
-        """That of the worker's formatter, if the copy's is the same."""
+        self.workers_formatter: tuple[int, str] | None = None
+        """The id and description of the worker's formatter, if the copy's is the same."""
         self._send = send
         self._pid = os.getpid()
 
     def handle(self, record: logging.LogRecord) -> bool:
         if os.getpid() != self._pid and writes_in_forks(self):
             return record.levelno >= self.copy.level and bool(self.copy.handle(record))
-        if not self.runs_filters or record.levelno < self.copy.level:
-            return False
-        if overrides_handle(self.copy):  # it may redact the record, and calls the filters itself
-            return bool(self._sender.handle(record))
-        accepted: object = self.copy.filter(record)
+        accepted: object = self.runs_filters and record.levelno >= self.copy.level and self.copy.filter(record)
         if accepted:
             self.emit(accepted if isinstance(accepted, logging.LogRecord) else record)
         return bool(accepted)
-
-    @cached_property
-    def _sender(self) -> logging.Handler:
-        """A further copy, which sends what it would write."""
-        sender = shallow_copy(self.copy)
-        vars(sender)["emit"] = self.emit
-        return sender
 
     def emit(self, record: logging.LogRecord) -> None:
         try:
@@ -81,16 +69,11 @@ class Proxy(logging.Handler):
 
     def _format(self, record: logging.LogRecord) -> Formatted | None:
         """Return None to leave the formatting to the worker."""
-        if self.formatter_id is not None and not isinstance(self.copy, BufferingHandler):  # which keeps the record
+        if self.workers_formatter and not isinstance(self.copy, BufferingHandler):  # which keeps the record
             with suppress(Exception):  # the formatter may expect a record as the worker receives it
                 if isinstance(text := self.copy.format(shallow_copy(record)), str):
-                    return Formatted(text, self.formatter_id)
+                    return Formatted(text, *self.workers_formatter)
         return None
-
-
-def overrides_handle(handler: logging.Handler) -> bool:
-    """Whether the handler's class has its own `handle`."""
-    return type(handler).handle is not logging.Handler.handle
 
 
 def unwrap(handler: logging.Handler) -> logging.Handler:

@@ -1,0 +1,65 @@
+"""A task process formats for the worker only if their formatters are known to be equal."""
+
+import logging
+import re
+import sys
+import threading
+from collections import deque
+from contextvars import ContextVar
+from functools import partial
+from pathlib import Path
+from types import SimpleNamespace
+
+import pytest
+
+from telha_queue.worker.logs import JsonFormatter, KeyValueFormatter
+from telha_queue.worker.processes.log_formatters import describe
+
+
+def holding(value):
+    formatter = logging.Formatter()
+    formatter._setting, formatter.itself = value, formatter
+    return formatter
+
+
+def local_class(text):
+    class Redacting(logging.Formatter):
+        def format(self, record):
+            return super().format(record).replace(text, "***")
+
+    return Redacting()
+
+
+SETTINGS = {
+    "set": lambda text: {text, "other"},
+    "pattern": lambda text: re.compile("x" * 300 + text),
+    "method": lambda text: re.compile(text).sub,
+    "number": ord,
+    "bytes": str.encode,
+    "nested": lambda text: [[[[{"key": (text,)}]]]],
+    "deque": deque,
+    "path": Path,
+    "object": lambda text: SimpleNamespace(secret=text, lock=threading.Lock(), local=threading.local()),
+    "closure": lambda text: lambda: text,
+    "default": lambda text: lambda secret=text: secret,
+    "partial": lambda text: partial(print, text),
+    "class": local_class,
+    "variable": ContextVar,
+}
+
+
+@pytest.mark.parametrize("make", SETTINGS.values(), ids=SETTINGS)
+def test_any_setting_distinguishes_formatters(make):
+    first, same, other = (describe(holding(make(text))) for text in "aab")
+    assert None not in (first, other)
+    assert first == same != other
+
+
+@pytest.mark.parametrize("make", [lambda: None, logging.Formatter, JsonFormatter, KeyValueFormatter])
+def test_usual_formatters_can_be_compared(make):
+    assert describe(make()) == describe(make()) is not None
+
+
+@pytest.mark.parametrize("value", [sys.__stderr__, list(range(10_000))], ids=["opaque", "large"])
+def test_formatter_that_cannot_be_read_whole_has_no_description(value):
+    assert describe(holding(value)) is None
