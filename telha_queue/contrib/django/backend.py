@@ -8,7 +8,7 @@ from collections.abc import Callable, Collection, Coroutine, Iterator
 from contextlib import suppress
 from functools import partial
 from inspect import iscoroutinefunction
-from typing import Any
+from typing import Any, NamedTuple
 from uuid import UUID
 
 from asgiref.sync import async_to_sync
@@ -223,7 +223,7 @@ class TelhaBackend(BaseTaskBackend):
 
     def _handler(self, kind: str) -> worker.BytesTask[object]:
         handler = worker.task(kind, keeps_result=True)(self._function)
-        vars(handler)["encoded"] = encode_json  # for a return value, and for the `value` of `Job.completing`
+        vars(handler)["encoded"] = _encode_result
         return handler
 
     def _run(self) -> object:
@@ -236,8 +236,19 @@ class TelhaBackend(BaseTaskBackend):
             return run_attempt(job, result, self._options.rules, type(self))
 
 
-def run_attempt(job: Job, result: TaskResult[Any], rules: ErrorRules, sender: type) -> object:
-    """Call the task and send its signals. Returns the task's value, or raises its exception."""
+class _Returned(NamedTuple):
+    """A task's value as it was before `task_finished`, whose receivers may change the object."""
+
+    encoded: bytes
+
+
+def _encode_result(value: object) -> bytes:
+    """Encode what `run_attempt` has returned, or the `value` of `Job.completing`."""
+    return value.encoded if isinstance(value, _Returned) else encode_json(value)
+
+
+def run_attempt(job: Job, result: TaskResult[Any], rules: ErrorRules, sender: type) -> _Returned | None:
+    """Call the task and send its signals. Returns the task's value, if any, or raises its exception."""
     try:
         signals.task_started.send_robust(sender, task_result=result)
         value, encoded = _call(job, result)
@@ -250,7 +261,7 @@ def run_attempt(job: Job, result: TaskResult[Any], rules: ErrorRules, sender: ty
     elif not job.lost:  # otherwise the outcome is discarded
         set_return_value(result, encoded)
         _finish(result, "SUCCESSFUL", sender)
-    return value
+    return None if value is None else _Returned(encoded)
 
 
 def _call(job: Job, result: TaskResult[Any]) -> tuple[object, bytes]:

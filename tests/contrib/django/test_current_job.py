@@ -57,3 +57,16 @@ def test_isolated_queue_ignores_the_connection(location, database, configure, ta
     with django_tests():
         backend = configure(**location, ISOLATE_TESTS=True)
         assert finish(backend, task.enqueue("commit")).return_value == PLACED
+
+
+def test_receiver_cannot_change_the_stored_result(location, configure):
+    def forget(**_):
+        ledger.BASKET.clear()
+
+    ledger.BASKET[:] = [1, 2]
+    backend = configure(**location)
+    signals.task_finished.connect(forget)
+    try:
+        assert (finish(backend, ledger.basket.enqueue()).return_value, ledger.BASKET) == ([1, 2], [])
+    finally:
+        signals.task_finished.disconnect(forget)

@@ -37,3 +37,11 @@ def place(how):
 async def place_async(how):
     assert current_job().attempt == 1
     await sync_to_async(_place)(how)
+
+
+BASKET = []
+
+
+@task
+def basket():
+    return BASKET
