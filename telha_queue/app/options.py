@@ -74,7 +74,7 @@ class WorkflowOptions(HandlerOptions, total=False):
     unknown argument or an unknown dataclass field makes the job dead with BadPayload. A pydantic model follows its own
     configuration. A job that a workflow enqueued ignores unknown arguments and fields with a warning, because a deploy
     may have removed them, unless `flow.start` gave it your own idempotency key. So does the job of an `on_dead` task.
-    That job and a deferred one also skip constraints and validators that fail, such as `FilePath` for a deleted file.
+    That job and a deferred one also skip constraints and validators that fail; see `TaskOptions.on_dead`.
 
     A model keeps its `model_fields_set`, so a handler can apply a partial update with `exclude_unset=True`. Unset
     fields are not stored, and take the worker's defaults. A field is stored anyway, and arrives as set, if it comes
@@ -107,6 +107,10 @@ class TaskOptions(WorkflowOptions, total=False):
     parameters and codec, and supplies the priority, attempts, cost and default arguments. The group and headers are not
     inherited. Each death after an operator's retry gets another job. A cancellation, a dead dependency and an expiry
     while the job is pending do not count; a failure that leaves no time for a retry does, with the reason "expired".
+
+    The job skips each constraint or validator of its arguments that fails with any exception, such as `FilePath` for a
+    deleted file. Types, plain validators and constructors still apply, as in a resumed workflow (see `Flow`), so a
+    failing check in `__post_init__` or `model_post_init` makes it dead. Put such a check in a validator.
 
     The job is enqueued in the write of the final failure. To notice a crash, the worker first enqueues a dependent job
     of kind "telha.guard" with a copy of the payload. It does so before the last attempt, before a retry that precedes

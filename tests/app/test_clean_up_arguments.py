@@ -1,10 +1,12 @@
 """Reactions and deferred jobs run even if their arguments would no longer pass validation."""
 
 import json
+from dataclasses import dataclass
 from pathlib import Path
+from typing import Annotated
 
 import pytest
-from pydantic import FilePath, PositiveInt
+from pydantic import AfterValidator, BeforeValidator, FilePath, PositiveInt, WrapValidator
 
 from telha_queue import Flow, JobState, current_job
 from telha_queue.worker import JSON
@@ -98,3 +100,61 @@ def test_job_with_the_headers_of_a_reaction_is_validated(app):
         app.task("parse", max_attempts=1, on_dead=mark_failed)(lambda: 1 / 0).enqueue()
         queue.run_due()
         assert [job.dead_reason for job in queue.list(kinds="notify")] == ["not_retryable"]
+
+
+def stat(path):
+    Path(path).stat()
+    return path
+
+
+@dataclass
+class Checked:
+    path: str
+
+    def __post_init__(self):
+        stat(self.path)
+
+
+STATS = {
+    "after": Annotated[str, AfterValidator(stat)],
+    "before": Annotated[str, BeforeValidator(stat)],
+    "wrap": Annotated[str, WrapValidator(lambda value, handler: stat(handler(value)))],
+    "union": Annotated[str, AfterValidator(stat)] | int,
+}
+
+
+@pytest.mark.parametrize("annotation", [*STATS.values(), Checked], ids=[*STATS, "constructor"])
+def test_reaction_skips_any_error_of_a_validator_but_not_of_a_constructor(app, upload, annotation):
+    @app.task
+    def clean_up(path: annotation) -> None:
+        seen.append(path)
+
+    @app.task(max_attempts=1, on_dead=clean_up)
+    def parse(path: annotation) -> None: ...
+
+    seen = []
+    with app.testing() as queue:
+        parse.enqueue(Checked(str(upload)) if annotation is Checked else str(upload))
+        upload.unlink()
+        queue.run_due()
+        assert len(queue.list(state=JobState.DEAD)) == (2 if annotation is Checked else 1)
+    assert seen == ([] if annotation is Checked else [str(upload)])
+
+
+@pytest.mark.parametrize("annotation", STATS.values(), ids=STATS)
+def test_resumed_workflow_skips_any_error_of_a_validator(app, upload, annotation):
+    def find() -> annotation:
+        return str(upload)
+
+    @app.workflow(backoff_base_secs=0)
+    def ingest(flow: Flow, path: annotation) -> list[str]:
+        found = flow.step("find", find)
+        if upload.exists():
+            upload.unlink()
+            raise ConnectionError
+        return [path, found]
+
+    with app.testing() as queue:
+        handle = ingest.enqueue(str(upload))
+        queue.run_due()
+        assert handle.result(0) == [str(upload)] * 2

@@ -37,6 +37,7 @@ from telha_queue.worker.codecs.typed_schemas import (
     ignoring_unknown_fields,
     keeping_unrelated_dicts,
     models_in_unions,
+    rejecting_on_any_error,
     schema_nodes,
     without_checks,
 )
@@ -165,8 +166,8 @@ class TypedFormat:
         """Like `decode_stored`, but also waive the checks that the value once passed, such as for a future date."""
         try:
             return self.decode_stored(encoded)
-        except ValidationError:
-            with suppress(Exception):  # validators are user code, and the first error says more
+        except Exception:  # pydantic passes on most exceptions of a validator
+            with suppress(Exception):  # the first error says more
                 value, *alternatives = (decode(encoded) for decode in self._unchecked_decoders)
                 if all(each == value for each in alternatives):
                     return value
@@ -175,7 +176,7 @@ class TypedFormat:
     @cached_property
     def _unchecked_decoders(self) -> list[Callable[..., Any]]:
         """One for each order of the unions. They disagree if only a waived check could tell two members apart."""
-        known = ignoring_unknown_fields(self._schema)
+        known = rejecting_on_any_error(ignoring_unknown_fields(self._schema))
         schemas = [without_checks(known)]
         if any(node.get("type") == "union" for node in schema_nodes(known, set())):
             schemas.append(without_checks(known, reverses_unions=True))

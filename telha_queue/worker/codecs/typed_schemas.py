@@ -12,7 +12,7 @@ from contextlib import suppress
 from typing import Any, Literal, get_type_hints
 
 from pydantic import BaseModel
-from pydantic_core import CoreConfig, SchemaValidator, core_schema
+from pydantic_core import CoreConfig, PydanticOmit, PydanticUseDefault, SchemaValidator, core_schema
 
 from telha_queue.worker.codecs.typed_conversions import names_generator, read_iterators, read_model_iterators
 from telha_queue.worker.codecs.typed_items import Items, UnionItems, generate, is_iterable, items_of
@@ -123,10 +123,34 @@ def _field_keys(fields: Any) -> Iterator[object]:
             yield path[0] if isinstance(path, list) else path
 
 
+def rejecting_on_any_error(schema: Any) -> Any:
+    """Copy a schema, so that any exception of a validator rejects the value. Pydantic would abort, even in a union."""
+
+    def changes(node: dict[Any, Any]) -> dict[str, Any]:
+        if not _is_check(node):
+            return {}
+        return {"function": node["function"] | {"function": _raising_value_error(node["function"]["function"])}}
+
+    return _rewritten(schema, changes)
+
+
+def _raising_value_error(validator: Callable[..., Any]) -> Callable[..., Any]:
+    def validate(*arguments: Any) -> Any:
+        try:
+            return validator(*arguments)
+        except (ValueError, PydanticOmit, PydanticUseDefault):  # pydantic acts on these
+            raise
+        except Exception as error:
+            raise ValueError(type(error).__name__) from error
+
+    return validate
+
+
 def without_checks(node: Any, *, reverses_unions: bool = False) -> Any:
     """Copy a schema, so that only types can reject a value. A validator still runs, and is skipped if it raises.
 
-    Checks can decide what a union or a wrap validator returns, so those are tried with their checks first.
+    Checks can decide what a union or a wrap validator returns, so those are tried with their checks first. The schema
+    must come from `rejecting_on_any_error`.
     """
 
     def copy(child: Any) -> Any:
@@ -140,7 +164,7 @@ def without_checks(node: Any, *, reverses_unions: bool = False) -> Any:
         return {name: copy(each) for name, each in node.items()}
     kept = (key for key in node if key not in _CONSTRAINTS)
     copied = {key: node[key] if key in (*_DATA_KEYS, "serialization") else copy(node[key]) for key in kept}
-    if kind in ("function-before", "function-after", "function-wrap") and not _is_parser(node["function"]["function"]):
+    if _is_check(node):
         validator = node["function"]["function"]
         copied["function"]["function"] = _skipped_on_error(validator, is_wrap=kind == "function-wrap")
     if kind == "union" and reverses_unions:
@@ -152,6 +176,12 @@ def without_checks(node: Any, *, reverses_unions: bool = False) -> Any:
     return copied | {key: f"unchecked {node[key]}" for key in ("ref", "schema_ref") if key in node}
 
 
+def _is_check(node: dict[Any, Any]) -> bool:
+    """Whether a schema has a validator that can be skipped. That of a serializer has a bare function."""
+    is_function = node.get("type") in ("function-before", "function-after", "function-wrap")
+    return is_function and isinstance(node["function"], dict) and not _is_parser(node["function"]["function"])
+
+
 def _is_parser(validator: object) -> bool:
     return isinstance(validator, type) or str(getattr(validator, "__module__", "")).startswith(_PARSING_MODULES)
 
@@ -160,7 +190,7 @@ def _skipped_on_error(validator: Callable[..., Any], *, is_wrap: bool) -> Callab
     def validate(value: Any, *arguments: Any) -> Any:
         try:
             return validator(value, *arguments)
-        except (ValueError, AssertionError):
+        except ValueError:
             return arguments[0](value) if is_wrap else value
 
     return validate
