@@ -59,7 +59,7 @@ class JobBase:
     _release_done: Event
     """Exists from `RELEASING` on, and is set when that commit has returned or raised."""
     _completion: Completion | None
-    """Set before a block of `completing` advances `_ending`."""
+    """Set before a block of `completing` advances `_ending`, and with `using` when the block begins."""
     _queue: Queue
     """None in a task's process, where `Job.queue` raises."""
     _task: AnyTask

@@ -87,12 +87,12 @@ class TransactionalQueue(Queue):
         status: str = self._engine._run(partial(self._read_status, transaction))
         return status
 
-    def _status_elsewhere(self, transaction: TransactionId, *, may_wait: bool) -> str:
-        """Like `_status`, on the queue's own connection. Unless it `may_wait` for one, it may return "unknown"."""
+    def _status_elsewhere(self, transaction: TransactionId, *, may_wait: bool) -> str | None:
+        """Like `_status`, on the queue's own connection. Unless it `may_wait` for one, it may give up with None."""
         if may_wait:
             return self._read_status(transaction)
         status = _in_background(partial(self._read_status, transaction))
-        return status.result() if wait([status], _STATUS_SECS).done else "unknown"
+        return status.result() if wait([status], _STATUS_SECS).done else None
 
     def _read_status(self, transaction: TransactionId) -> str:
         status: str = self._database.read(_TRANSACTION_STATUS, transaction)[0][0]

@@ -5,18 +5,21 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import ContextDecorator
+from contextlib import ContextDecorator, suppress
 from functools import partial
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from telha_queue._internal._worker import Ending
-from telha_queue.errors import InvalidArgument
+from telha_queue.errors import InvalidArgument, StorageError, TooBusy
 from telha_queue.facade.buffered_reports import commit_with_reports
 from telha_queue.facade.caller_transaction import CallerTransaction
 from telha_queue.facade.connecting import load_run_using
 from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
 from telha_queue.transaction import Transaction, WriteSet
+
+if TYPE_CHECKING:
+    from telha_queue.worker.output_writer import OutputWriter
 
 OnEnd = Callable[[Ending, JobRecord | None, WriteSet | None, WriteSet | None], None]
 """Receives the job's new state and record, then the `reports` and `work` of its `Completion`."""
@@ -27,15 +30,25 @@ _ENDED = (
 )
 
 
-class Completion(NamedTuple):
-    """What a block of `Job.completing` leaves for the worker."""
+class Undecided(NamedTuple):
+    """A block that ended normally, but could not find out whether its first transaction had committed."""
 
-    has_value: bool
+    work: WriteSet
+    read_status: Callable[[], str]
+
+
+class Completion(NamedTuple):
+    """What a block of `Job.completing` leaves for the worker. One with `using` has it from its start."""
+
+    has_value: bool = False
     """Whether the block was given a value or a result."""
-    reports: WriteSet | None
+    reports: WriteSet | None = None
     """The progress and output that were still buffered, and that the application's transaction may not store."""
-    work: WriteSet | None
+    work: WriteSet | None = None
     """The operations of a deferred block."""
+    undecided: Undecided | None = None
+    output: OutputWriter | None = None
+    """The writer of a handler that has ended. It is closed after the middleware."""
 
 
 class Completing(ContextDecorator):
@@ -100,7 +113,7 @@ class CompletingInTransaction(Completing):
     The end of the block depends on the transaction in which it began. If that is still open, it takes the completion.
     If it has committed, a retry would repeat its rows, so the completion is deferred to the worker. Otherwise the block
     raises. None of this waits for a second connection while the application has a transaction open: a pooler may have
-    none to give until that ends.
+    none to give until that ends. A block that cannot read the status raises too, and the worker asks again.
 
     The methods that take a view run while the connection is lent to the queue; see `Queue.using`.
     """
@@ -113,6 +126,7 @@ class CompletingInTransaction(Completing):
         add_completion: Callable[[Transaction], None],
         buffered_reports: Callable[[], WriteSet | None],
         on_end: OnEnd,
+        on_undecided: Callable[[Undecided], None],
     ) -> None:
         self._connection = connection
         self._queue = queue
@@ -120,6 +134,7 @@ class CompletingInTransaction(Completing):
         self._add_completion = add_completion
         self._buffered_reports = buffered_reports
         self._on_end = on_end
+        self._on_undecided = on_undecided
         self._view: Any = queue.using(connection)  # raises unless the queue is in PostgreSQL
 
     def __enter__(self) -> Transaction:
@@ -132,7 +147,7 @@ class CompletingInTransaction(Completing):
 
     def _begin(self, view: Any) -> None:
         self._first = view._join(self._lease)
-        self._status = ""
+        self._status: str | None = None
         """That of the first transaction at the end of the block, once it is known."""
         self._has_transaction = True
         self._open(Transaction(self._commit, self._queue._now_us, self._queue._max_payload_bytes))
@@ -166,14 +181,17 @@ class CompletingInTransaction(Completing):
         self._block.__exit__(None, None, None)
         self._on_end(Ending.WRITTEN, self._tx.jobs[0], self._reports, None)
 
-    def _ask_elsewhere(self) -> str:
+    def _ask_elsewhere(self) -> str | None:
         """Read the status on the queue's connection, because the application's is idle, closed or unusable."""
-        status: str = self._view._status_elsewhere(self._first, may_wait=not self._has_transaction)
+        status: str | None = None
+        with suppress(StorageError, TooBusy):
+            status = self._view._status_elsewhere(self._first, may_wait=not self._has_transaction)
         return status
 
-    def _defer(self, status: str, error: Exception) -> bool:
-        """Leave the block to the worker, and return True, if its first transaction has committed. Or discard it."""
-        if status == "committed":
+    def _defer(self, status: str | None, error: Exception) -> bool:
+        """Return whether the first transaction has committed. If it may have, leave the block to the worker."""
+        self._status = status
+        if status in ("committed", None):
             self._block.__exit__(None, None, None)
         else:
             self._block.__exit__(type(error), error, error.__traceback__)
@@ -183,7 +201,10 @@ class CompletingInTransaction(Completing):
         self._reports = self._buffered_reports()
         if self._status == "current":
             return commit_with_reports(self._view, work, self._reports)
-        self._on_end(Ending.DEFERRED, None, self._reports, work)
+        if self._status == "committed":
+            self._on_end(Ending.DEFERRED, None, self._reports, work)
+        else:
+            self._on_undecided(Undecided(work, partial(self._view._read_status, self._first)))
         return None, []  # `Transaction.jobs` then raises that it is not committed
 
     async def _lend(self, work: Callable[[Queue], None]) -> None:

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from telha_queue._internal.locks import cached_property
 from telha_queue.errors import ConfigError, InvalidType, JobError, JobNotFound, LeaseConflict, short_repr
+from telha_queue.worker.completing import Completion
 from telha_queue.worker.execution.forks import ForkBoundary
 from telha_queue.worker.job import Job
 from telha_queue.worker.output_writer import OutputWriter
@@ -59,9 +60,9 @@ def with_output(function: Callable[..., Any], *, is_async: bool) -> Callable[...
                     value = function(given, **arguments)
             except (Exception, SystemExit):
                 with suppress(JobError):  # the handler's own error matters more
-                    _apply("close", writers)
+                    _close(given, writers)
                 raise
-            _apply("close", writers)
+            _close(given, writers)
             return value
 
     async def call_async(given: Job | list[Job], /, **arguments: Any) -> Any:
@@ -73,10 +74,10 @@ def with_output(function: Callable[..., Any], *, is_async: bool) -> Callable[...
                     value = await function(given, **arguments)
             except (Exception, SystemExit):
                 with suppress(JobError):
-                    await asyncio.to_thread(_apply, "close", writers)
+                    await asyncio.to_thread(_close, given, writers)
                 raise
             if any(writer.mark() for writer in writers):
-                await asyncio.to_thread(_apply, "close", writers)
+                await asyncio.to_thread(_close, given, writers)
             return value
 
     return update_wrapper(call_async if is_async else call, function)
@@ -100,6 +101,19 @@ def detach_output(jobs: Iterable[Job]) -> None:
         if job._output is not None:
             job._output.stop()
             job._output = None
+
+
+def _close(given: Job | list[Job], writers: list[Any]) -> None:
+    """Store the rest of the output, or leave that to `finish_blocks` if a block of `Job.completing` has begun.
+
+    Middleware may still hold its transaction, and with it the last connection of a pooler.
+    """
+    if all(job._completion is None or job.is_completed for job in (given if isinstance(given, list) else [given])):
+        _apply("close", writers)
+        return
+    for writer in writers:
+        if not (job := writer._job)._has_written_outcome:
+            job._completion = (job._completion or Completion())._replace(output=writer)
 
 
 def _apply(method: str, writers: list[Any]) -> None:

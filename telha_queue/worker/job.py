@@ -28,7 +28,7 @@ from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.transaction import Transaction, WriteSet
-from telha_queue.worker.completing import Completing, CompletingInTransaction, Completion
+from telha_queue.worker.completing import Completing, CompletingInTransaction, Completion, Undecided
 from telha_queue.worker.deaths import Death
 
 log = logging.getLogger("telha_queue.worker")
@@ -277,14 +277,19 @@ class Job(JobBase):
         - If that transaction commits inside the block, and the block ends normally, the worker completes the job after
           the handler, whatever else happens in it, and warns once per kind. This is not atomic: a crash before then
           repeats the rows. `tx.jobs` is not available, and a rejected operation of `tx` makes the job dead.
+        - If a full backlog refuses a job of that `tx`, the worker keeps the lease and tries again until there is room.
+          If it stops first, the job is dead after the grace period, because a retry would repeat the rows. `run_due`
+          gives up when no other job is due. Like any death, that triggers `on_dead`.
+        - If a later transaction of the block has failed and a pooler has no free connection, the end of the block
+          raises the driver's error. The worker still completes the job if the first one has committed.
         - If it rolls back inside the block, the end of the block raises InvalidArgument.
         - After a rollback, the attempt fails with the handler's exception, or with a retryable error if there is none.
           The handler may instead repeat the block in a new transaction.
         - Dependents are released once the handler and its middleware have ended, or by a reaper if the worker dies.
         - A transaction that is still open then delays only this job's outcome, whether or not the job has timed out
           or its worker is stopping. A cancellation waits for it too.
-        - The block, with its progress and output, needs no other connection. `checkpoint`, `stats` and `report_cost`
-          do, so behind a pooler call them before the transaction begins.
+        - The block, with its progress and output, needs no other connection, even if it raises. `checkpoint`, `stats`
+          and `report_cost` do, so behind a pooler call them before the transaction begins.
         - After the block, progress, output and costs are dropped. `checkpoint`, `stats`, `releasing` and a block
           without `using` raise JobError, because they could wait forever for the handler's own lock.
         - A workflow and its steps cannot use it; gather a task that does. `App.testing` ignores the connection, and
@@ -303,7 +308,10 @@ class Job(JobBase):
         if self._ending is Ending.DEFERRED:
             raise JobError("completing() cannot be repeated, because its first block has committed the job's rows")
         self._stop_waiting_for_progress()
-        return CompletingInTransaction(using, queue, self.record, add_completion, self._buffered_reports, on_end)
+        self._completion = self._completion or Completion()
+        return CompletingInTransaction(
+            using, queue, self.record, add_completion, self._buffered_reports, on_end, self._note_undecided
+        )
 
     def _encode_result(self, value: object, result: bytes | None) -> bytes | None:
         if result is not None:
@@ -325,10 +333,20 @@ class Job(JobBase):
         if ending is Ending.WRITTEN:  # progress keeps the outcome off the worker's fast path, which would complete it
             self._report_progress(None)
 
+    def _note_undecided(self, undecided: Undecided) -> None:
+        assert self._completion is not None
+        self._completion = self._completion._replace(undecided=undecided)
+
     def _buffered_reports(self) -> WriteSet | None:
         """Return what `_flush` would write. Does not block."""
-        output = [] if self._output is None else cast(_QueueOutput, self._output).unwritten()
-        return reports_of(self.record, self._buffered_progress(), output)
+        output = self._unclosed_output
+        rows = [] if output is None else cast(_QueueOutput, output).unwritten()
+        return reports_of(self.record, self._buffered_progress(), rows)
+
+    @property
+    def _unclosed_output(self) -> JobOutput | None:
+        """The handler's writer, also while middleware runs after it and may still end the job."""
+        return self._output or (None if self._completion is None else self._completion.output)
 
     def _require_no_external_commit(self, call: str) -> None:
         if self._ending in (Ending.WRITTEN, Ending.DEFERRED):
@@ -409,8 +427,8 @@ class Job(JobBase):
 
     def _flush(self) -> None:
         """Write what cannot be written once the lease has ended."""
-        if self._output is not None:
-            self._output.flush()
+        if (output := self._unclosed_output) is not None:
+            output.flush()
         self._flush_progress()
 
     def stats(self, detail: str) -> None:

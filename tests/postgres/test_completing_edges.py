@@ -232,20 +232,123 @@ def test_handler_that_is_cut_short_after_the_block(app, connect, ledger, ending)
     assert (handle.record().state, ledger.amounts()) == (expected, [1])
 
 
-def test_refused_follow_up_ends_the_job_instead_of_repeating_its_rows(app, connect, ledger, run):
+@pytest.fixture
+def refused(app, connect, ledger):
+    """A job that commits inside its block, whose follow-up meets a full backlog."""
+
     @app.task
+    def refund() -> None: ...
+
+    @app.task(on_dead=refund)
     def charge() -> None:
         job, connection = current_job(), connect()
         with job.completing(using=connection) as tx, connection:
             connection.execute(ledger.insert(1))
-            tx.enqueue(job.scope, "mail")
+            tx.enqueue(job.scope, "mail", b"{}")
 
     app.queue.set_limit("mail", kinds="mail", waiting=1)
+    return charge.enqueue()
+
+
+def test_refused_follow_up_waits_for_room(app, ledger, refused, run):
+    app.task("mail")(lambda: None).enqueue()
+    run(refused)
+    assert (refused.result(0), ledger.amounts()) == (None, [1])
+    assert [len(app.queue.list(kinds=kind)) for kind in ("mail", "refund")] == [2, 0]
+
+
+@pytest.mark.matrix(keep=["room", "stop"])
+@pytest.mark.parametrize("then", ["room", "stop", "cancel"])
+def test_refused_follow_up_delays_no_other_job(app, ledger, receipt, refused, caplog, then):
     app.queue.enqueue(app.scope, "mail")
-    run(handle := charge.enqueue())
+    with app.worker(concurrency=1, prefetch=0) as worker:
+        wait_until(lambda: any("until there is room" in line for line in warnings(caplog)))
+        receipt.enqueue().result(TIMEOUT_SECS)
+        assert refused.record().state is JobState.LEASED
+        if then == "room":
+            app.queue.set_limit("mail", kinds="mail", waiting=2)
+        elif then == "cancel":
+            app.queue.bulk("cancel", JobFilter(kinds=("charge",)), actor="test")
+        else:
+            worker.stop(0)
+        assert then == "stop" or worker.wait_idle(TIMEOUT_SECS)
+    assert (refused.record().state, ledger.amounts()) == (JobState.COMPLETED if then == "room" else JobState.DEAD, [1])
+    assert then != "stop" or "a retry would repeat them: BacklogFull" in refused.record().last_error
+
+
+def test_run_due_ends_a_job_whose_follow_up_never_finds_room(app, ledger, refused):
+    app.queue.enqueue(app.scope, "mail")
+    run_due(app.queue, app.tasks)
     with pytest.raises(errors.JobFailed, match="a retry would repeat them: BacklogFull"):
-        handle.result(0)
+        refused.result(0)
     assert ledger.amounts() == [1]
+
+
+@pytest.fixture
+def pooled(postgres_url, connect, exhausted_pool):
+    """An app whose middleware owns a transaction, and with it the last connection of a pooler."""
+    connections = []
+
+    @contextmanager
+    def transaction(job):
+        with exhausted_pool(), connect() as connection:
+            connections.append(connection)
+            yield
+
+    with closing(App(postgres_url, middleware=[transaction])) as app:
+        yield app, connections
+
+
+def declare(app, style, body, **options):
+    async def coroutine() -> None:
+        body(current_job())
+
+    def batch(number: list[int]) -> None:
+        body(*current_jobs())
+
+    if style == "batch":
+        return app.task(batch=2, batch_wait_secs=0, **options)(batch).enqueue(1)
+    return app.task("charge", **options)(coroutine if style == "async" else lambda: body(current_job())).enqueue()
+
+
+@pytest.mark.matrix(keep=["False-sync", "True-async"])
+@pytest.mark.parametrize("style", ["sync", "async", "batch"])
+@pytest.mark.parametrize("is_caught", [False, True])
+def test_reports_of_a_failed_block_wait_for_the_middleware(pooled, style, is_caught):
+    def charge(job):
+        with suppress(*[ValueError] * is_caught), job.completing(using=connections[-1]):
+            job.emit(1)
+            for fraction in 0.1, 0.2:
+                job.progress(fraction)
+            raise ValueError("declined")
+
+    app, connections = pooled
+    handle, values = declare(app, style, charge, output=int, max_attempts=1), []
+    with app.worker(), suppress(errors.JobFailed):
+        wait_until(lambda: handle.record().ended_at)
+        values.extend(item.value for item in handle.output())
+    record = handle.record()
+    assert (values, record.progress) == ([1], 0.2)
+    assert record.state is JobState.COMPLETED if is_caught else "declined" in record.last_error
+
+
+@pytest.mark.matrix(keep=["sync"])
+@pytest.mark.parametrize("style", ["sync", "async", "batch"])
+def test_status_that_a_pooler_withholds_is_read_after_the_middleware(pooled, ledger, monkeypatch, style):
+    def charge(job):
+        with job.completing(using=(connection := connections[-1])) as tx:
+            connection.execute(ledger.insert(job.attempt))
+            tx.enqueue(job.scope, "mail")
+            connection.rollback() if job.attempt == 1 else connection.commit()
+            with suppress(psycopg.Error):
+                connection.execute("SELECT 1 / 0")
+
+    monkeypatch.setattr("telha_queue.postgres.application._STATUS_SECS", 0)
+    app, connections = pooled
+    handle = declare(app, style, charge, backoff_base_secs=0)
+    with app.worker():
+        handle.result(TIMEOUT_SECS)
+    assert (ledger.amounts(), len(app.queue.list(kinds="mail"))) == ([2], 1)
 
 
 @pytest.mark.matrix
@@ -357,3 +460,15 @@ def test_more_handlers_than_a_pooler_has_connections(postgres, postgres_schema):
             for handle in handles:
                 handle.result(TIMEOUT_SECS)
         assert [(each.record().progress, len([*each.output()])) for each in handles] == [(0.9, 1)] * 4
+
+
+def test_block_in_middleware_takes_the_output_of_its_handler(postgres_url, connect, exhausted_pool):
+    @contextmanager
+    def transaction(job):
+        with exhausted_pool(), connect() as connection, job.completing(using=connection):
+            yield
+
+    with closing(App(postgres_url, middleware=[transaction])) as app:
+        handle = declare(app, "sync", lambda job: job.emit(1), output=int, max_attempts=1)
+        with app.worker():
+            assert [item.value for item in handle.output()] == [1]

@@ -163,7 +163,7 @@ class Executor:
         holder = self._batch_of.get(job, job)
         if reason == "lost":
             job._mark_lost()
-        elif not job.lost and any(getattr(each._output, "is_closing", False) for each in holder.jobs):
+        elif not job.lost and any(getattr(each._unclosed_output, "is_closing", False) for each in holder.jobs):
             self._monitor.set_timeouts(job, job.task.limits.timeout_secs, job.task.limits.progress_secs)
             return  # the handler has returned in time, and the queue is slow
         else:

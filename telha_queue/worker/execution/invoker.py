@@ -21,6 +21,7 @@ from typing import Any, TypeVar
 from telha_queue._internal._worker import Ending
 from telha_queue._internal.warn_once import WarnOnce
 from telha_queue.config import HARD_PAYLOAD_BYTES
+from telha_queue.worker.execution.after_middleware import finish_blocks, has_unfinished_block
 from telha_queue.worker.execution.batch_call import Attempt, fail_remaining, retry_if_shared, run_batch_handler
 from telha_queue.worker.execution.event_loop import LoopThread
 from telha_queue.worker.execution.forks import ForkBoundary
@@ -65,13 +66,15 @@ class Invoker:
     def call(self, task: AnyTask, jobs: Sequence[Job]) -> list[Outcome]:
         """Run a synchronous handler in the calling thread, and return one outcome per job."""
         if task.limits.batch is not None:
-            return _run_without_loop(self._call_batch(task, jobs), job_context())
-        return [job_context().run(self._call_single, task, jobs[0])]
+            outcomes = _run_without_loop(self._call_batch(task, jobs), job_context())
+            return finish_blocks(jobs, outcomes)
+        outcomes = [job_context().run(self._call_single, task, jobs[0])]
+        return outcomes if jobs[0]._completion is None else finish_blocks(jobs, outcomes)
 
     async def call_async(self, task: AnyTask, jobs: Sequence[Job]) -> list[Outcome]:
         """Like `call`, for an async handler. Cancellation unwinds the middleware and is not propagated."""
         if task.limits.batch is not None:
-            return await self._call_batch(task, jobs)
+            return await _finish_blocks_async(jobs, await self._call_batch(task, jobs))
         [job] = jobs
         current_job.set(job.record)  # no reset needed: the context belongs to this asyncio task and the tasks it starts
         if self._has_hooks:
@@ -85,9 +88,11 @@ class Invoker:
                 value = await task.run(job)
         except BaseException as error:  # noqa: BLE001  # even SystemExit must end only the attempt, not the loop
             self._boundary.check(error)
-            return [self._outcome(task, job, error=error)]
-        self._boundary.check()
-        return [self._outcome(task, job, value)]
+            outcomes = [self._outcome(task, job, error=error)]
+        else:
+            self._boundary.check()
+            outcomes = [self._outcome(task, job, value)]
+        return outcomes if job._completion is None else await _finish_blocks_async(jobs, outcomes)
 
     def _call_single(self, task: AnyTask, job: Job) -> Outcome:
         current_job.set(job.record)
@@ -235,6 +240,16 @@ class Invoker:
         except BaseException as interruption:  # noqa: BLE001  # SystemExit and its like say nothing about the value
             return self._outcome(task, job, error=interruption)
         return _NULL if result == _NULL.result else limit_result_size(Done(result), HARD_PAYLOAD_BYTES)
+
+
+async def _finish_blocks_async(jobs: Sequence[Job], outcomes: list[Outcome]) -> list[Outcome]:
+    """Call `finish_blocks` in a thread, because it may wait for a connection that another coroutine holds."""
+    if not any(map(has_unfinished_block, jobs)):
+        return outcomes
+    try:
+        return await asyncio.to_thread(finish_blocks, jobs, outcomes)
+    except asyncio.CancelledError:
+        return [CANCELLED] * len(jobs)
 
 
 def log_ignored_error(job: Job, outcome: Outcome) -> None:

@@ -13,7 +13,16 @@ from telha_queue._internal._worker import Ending
 from telha_queue._internal.skip_locked import skipping_locked
 from telha_queue._internal.warn_once import WarnOnce
 from telha_queue.engines.optional import has_database
-from telha_queue.errors import InvalidArgument, JobError, JobLocked, JobNotFound, LeaseConflict, StorageError, TooBusy
+from telha_queue.errors import (
+    BacklogFull,
+    InvalidArgument,
+    JobError,
+    JobLocked,
+    JobNotFound,
+    LeaseConflict,
+    StorageError,
+    TooBusy,
+)
 from telha_queue.facade.buffered_reports import commit_with_reports
 from telha_queue.job import JobRecord, JobState
 from telha_queue.worker.execution.invoker import log_ignored_error
@@ -27,6 +36,7 @@ _NOT_ATOMIC = (
     "job %s (%s): the transaction was committed inside the block of completing(using=...), so the completion is not "
     "atomic with its rows, and a crash could repeat them; commit after the block"
 )
+_NO_ROOM = "job %s (%s) stays leased until there is room for the jobs that its block of completing() enqueues: %s"
 
 
 def unless_committed(outcome: Outcome) -> Outcome:
@@ -34,11 +44,11 @@ def unless_committed(outcome: Outcome) -> Outcome:
     return _NOT_COMMITTED if isinstance(outcome, Done) else outcome
 
 
-def complete_deferred(job: Job, warnings: WarnOnce) -> JobRecord:
+def complete_deferred(job: Job, warnings: WarnOnce, *, is_last_try: bool) -> JobRecord:
     """Write the block of a job whose ending is `DEFERRED`.
 
     Raises InvalidArgument if one of its operations is rejected. That fails the job for good, as a rejected result does,
-    so its rows are not repeated.
+    so its rows are not repeated. BacklogFull counts as a rejection only in the last try, and is otherwise passed on.
     """
     completion = job._completion
     assert completion is not None
@@ -49,6 +59,9 @@ def complete_deferred(job: Job, warnings: WarnOnce) -> JobRecord:
     except (JobLocked, LeaseConflict, StorageError, TooBusy):
         raise
     except JobError as error:
+        if isinstance(error, BacklogFull) and not is_last_try:
+            warnings.warn(("backlog", job.kind), _NO_ROOM, job.job_id, job.kind, str(error))
+            raise
         raise InvalidArgument(
             f"the rows were committed inside completing(using=...), so a retry would repeat them: {summarize(error)}"
         ) from None

@@ -1,0 +1,52 @@
+"""Finishes what a block of `Job.completing(using=...)` could not do while the application's transaction was open.
+
+These calls use the queue's own connection, which a pooler may withhold until middleware has ended that transaction.
+"""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Sequence
+
+from telha_queue._internal._worker import Ending
+from telha_queue.errors import JobError
+from telha_queue.worker.completing import Undecided
+from telha_queue.worker.execution.outcome import Done, Outcome, failure_of
+from telha_queue.worker.job import Job
+
+log = logging.getLogger("telha_queue.worker")
+
+
+def has_unfinished_block(job: Job) -> bool:
+    """Whether `finish_blocks` may have anything to do for a job."""
+    completion = job._completion
+    return completion is not None and (completion.undecided is not None or not job._has_written_outcome)
+
+
+def finish_blocks(jobs: Sequence[Job], outcomes: Sequence[Outcome]) -> list[Outcome]:
+    """Store the jobs' buffered reports, and defer each block that turns out to have committed. Returns the outcomes."""
+    return [_finish_block(job, outcome) for job, outcome in zip(jobs, outcomes, strict=True)]
+
+
+def _finish_block(job: Job, outcome: Outcome) -> Outcome:
+    if (completion := job._completion) is None:
+        return outcome
+    try:
+        if completion.output is not None:
+            completion.output.close()
+    except JobError as error:
+        if isinstance(outcome, Done):  # otherwise the handler's own error matters more
+            outcome = failure_of(error)
+    job._completion = completion._replace(undecided=None, output=None)  # the writer refers to the job
+    job._flush_progress()
+    if completion.undecided is not None and _has_committed(job, completion.undecided):
+        job._note_completion(completion.has_value, Ending.DEFERRED, None, completion.reports, completion.undecided.work)
+    return outcome
+
+
+def _has_committed(job: Job, block: Undecided) -> bool:
+    try:
+        return block.read_status() == "committed"
+    except JobError as error:
+        log.error("job %s (%s): a retry may repeat rows committed inside completing(): %s", job.job_id, job.kind, error)
+        return False
