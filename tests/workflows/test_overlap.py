@@ -252,6 +252,25 @@ def test_error_that_gather_returns_is_handled_by_the_next_step(queue, clock):
     assert tools == ["charge", "notify", "notify"]
 
 
+@pytest.mark.parametrize("returns_errors", [False, True])
+def test_error_that_later_branches_have_handled_stays_stored(queue, clock, returns_errors):
+    tools = Tools(pay=[ValueError()], ship=[KeyError()])
+
+    async def flow_function(flow):
+        async def follow_up():
+            await asyncio.gather(tools.chain(flow, "cancel"), tools.chain(flow, "ship", "notify"))
+
+        try:
+            await asyncio.gather(tools.chain(flow, "pay"), tools.chain(flow, "other"), return_exceptions=returns_errors)
+        except ValueError:
+            await follow_up()
+        else:
+            await follow_up()
+
+    assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
+    assert [tools.count(name) for name in ("pay", "cancel", "ship")] == [1, 1, 2]
+
+
 @together
 def test_replay_raises_the_same_errors_after_the_same_steps(queue, clock, together):
     tools, seen = Tools(first=[ValueError()], second=[KeyError()]), []

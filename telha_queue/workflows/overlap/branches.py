@@ -322,6 +322,12 @@ class Branches:
         if (error := sys.exception()) is not None:
             self._replay.raised = [each for each in self._replay.raised if not each.is_part_of(error)]
 
+    def note_going_on(self) -> None:
+        """Like a call of the flow, for an integration whose steps run in other tasks than its caller's."""
+        self.note_handling()
+        if not self.is_in_branch and not self._has_other_branch(None):
+            self._replay.raised = []
+
     def require_outside_stretch(self, method: str, name: str) -> None:
         """Halt if the answer to a declaration could depend on the order of calls."""
         task = asyncio.current_task()

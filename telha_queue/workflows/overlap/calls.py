@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Container
 from contextvars import ContextVar
 from dataclasses import dataclass
 from typing import Any
@@ -78,13 +79,16 @@ class RaisedError:
         task = self.task
         return task is not None and task.done() and not task.cancelled() and self.is_part_of(task.exception())
 
-    def is_part_of(self, other: BaseException | None) -> bool:
-        """Whether an exception is this error, or has it among its members, causes and contexts."""
+    def is_part_of(self, other: BaseException | None, step_errors: Container[int] = ()) -> bool:
+        """Whether an exception is this error, or has it among its members, causes and contexts.
+
+        `step_errors` has the ids of errors whose context does not count, since their steps were handling it.
+        """
         pending, seen = [other], set()
         while pending:
             if (each := pending.pop()) is self.error:
                 return True
-            if each is not None and id(each) not in seen:
+            if each is not None and id(each) not in seen and id(each) not in step_errors:
                 seen.add(id(each))
                 pending += each.__cause__, each.__context__
                 pending += each.exceptions if isinstance(each, BaseExceptionGroup) else ()

@@ -171,14 +171,15 @@ class OverlappingReplay(Replay):
                 self._shared.forget_repeats()
             self._warn_if_alike(call, step)
         elif self.stretch is not None:
-            self.stretch.callers.replace(step, call)
+            self.stretch.callers.record(step, call)
 
     def _create_for(self, call: FlowCall, step_type: str, digest: str) -> Step:
         action, follows_cancellation = f"reached {step_type} {call.name!r}", False
         self._last_number = max(self._last_number, self._highest)
         # Unused steps may belong to a task that has yet to start, so only a step that runs alone gives them up.
-        may_skip = step_type != "step" or self.has_error or not self.unused
-        if self.stretch is not None and may_skip and call.is_last_branch and not call.is_branch:
+        may_skip_unused = step_type != "step" or self.has_error or not self.unused
+        follows_all_branches = call.is_last_branch and not call.is_branch
+        if self.stretch is not None and follows_all_branches and may_skip_unused:
             follows_cancellation, self.raised = self.stretch.has_cancellation, []
             self.store_errors()
             self._end_stretch(self._last_number, action)
@@ -205,8 +206,8 @@ class OverlappingReplay(Replay):
         if len(self._begun) == 1:  # that step may have begun before the stretch
             [first] = self._begun
             assert first.step is not None
-            stretch.callers.replace(first.step, first)
-        if stretch.callers.replace(step, call) is not None:
+            stretch.callers.record(first.step, first)
+        if stretch.callers.record(step, call) is not None:
             raise InvalidStep(
                 f"{step.type} {step.name!r} is called with the same arguments from different asyncio tasks, "
                 f"so a replay could exchange the values; {_TELL_APART}"
@@ -214,7 +215,7 @@ class OverlappingReplay(Replay):
 
     def _warn_if_alike(self, call: FlowCall, step: Step) -> None:
         """Branches that take turns are matched by position, which works only while they arrive in the same order."""
-        earlier = self._turn_takers.replace(step, call) if call.is_branch else None
+        earlier = self._turn_takers.record(step, call) if call.is_branch else None
         if earlier is not None and (task := earlier()) is not None and not task.done():
             self._warnings.warn(
                 "alike",
@@ -321,7 +322,7 @@ class OverlappingReplay(Replay):
 
     def is_due(self, failure: Step) -> bool:
         """Whether the replay has taken the steps before a stored error, and those that were raised with it."""
-        return not self.unused.has_ended_up_to((failure.exception or {}).get(_LAST_SIBLING, failure.number))
+        return not self.unused.has_ended_up_to(_last_sibling(failure))
 
     def fail(self, step: Step, error: Exception, invalid_signal: bytes | None = None) -> None:
         """See `Replay.fail`."""
@@ -346,8 +347,11 @@ class OverlappingReplay(Replay):
     ) -> Step:
         """See `Replay.end`."""
         is_failure = step.exception is not None
-        may_be_withdrawn = is_failure and any(each.error is self._failures.held[0][1] for each in self.raised)
-        self._resets_attempts = (self.stretch is None or self._ends_first_round(step)) and not may_be_withdrawn
+        is_progress = self.stretch is None or self._ends_first_round(step)
+        if is_failure:
+            _, error = self._failures.held[0]
+            is_progress &= not any(each.error is error for each in self.raised)  # it may yet be withdrawn
+        self._resets_attempts = is_progress
         if self.stretch is not None and is_failure:  # it may be deleted again, so it must make no output final
             step = step._replace(output=0, emitted="")
         step = super().end(step, consumed_key, rows, **fields)
@@ -456,12 +460,16 @@ class OverlappingReplay(Replay):
 
         An error is stored before any other step begins, because that step may be the one that handles it.
         """
+        step_errors = {id(each.error) for each in self.raised}
+        stored = {each: step for each in self.raised if (step := self._failures.stored_step(each.error)) is not None}
+        # An error that does not overlap is the last stored step, since another would have emptied `raised`.
+        fatal = [each for each in stored if each.is_part_of(ending, step_errors)]
+        fatal = [each for each in fatal if stored[each].overlaps or each.has_escaped_its_task()]
+        groups = {_last_sibling(stored[each]) for each in fatal}
         withdrawn = []
-        for each in self.raised:
-            if (step := self._failures.stored_step(each.error)) is None:
-                continue
-            # One that does not overlap is the last stored step, since another would have emptied `raised`.
-            if each.has_escaped_its_task() or (step.overlaps and each.is_part_of(ending)):
+        for each, step in stored.items():
+            # `asyncio.gather` raises only the first of the errors that end its branches together.
+            if each in fatal or (_last_sibling(step) in groups and each.has_escaped_its_task()):
                 withdrawn.append(step)
                 self._failures.withdraw(each.error)
         if withdrawn:
@@ -473,3 +481,9 @@ class OverlappingReplay(Replay):
             number = self._last_number + 1
             with self.writing() as tx:
                 self.put_open(tx, withdrawn[0]._replace(number=number, ended_at=None, exception=None))
+
+
+def _last_sibling(failure: Step) -> int:
+    """Return the number of the last error that was raised together with this one, which may be its own."""
+    number: int = (failure.exception or {}).get(_LAST_SIBLING, failure.number)
+    return number
