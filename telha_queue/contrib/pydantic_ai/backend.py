@@ -12,7 +12,12 @@ from pydantic_ai import durable_exec as engine
 from telha_queue.contrib.pydantic_ai.errors import classify, restore_class
 from telha_queue.contrib.pydantic_ai.runs import Runs
 from telha_queue.model.workflow_rows import MAX_NAME_BYTES
-from telha_queue.workflows import current_flow
+from telha_queue.workflows import StepMismatch, current_flow
+
+_OTHER_PROMPT = (
+    "agent {!r} has another prompt than its stored run at this point; restore the earlier code, declare a new run with "
+    "flow.added, or build a prompt that may change in a step"
+)
 
 
 class _Parameters(engine.CacheIdentity[Any]):
@@ -44,11 +49,14 @@ class StepBackend(engine.JournalCallableOperationBackend[None]):
     ) -> object:
         if isinstance(operation_id, engine.EventStreamHandlerId):  # a replay repeats these calls, but not their output
             return await body()
-        flow, [params], has_run = current_flow(), cache_key, False
+        flow, [params] = current_flow(), cache_key
         context: RunContext[Any] = getattr(params, "ctx", None) or params.run_context
         label = _label(operation_id, params) or name.removeprefix(f"{self._agent_name}__")
         run = Runs.of(flow).by_id[context.run_id]
-        run.turns.count += isinstance(operation_id, engine.ModelRequestId)
+        prompt, has_run = None, False
+        if isinstance(operation_id, engine.ModelRequestId):
+            run.turns.count += 1
+            prompt, run.unchecked_prompt = run.unchecked_prompt, None
         # A call id is unique only within one reply of the model, which `run_step` numbers.
         key = run.next_key(label, context.run_step, context.tool_call_id)
 
@@ -56,22 +64,28 @@ class StepBackend(engine.JournalCallableOperationBackend[None]):
             nonlocal has_run
             has_run = True
             try:
-                return await body()
+                value = await body()
             except Exception as error:
                 classify(error)
                 raise
+            return value if prompt is None else {"prompt": prompt, "reply": value}
 
         # The library's tasks may take turns without ever overlapping, so no step of theirs can be matched by position.
         flow._replay.begin_stretch()
         step_name = f"{self._agent_name}: {label}".encode()[:MAX_NAME_BYTES].decode(errors="ignore")
         try:
-            return await flow.step(step_name, call, *key)
+            stored = await flow.step(step_name, call, *key)
         except Exception as error:
             if not has_run:
                 restore_class(error)
             raise
         finally:
             engine.record_durable_unit(executed=has_run)
+        if prompt is None:
+            return stored
+        if stored["prompt"] != prompt:
+            flow._replay.halt(StepMismatch(_OTHER_PROMPT.format(self._agent_name)))
+        return stored["reply"]
 
 
 def _label(operation_id: engine.DurableOperationId, params: Any) -> str | None:

@@ -46,8 +46,9 @@ class TelhaDurability(engine.BaseDurabilityCapability[AgentDepsT]):
     workflow does not catch that, it dies without a retry. A rule of the app that names an error's class overrides this.
 
     The steps are overlapping steps, as described for `AsyncFlow`. Runs in the workflow's own asyncio task are found by
-    their order. A run in a branch is found by its prompt and by that branch's last step and last run, so it starts anew
-    if one of those changes. Therefore limit concurrency with a semaphore, not with tasks that share a queue of prompts.
+    their order, and raise StepMismatch if their prompt has changed. A run in a branch is found by its prompt and by
+    that branch's last step and last run, so it starts anew if one of those changes. Therefore limit concurrency with a
+    semaphore, not with tasks that share a queue of prompts.
     Runs for which all three are equal must start together, as under one `gather`, or they raise InvalidStep.
     """
 

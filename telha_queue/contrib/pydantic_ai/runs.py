@@ -1,8 +1,9 @@
 """Gives each run of an agent, and each operation in it, an identity that is the same in a replay.
 
-The workflow's own task makes its runs in order, so they are numbered. Branches reach their runs in another order on
-replay. A run in a branch is therefore identified by its prompt, and by the last step and the last run of that branch.
-*Twins*, for which all that is equal, are numbered, and are rejected if a replay could start them in another order.
+The workflow's own task makes its runs in order, so they are numbered, and their prompts are compared. Branches reach
+their runs in another order on replay. A run in a branch is therefore identified by its prompt, and by the last step and
+the last run of that branch. Runs for which all that is equal are numbered, and are rejected if a replay could start
+them in another order.
 """
 
 from __future__ import annotations
@@ -36,6 +37,8 @@ class Run:
     """Shared by the runs of one task. It lets a handler wait for the same signal after each reply of the model."""
     key: str = ""
     """Empty until its prompt is known."""
+    unchecked_prompt: str | None = None
+    """The digest of a numbered run's prompt, until its first request, which stores it."""
     is_active: bool = False
     _counts: Counter[tuple[object, ...]] = field(default_factory=Counter)
 
@@ -44,9 +47,10 @@ class Run:
         self._counts[operation] += 1
         return self.key, *operation, self._counts[operation]
 
-    def may_precede(self, twin: Run) -> bool:
-        """Whether this run could come before a twin that has come first."""
-        return self.order < twin.order or self.task_wave <= twin.wave < self.wave
+    def may_precede(self, other: Run) -> bool:
+        """Whether this run could come before an equal one that has come first."""
+        has_existed_earlier = self.task_wave <= other.wave < self.wave
+        return self.order < other.order or has_existed_earlier
 
 
 _last_run: ContextVar[Run | None] = ContextVar("telha_last_agent_run", default=None)
@@ -59,7 +63,7 @@ class Runs:
     def __init__(self) -> None:
         self.by_id: dict[str | None, Run] = {}
         """By the library's run id, which differs in a replay."""
-        self._twins: dict[str, list[Run]] = {}
+        self._equal_runs: dict[str, list[Run]] = {}
         self._count = self._wave = 0
         self._is_wave_open = False
         self._task_waves: WeakKeyDictionary[asyncio.Task[Any], int] = WeakKeyDictionary()
@@ -74,7 +78,9 @@ class Runs:
         """Record a run. Must be called in the task of the agent's caller."""
         if run_id in self.by_id:
             require_inactive(flow, self.by_id[run_id], run_id)
-        is_in_branch, position, task_wave = flow._branches.is_in_branch, None, 0
+        flow._branches.note_going_on()
+        is_in_branch = flow._branches.is_in_branch
+        position, task_wave = None, 0
         task = asyncio.current_task()
         assert task is not None
         if is_in_branch:
@@ -98,15 +104,16 @@ class Runs:
     def identify(self, flow: AsyncFlow, run: Run, agent_name: str, prompt: object) -> None:
         """Set the key of a run."""
         description = value_digest([agent_name, run.position, prompt if run.is_in_branch else None])
-        twins = self._twins.setdefault(description, [])
-        if twins and run.is_in_branch and run.may_precede(twins[-1]):
+        equal_runs = self._equal_runs.setdefault(description, [])
+        if equal_runs and run.is_in_branch and run.may_precede(equal_runs[-1]):
             problem = (
                 f"agent {agent_name!r} is started with the same prompt at different times in different asyncio tasks, "
                 "so a replay could exchange the answers; vary the prompt, or first call a step with each task's item"
             )
             flow._replay.halt(InvalidStep(problem))
-        twins.append(run)
-        run.key = f"{description}.{len(twins)}"
+        equal_runs.append(run)
+        run.key = f"{description}.{len(equal_runs)}"
+        run.unchecked_prompt = None if run.is_in_branch else value_digest(prompt)
 
 
 def require_inactive(flow: AsyncFlow, run: Run, run_id: str | None) -> None:

@@ -13,7 +13,7 @@ from pydantic_ai.toolsets import DynamicToolset
 from telha_queue import App, AsyncFlow, Flow, JobState
 from telha_queue.contrib.pydantic_ai import TelhaDurability
 from telha_queue.testing import memory_queue
-from telha_queue.worker import Retry
+from telha_queue.worker import Permanent, Retry
 from telha_queue.workflows import current_flow
 from tests.contrib.pydantic_ai.support import Counted, Script, answering
 from tests.workflows.harness import Run
@@ -141,15 +141,52 @@ def test_concurrent_runs_cannot_share_an_id(queue):
     assert "give each its own" in Run(queue, workflow).run().last_error
 
 
-def test_deploy_may_change_instructions_prompt_and_toolset(queue):
+def test_deploy_may_change_instructions_and_toolset(queue):
     script, a = Script("a a"), Counted("a")
     before = script.agent(a.tool, instructions="Be brief.")
     after = script.agent(instructions="Be kind.", toolsets=[FunctionToolset([a.tool, Counted("new").tool], id="moved")])
 
     async def workflow(flow, is_replay):
-        return (await (after.run("new prompt") if is_replay else before.run("go"))).output
+        return (await (after if is_replay else before).run("go")).output
 
     assert replayed(queue, workflow)[0] == "go a1 a2 #2"
+
+
+@pytest.mark.parametrize("is_declared", [False, True])
+def test_run_that_a_deploy_adds_takes_no_other_run_s_answer(queue, is_declared):
+    agent, is_deployed = Script().agent(), False
+
+    async def workflow(flow):
+        if is_deployed and (not is_declared or flow.added("moderate")):
+            await agent.run("moderate")
+        answer = (await agent.run("draft")).output
+        await flow.wait("go")
+        return answer
+
+    (run := Run(queue, workflow)).run()
+    is_deployed = True
+    run.signal("go")
+    if is_declared:
+        assert run.result() == "draft #1"
+    else:
+        assert "has another prompt than its stored run" in run.run().last_error
+
+
+def test_error_that_a_later_run_has_handled_stays_stored(queue):
+    book, last = Counted("book", ValueError()), Counted("last", Permanent())
+    agents = Script("book").agent(book.tool), Script().agent(), Script("last").agent(last.tool)
+
+    async def workflow(flow):
+        try:
+            await agents[0].run("book")
+        except ValueError:
+            await agents[1].run("apologize")
+            await agents[2].run("last")
+
+    (run := Run(queue, workflow)).run()
+    run.retry()
+    run.result()
+    assert (book.calls, last.calls) == (1, 2)
 
 
 def test_dynamic_toolset_and_long_names(queue):
