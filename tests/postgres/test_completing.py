@@ -324,17 +324,15 @@ def test_middleware_commits_a_batch_under_a_limit(app, connect, ledger):
     assert ledger.amounts() == [1, 3, 4, 5]
 
 
-@pytest.mark.parametrize("afterwards", ["error", "retention"])
+@pytest.mark.parametrize("afterwards", ["error", "purge"])
 def test_nothing_undoes_a_commit(app, connect, receipt, caplog, afterwards):
-    app.queue.configure(purge_after_secs=0.001)
-
     @app.task
     def charge() -> None:
         with connect() as connection, current_job().completing(using=connection):
             pass
         if afterwards == "error":
             raise ValueError("too late")
-        wait_until(lambda: app.queue.reap_expired().purged)
+        app.queue.purge(app.scope, [current_job().job_id])  # retention would keep it for its dependent
 
     second = receipt.options(depends_on=[charge.enqueue()]).enqueue()
     with app.worker(concurrency=1, **NO_REAPER) as worker:
