@@ -140,9 +140,11 @@ def _write_reaction(
         return tx.jobs, postpones
 
     # A dismissal needs room only if the guard is not in the queue, and is then unnecessary.
-    for postpones in (False, True) if guard is not None else ():
+    if guard is not None:
+        with suppress(BacklogFull, UniqueConflict, PermissionDenied):
+            return write(postpones=False, dismissed=guard)
         with suppress(BacklogFull, UniqueConflict, PermissionDenied):  # an earlier server may deny the rows
-            return write(postpones=postpones, dismissed=guard)
+            return write(postpones=True, dismissed=guard)
     with suppress(BacklogFull):
         return write(postpones=False, dismissed=None)
     return write(postpones=True, dismissed=None)
