@@ -47,7 +47,7 @@ def decode_arguments(task: Any, payload: bytes, *, is_accepted: bool = False) ->
     """
     try:
         arguments: dict[str, Any] = task.codec.decode(payload)
-    except Exception:  # a validator can raise anything
+    except ValueError:
         if not isinstance(task.codec, TypedCodec):
             raise
         typed = task.codec._arguments

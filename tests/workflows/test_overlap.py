@@ -271,6 +271,20 @@ def test_error_that_later_branches_have_handled_stays_stored(queue, clock, retur
     assert [tools.count(name) for name in ("pay", "cancel", "ship")] == [1, 1, 2]
 
 
+def test_retry_runs_a_step_whose_error_gather_returned(queue):
+    tools = Tools(bad=[Permanent()])
+
+    async def flow_function(flow):
+        branches = tools.chain(flow, "bad"), tools.chain(flow, *"abc")
+        if isinstance((await asyncio.gather(*branches, return_exceptions=True))[0], Exception):
+            raise Permanent("one failed")
+
+    (run := Run(queue, flow_function)).run()
+    run.retry()
+    run.result()
+    assert sorted(tools) == ["a", "b", "bad", "bad", "c"]
+
+
 @together
 def test_replay_raises_the_same_errors_after_the_same_steps(queue, clock, together):
     tools, seen = Tools(first=[ValueError()], second=[KeyError()]), []

@@ -248,6 +248,9 @@ class Branches:
         task = asyncio.current_task()
         call = FlowCall(name, digest, task, task is not self._own_task, _after.get(), next(self._orders))
         if task is not None and call.is_branch and task not in self._tasks:
+            if self._replay.raised and not self._calls and not self._has_other_branch(task):
+                for each in self._replay.raised:
+                    each.has_successors = True
             self._tasks.add(task)
             task.add_done_callback(self._on_branch_ended)
         if (turns := branch_turns.get()) is not None:

@@ -73,8 +73,18 @@ class RaisedError:
 
     error: Exception
     task: asyncio.Task[Any] | None
+    has_successors: bool = False
+    """Whether new branches began after all those beside it had ended, so that their steps may depend on it."""
 
-    def has_escaped_its_task(self) -> bool:
+    def is_unhandled(self, ending: Exception, step_errors: Container[int], *, overlaps: bool) -> bool:
+        """Whether its step must run again, given the exception with which the workflow fails."""
+        if self.is_part_of(ending, step_errors):
+            return overlaps or self._has_escaped_its_task()
+        if self.is_part_of(ending) or self.has_successors:  # the workflow was reacting to it when it failed
+            return False
+        return overlaps and self._has_escaped_its_task()  # `asyncio.gather` has dropped or returned it
+
+    def _has_escaped_its_task(self) -> bool:
         """Whether the task has ended with this error."""
         task = self.task
         return task is not None and task.done() and not task.cancelled() and self.is_part_of(task.exception())

@@ -458,18 +458,14 @@ class OverlappingReplay(Replay):
     def _withdraw_errors(self, ending: Exception) -> None:
         """Delete the stored errors that the workflow has not handled after all, so that a retry runs their steps.
 
-        An error is stored before any other step begins, because that step may be the one that handles it.
+        An error is stored before any other step begins, because that step may be the one that handles it. One that
+        does not overlap is still the last stored step, since another would have emptied `raised`.
         """
         step_errors = {id(each.error) for each in self.raised}
-        stored = {each: step for each in self.raised if (step := self._failures.stored_step(each.error)) is not None}
-        # An error that does not overlap is the last stored step, since another would have emptied `raised`.
-        fatal = [each for each in stored if each.is_part_of(ending, step_errors)]
-        fatal = [each for each in fatal if stored[each].overlaps or each.has_escaped_its_task()]
-        groups = {_last_sibling(stored[each]) for each in fatal}
         withdrawn = []
-        for each, step in stored.items():
-            # `asyncio.gather` raises only the first of the errors that end its branches together.
-            if each in fatal or (_last_sibling(step) in groups and each.has_escaped_its_task()):
+        for each in self.raised:
+            step = self._failures.stored_step(each.error)
+            if step is not None and each.is_unhandled(ending, step_errors, overlaps=step.overlaps):
                 withdrawn.append(step)
                 self._failures.withdraw(each.error)
         if withdrawn:
