@@ -55,6 +55,16 @@ def test_any_setting_distinguishes_formatters(make):
     assert first == same != other
 
 
+class Listing(logging.Formatter):
+    secrets = ()
+
+
+def test_class_attribute_distinguishes_formatters(monkeypatch):
+    before = describe(Listing())
+    monkeypatch.setattr(Listing, "secrets", ("hunter2",))
+    assert None is not before != describe(Listing()) is not None
+
+
 @pytest.mark.parametrize("make", [lambda: None, logging.Formatter, JsonFormatter, KeyValueFormatter])
 def test_usual_formatters_can_be_compared(make):
     assert describe(make()) == describe(make()) is not None

@@ -26,16 +26,22 @@ def remember(formatter: object) -> int:
 
 
 def describe(formatter: object) -> str | None:
-    """Return a digest of a formatter's type and whole state, or None if some of that cannot be read.
+    """Return a digest of a formatter's type, attributes and class attributes, or None if some of that cannot be read.
 
     The worker cannot tell when the import ended, least of all in a script, so it compares its formatter with the copy.
     Any difference counts, because it may be a secret that the worker's formatter must redact.
     """
     try:
-        parts = list(islice(_parts(formatter, ()), _MAX_PARTS + 1))
+        parts = list(islice(_parts([formatter, _class_data(formatter)], ()), _MAX_PARTS + 1))
     except Exception:  # noqa: BLE001  # any object may refuse to be copied, or change meanwhile
         return None
     return hashlib.sha256(repr(parts).encode()).hexdigest() if len(parts) <= _MAX_PARTS else None
+
+
+def _class_data(formatter: object) -> list[object]:
+    """Return the attributes of its classes, other than methods."""
+    attributes = (item for cls in type(formatter).__mro__[:-1] for item in vars(cls).items())
+    return [item for item in attributes if not item[0].startswith(("__", "_abc")) and not hasattr(item[1], "__get__")]
 
 
 def _parts(value: object, owners: tuple[int, ...]) -> Iterator[str]:

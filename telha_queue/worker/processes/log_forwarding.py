@@ -142,7 +142,9 @@ class LogSetup:
         has_filters = here.filter_count > 0 or type(copy).filter is not logging.Handler.filter
         # The worker must call an overridden `handle`, which may redact the record, and that runs the filters there.
         proxy.runs_filters = has_filters and has_same_filters and type(copy).handle is logging.Handler.handle
-        if here.formatter_description and here.formatter_description == in_worker.formatter_description:
+        has_plain_format = type(copy).format is logging.Handler.format  # an override may read the handler's state
+        is_same = here.formatter_description == in_worker.formatter_description
+        if has_plain_format and here.formatter_description and is_same:
             proxy.workers_formatter = in_worker.formatter_id, here.formatter_description
         return proxy
 
