@@ -163,10 +163,10 @@ def _tolerated_arguments(task: Task[..., Any], job: Job, error: BadPayload) -> d
 def _accepted_arguments(task: Task[..., Any], payload: bytes) -> dict[str, Any]:
     """Decode a payload of any codec, without constraints or removed parameters."""
     if isinstance(task.codec, TypedCodec):
-        return decode_arguments(task, payload, is_accepted=True)
-    arguments = {
-        name: value for name, value in task.codec.decode(payload).items() if name in task._signature.parameters
-    }
+        arguments: dict[str, Any] = task.codec._arguments.decode_for_clean_up(payload)
+    else:
+        decoded = task.codec.decode(payload)
+        arguments = {name: value for name, value in decoded.items() if name in task._signature.parameters}
     task._binder.check(arguments)
     return arguments
 

@@ -141,20 +141,20 @@ def test_reaction_skips_any_error_of_a_validator_but_not_of_a_constructor(app, u
     assert seen == ([] if annotation is Checked else [str(upload)])
 
 
-@pytest.mark.parametrize("annotation", STATS.values(), ids=STATS)
-def test_resumed_workflow_skips_any_error_of_a_validator(app, upload, annotation):
-    def find() -> annotation:
-        return str(upload)
+def test_resumed_workflow_does_not_skip_a_validator_that_meets_an_outage(app):
+    outages = []
 
-    @app.workflow(backoff_base_secs=0)
-    def ingest(flow: Flow, path: annotation) -> list[str]:
-        found = flow.step("find", find)
-        if upload.exists():
-            upload.unlink()
-            raise ConnectionError
-        return [path, found]
+    def look_up(name):
+        if outages:
+            raise outages.pop()
+        return name if "@" in name else f"{name}@example.org"
+
+    @app.workflow
+    def greet(flow: Flow, address: Annotated[str, AfterValidator(look_up)]) -> str:
+        flow.step("fail later", lambda: outages.append(ConnectionError()))
+        flow.sleep("pause", 1)
+        return address
 
     with app.testing() as queue:
-        handle = ingest.enqueue(str(upload))
-        queue.run_due()
-        assert handle.result(0) == [str(upload)] * 2
+        job = queue.enqueue(app.scope, "greet", b'{"address":"ana"}')
+        assert greet.handle(job.job_id).result(3600) == "ana@example.org"

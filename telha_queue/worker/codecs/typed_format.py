@@ -166,17 +166,30 @@ class TypedFormat:
         """Like `decode_stored`, but also waive the checks that the value once passed, such as for a future date."""
         try:
             return self.decode_stored(encoded)
+        except ValidationError:
+            with suppress(Exception):  # validators are user code, and the first error says more
+                return _agreed_value(self._unchecked_decoders, encoded)
+            raise
+
+    def decode_for_clean_up(self, encoded: bytes) -> Any:
+        """Like `decode_accepted`, but also skip a validator that raises another error, such as for a deleted file."""
+        try:
+            return self.decode_stored(encoded)
         except Exception:  # pydantic passes on most exceptions of a validator
-            with suppress(Exception):  # the first error says more
-                value, *alternatives = (decode(encoded) for decode in self._unchecked_decoders)
-                if all(each == value for each in alternatives):
-                    return value
+            with suppress(Exception):
+                return _agreed_value(self._clean_up_decoders, encoded)
             raise
 
     @cached_property
     def _unchecked_decoders(self) -> list[Callable[..., Any]]:
+        return self._decoders_without_checks(ignoring_unknown_fields(self._schema))
+
+    @cached_property
+    def _clean_up_decoders(self) -> list[Callable[..., Any]]:
+        return self._decoders_without_checks(rejecting_on_any_error(ignoring_unknown_fields(self._schema)))
+
+    def _decoders_without_checks(self, known: Any) -> list[Callable[..., Any]]:
         """One for each order of the unions. They disagree if only a waived check could tell two members apart."""
-        known = rejecting_on_any_error(ignoring_unknown_fields(self._schema))
         schemas = [without_checks(known)]
         if any(node.get("type") == "union" for node in schema_nodes(known, set())):
             schemas.append(without_checks(known, reverses_unions=True))
@@ -453,3 +466,10 @@ def _is_intact(encoded: bytes) -> bool:
 
 def _is_float_union(node: dict[Any, Any]) -> bool:
     return node.get("type") == "union" and any(each.get("type") == "float" for each in schema_nodes(node, set()))
+
+
+def _agreed_value(decoders: list[Callable[..., Any]], encoded: bytes) -> Any:
+    value, *alternatives = (decode(encoded) for decode in decoders)
+    if not all(each == value for each in alternatives):
+        raise ValueError("only a waived check tells the members of a union apart")
+    return value

@@ -149,8 +149,7 @@ def _raising_value_error(validator: Callable[..., Any]) -> Callable[..., Any]:
 def without_checks(node: Any, *, reverses_unions: bool = False) -> Any:
     """Copy a schema, so that only types can reject a value. A validator still runs, and is skipped if it raises.
 
-    Checks can decide what a union or a wrap validator returns, so those are tried with their checks first. The schema
-    must come from `rejecting_on_any_error`.
+    Checks can decide what a union or a wrap validator returns, so those are tried with their checks first.
     """
 
     def copy(child: Any) -> Any:
@@ -190,7 +189,7 @@ def _skipped_on_error(validator: Callable[..., Any], *, is_wrap: bool) -> Callab
     def validate(value: Any, *arguments: Any) -> Any:
         try:
             return validator(value, *arguments)
-        except ValueError:
+        except (ValueError, AssertionError):
             return arguments[0](value) if is_wrap else value
 
     return validate
