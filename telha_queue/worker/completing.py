@@ -49,6 +49,8 @@ class Completion(NamedTuple):
     undecided: Undecided | None = None
     output: OutputWriter | None = None
     """The writer of a handler that has ended. It is closed after the middleware."""
+    refused_at: float | None = None
+    """The monotonic time at which a full backlog first refused `work`."""
 
 
 class Completing(ContextDecorator):

@@ -258,8 +258,8 @@ def test_refused_follow_up_waits_for_room(app, ledger, refused, run):
 
 
 @pytest.mark.matrix(keep=["room", "stop"])
-@pytest.mark.parametrize("then", ["room", "stop", "cancel"])
-def test_refused_follow_up_delays_no_other_job(app, ledger, receipt, refused, caplog, then):
+@pytest.mark.parametrize("then", ["room", "stop", "cancel", "time"])
+def test_refused_follow_up_delays_no_other_job(app, ledger, receipt, refused, caplog, monkeypatch, then):
     app.queue.enqueue(app.scope, "mail")
     with app.worker(concurrency=1, prefetch=0) as worker:
         wait_until(lambda: any("until there is room" in line for line in warnings(caplog)))
@@ -269,6 +269,8 @@ def test_refused_follow_up_delays_no_other_job(app, ledger, receipt, refused, ca
             app.queue.set_limit("mail", kinds="mail", waiting=2)
         elif then == "cancel":
             app.queue.bulk("cancel", JobFilter(kinds=("charge",)), actor="test")
+        elif then == "time":
+            monkeypatch.setattr("telha_queue.worker.leasing.external_commits.MAX_ROOM_SECS", 0)
         else:
             worker.stop(0)
         assert then == "stop" or worker.wait_idle(TIMEOUT_SECS)

@@ -9,6 +9,8 @@ A transaction that has committed inside the block lacks the completion, which th
 
 from __future__ import annotations
 
+import time
+
 from telha_queue._internal._worker import Ending
 from telha_queue._internal.skip_locked import skipping_locked
 from telha_queue._internal.warn_once import WarnOnce
@@ -25,6 +27,7 @@ from telha_queue.errors import (
 )
 from telha_queue.facade.buffered_reports import commit_with_reports
 from telha_queue.job import JobRecord, JobState
+from telha_queue.worker.completing import Completion
 from telha_queue.worker.execution.invoker import log_ignored_error
 from telha_queue.worker.execution.outcome import Done, Failed, Outcome, summarize
 from telha_queue.worker.job import Job
@@ -36,6 +39,8 @@ _NOT_ATOMIC = (
     "job %s (%s): the transaction was committed inside the block of completing(using=...), so the completion is not "
     "atomic with its rows, and a crash could repeat them; commit after the block"
 )
+MAX_ROOM_SECS = 300.0
+"""How long a deferred block waits for room. Its own lease may hold the slot without which the backlog cannot drain."""
 _NO_ROOM = "job %s (%s) stays leased until there is room for the jobs that its block of completing() enqueues: %s"
 
 
@@ -48,7 +53,7 @@ def complete_deferred(job: Job, warnings: WarnOnce, *, is_last_try: bool) -> Job
     """Write the block of a job whose ending is `DEFERRED`.
 
     Raises InvalidArgument if one of its operations is rejected. That fails the job for good, as a rejected result does,
-    so its rows are not repeated. BacklogFull counts as a rejection only in the last try, and is otherwise passed on.
+    so its rows are not repeated. BacklogFull is passed on, except in the last try or after `MAX_ROOM_SECS`.
     """
     completion = job._completion
     assert completion is not None
@@ -59,7 +64,7 @@ def complete_deferred(job: Job, warnings: WarnOnce, *, is_last_try: bool) -> Job
     except (JobLocked, LeaseConflict, StorageError, TooBusy):
         raise
     except JobError as error:
-        if isinstance(error, BacklogFull) and not is_last_try:
+        if isinstance(error, BacklogFull) and not is_last_try and _may_wait_for_room(job, completion):
             warnings.warn(("backlog", job.kind), _NO_ROOM, job.job_id, job.kind, str(error))
             raise
         raise InvalidArgument(
@@ -67,6 +72,13 @@ def complete_deferred(job: Job, warnings: WarnOnce, *, is_last_try: bool) -> Job
         ) from None
     job._advance_ending(Ending.COMPLETED, record)
     return record
+
+
+def _may_wait_for_room(job: Job, completion: Completion) -> bool:
+    now = time.monotonic()
+    refused_at = now if completion.refused_at is None else completion.refused_at
+    job._completion = completion._replace(refused_at=refused_at)
+    return now - refused_at < MAX_ROOM_SECS
 
 
 def has_unstored_writes(job: Job) -> bool:
