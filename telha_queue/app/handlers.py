@@ -151,7 +151,7 @@ def _tolerated_arguments(task: Task[..., Any], job: Job, error: BadPayload) -> d
     with suppress(Exception):  # a custom codec can raise anything
         if is_reaction(job.record) or is_deferred(job.record):
             arguments = _accepted_arguments(task, job.payload)
-            log.warning("job %s (%s) runs although its arguments are no longer valid: %s", job.job_id, job.kind, error)
+            log.warning("job %s (%s) ignores part of its payload or of its checks: %s", job.job_id, job.kind, error)
             return arguments
         if is_from_workflow(job.record):
             arguments = decode_arguments(task, job.payload)
