@@ -116,7 +116,7 @@ def test_both_paths_store_the_same_rows(make_queue, clock, calls, echo, monkeypa
         return {
             "rows": [(key.replace(run.job_id.bytes, b""), value) for key, value in rows],
             "workflow": (record.state, record.attempts, record.crashes, record.not_before),
-            "children": [(job.kind, job.payload, job.priority, job.state, dict(job.headers)) for job in children],
+            "children": [(job.kind, job.payload, job.priority, job.state, sorted(job.headers)) for job in children],
             "controls": sorted(controls),
         }
 
