@@ -7,7 +7,7 @@ from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ContextDecorator, suppress
 from functools import partial
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from telha_queue._internal._worker import Ending
 from telha_queue.errors import InvalidArgument, StorageError, TooBusy
@@ -17,9 +17,6 @@ from telha_queue.facade.connecting import load_run_using
 from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
 from telha_queue.transaction import Transaction, WriteSet
-
-if TYPE_CHECKING:
-    from telha_queue.worker.output_writer import OutputWriter
 
 OnEnd = Callable[[Ending, JobRecord | None, WriteSet | None, WriteSet | None], None]
 """Receives the job's new state and record, then the `reports` and `work` of its `Completion`."""
@@ -47,8 +44,8 @@ class Completion(NamedTuple):
     work: WriteSet | None = None
     """The operations of a deferred block."""
     undecided: Undecided | None = None
-    output: OutputWriter | None = None
-    """The writer of a handler that has ended. It is closed after the middleware."""
+    output: Any = None
+    """The `OutputWriter` of a handler that has ended, to close after the middleware. Its module imports this one."""
     refused_at: float | None = None
     """The monotonic time at which a full backlog first refused `work`."""
 
