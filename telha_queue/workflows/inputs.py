@@ -12,7 +12,7 @@ from enum import Enum
 from functools import partial
 from hashlib import blake2b
 from pathlib import PurePath
-from types import MethodType
+from types import FunctionType, MethodType
 from typing import Any
 from uuid import UUID
 
@@ -85,7 +85,8 @@ def bounded(value: Any) -> Any:
 
 def call_digest(function: object, args: tuple[Any, ...], kwargs: Mapping[str, Any]) -> str:
     """Return the digest of a call's plain-data arguments. It reads a bounded number of their members."""
-    args, kwargs = arguments_of(function, args, kwargs)
+    if type(function) is not FunctionType:
+        args, kwargs = arguments_of(function, args, kwargs)
     arguments = [*map(bounded, args)]
     is_sampled = Sample in map(type, arguments)
     if kwargs:

@@ -89,7 +89,10 @@ class Step(NamedTuple):
 _FIELDS = frozenset(field_names(Step)) - {"value"}
 _NAMES = field_names(Step)
 _DEFAULTS = tuple(map(Step._field_defaults.get, _NAMES))
-_to_json = json.JSONEncoder(separators=(",", ":")).encode
+# `JSONEncoder.encode` would build this on every call. inputs.py explains the arguments.
+_to_json = json.encoder.c_make_encoder(  # type: ignore[attr-defined]
+    None, json.JSONEncoder().default, json.encoder.encode_basestring_ascii, None, ":", ",", False, False, True
+)
 
 
 def encode_step(step: Step) -> bytes:
@@ -103,7 +106,7 @@ def encode_step(step: Step) -> bytes:
         fields["name"] += _EXCLUSION
     if step.type == "first":  # the wake jobs of release 0.2.0 know only gathers
         fields.update(type="gather", first=True)
-    return _to_json(fields).encode() + b"\n" + step.value
+    return "".join(_to_json(fields, 0)).encode() + b"\n" + step.value
 
 
 def decode_step(row: bytes) -> Step:
