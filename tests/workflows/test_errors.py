@@ -174,27 +174,27 @@ def test_class_is_missing_unless_its_module_is_merely_not_loaded(path, is_missin
 
 @pytest.mark.parametrize(
     ("declared", "is_found"),
-    [({"shop"}, True), ({"shop.api", "shop.api.Declined", "shop.Absent"}, True), ({"shopping"}, False)],
+    [({"till"}, True), ({"till.api", "till.api.Declined", "till.Absent"}, True), ({"tiller"}, False)],
 )
 def test_lazily_imported_class_is_loaded_only_if_the_program_has_declared_it(
     tmp_path, monkeypatch, caplog, declared, is_found
 ):
-    (package := tmp_path / "shop").mkdir()
+    (package := tmp_path / "till").mkdir()
     (package / "errors.py").write_text("class Declined(KeyError): pass")
-    (package / "api.py").write_text("from shop.errors import Declined")
-    (package / "__init__.py").write_text("import sys; sys.lazy_modules.add('shop.errors')" * ("shop" in declared))
+    (package / "api.py").write_text("from till.errors import Declined")
+    (package / "__init__.py").write_text("import sys; sys.lazy_modules.add('till.errors')" * ("till" in declared))
     monkeypatch.syspath_prepend(tmp_path)
     monkeypatch.setattr(sys, "lazy_modules", set(declared), raising=False)
-    path = "shop.errors:Declined"
+    path = "till.errors:Declined"
     description = describe_error(KeyError()) | {"required": path, "classes": [path, "builtins:KeyError"]}
     try:
         errors = [rebuild_error(description) for _ in range(2)]
-        assert ("shop" in sys.modules) == is_found
-        assert not is_found or type(errors[0]) is sys.modules["shop.errors"].Declined
+        assert ("till" in sys.modules) == is_found
+        assert not is_found or type(errors[0]) is sys.modules["till.errors"].Declined
     finally:
-        for name in "shop", "shop.api", "shop.errors":
+        for name in "till", "till.api", "till.errors":
             sys.modules.pop(name, None)
-    assert caplog.text.count("'shop.errors.Declined' as its base class") == (not is_found)
+    assert caplog.text.count("'till.errors.Declined' as its base class") == (not is_found)
 
 
 def test_what_fits_of_a_large_error_is_kept():
