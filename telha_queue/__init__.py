@@ -1,4 +1,4 @@
-"""An embedded, durable job queue for Python.
+"""Durable tasks and workflows for Python, stored in a local directory or in PostgreSQL.
 
 **Threads and processes.** An exclusive queue's storage calls release the GIL. In shared mode, each concurrent call uses
 its own connection, which is kept for reuse. A `Queue` cannot be pickled, so with the `spawn` or `forkserver` start

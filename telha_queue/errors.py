@@ -234,6 +234,13 @@ class UnsupportedByEngine(JobError):
     - A server that predates limits reports none, and lacks groups, weights, the `ready` filter and ready counts. After
       a downgrade under a connected client, a call may store its jobs without their group before it raises the error.
     - A server that predates the list of workers lacks `workers`, and a `Worker` runs there unlisted.
+
+    Other features are only slower. Before 0.2.0, `finish_many` takes several writes. Before 0.4.0, a cancellation waits
+    for a heartbeat, and a dead worker's leases for their deadline. Before 0.5.0, `get_by_idempotency_keys` takes one
+    call per key.
+
+    An older client obeys the newer features, but one of 0.1.0 sees a limit without its `cost_rate` and a pause without
+    its end. Its `set_limit` replaces the whole limit, and so removes the `cost_rate`.
     """
 
 

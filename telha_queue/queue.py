@@ -133,7 +133,9 @@ _settings_log = logging.getLogger("telha_queue.settings")
 
 
 class Queue(QueueBase):
-    """A durable job queue stored in one directory. Thread-safe; to use it from several processes, see `open`.
+    """A durable job queue. Thread-safe.
+
+    `open` returns the queue in a directory, and `telha_queue.connect` one on a server or in PostgreSQL.
 
     Timestamps are microseconds since the Unix epoch, and durations are seconds. A method that changes a job returns
     the updated record once the write is as durable as `QueueConfig.durability` requires.

@@ -1,4 +1,12 @@
-"""The reaper: a background thread that reclaims expired leases and applies the retention settings."""
+"""The reaper: a background thread that reclaims expired leases and applies the retention settings.
+
+On a directory, a job may be archived or purged up to a second late after a burst of enqueues. The scan follows
+`created_at`, which can then run ahead of the clock, so jobs that are still too young can precede one that is old
+enough.
+
+While a pass runs there, enqueues are throttled to two new jobs for every three archived or purged, or to one if
+completed jobs are archived and later purged.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,18 @@
-"""Combines the enqueues and handlers' writes that arrive during one write into the next. No batch waits to fill."""
+"""Combines the enqueues and handlers' writes that arrive during one write into the next. No batch waits to fill.
+
+These calls are written separately:
+
+- A transaction that updates a second job, enqueues one with a key or dependencies, or has over about 50 operations.
+  With a server of 0.4.0 or older, any transaction.
+- An enqueue with a payload over 32 KiB, a debounce or `using`. Through a server, also one with a key or dependencies.
+- Blocking calls on a directory or a Unix socket, from green threads, or from only one or two threads at a time.
+- Any call that arrives when the current shared write has already taken over 100 ms.
+- On PostgreSQL, each call of a shared write that has waited 20 ms for a lock. An async call then polls for the lock for
+  30 s, so that it occupies no connection while it waits.
+
+An `App` moves an async call to a thread, where it is a blocking call, if its task has custom validators, serializers or
+a custom codec, or if an argument is an iterator or has over 1,000 items.
+"""
 
 from __future__ import annotations
 

@@ -4,6 +4,11 @@ The scans for jobs to purge resume after the last kept job. The jobs before it a
 pass watches one row or step for each group. That only decides when to read a job; `rules.retention` decides the rest.
 Those that unique keys keep are grouped by the minute in which the key expires, and cost no read until it has.
 The jobs that `purge_completed_after_secs` spares need no group, because the scans for `purge_after_secs` reach them.
+
+Some jobs are purged only once all are read again: those restored from a backup, those that ended in a transaction
+longer than their purge age, and those beyond `MAX_GROUPS`. A job whose unique key is replaced after it was read also
+waits, at most for the end of that key's period. An explicit `reap_expired` reads the id of every kept job, and so finds
+them.
 """
 
 from __future__ import annotations

@@ -1,6 +1,9 @@
 """Checks and finds leases without downloading every leased job.
 
 `Queue.check_leases` reads a job's record only if the status of its lease may have changed.
+
+It first reads each row's version and the id of the claim that leased it. A current lease stays current while that id is
+unchanged, and any other status stays valid while the version is.
 """
 
 from __future__ import annotations

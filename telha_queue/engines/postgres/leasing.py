@@ -1,4 +1,15 @@
-"""Leasing: calls of the SQL function `claim_v2`, and the release of leases that no caller received."""
+"""Leasing: calls of the SQL function `claim_v2`, and the release of leases that no caller received.
+
+These rules keep the scheduler lock short:
+
+- A claim that is not fair needs no lock if each limited kind has no ready job, is at its limit, or comes after the jobs
+  that it takes.
+- If a worker sends outcomes with its claim and the lock is taken, the outcomes commit before the claim waits.
+- A search that has closed or corrected 16 subqueues (*lanes* in SQL) checks the following ones in pages of growing
+  size. When hundreds of updates are applied together, their subqueues are checked first, so that full ones stay closed.
+- A claim commits after 128 jobs, 5,000 updates or 250 ms of search, and the client claims again. Once the client has
+  some jobs, it continues only while each claim finds more and half of their TTL remains.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,10 @@
-"""Storing what holds jobs back: limits, overrides, cooldowns, weights and pauses. `claim_v2` enforces them."""
+"""Storing what holds jobs back: limits, overrides, cooldowns, weights and pauses. `claim_v2` enforces them.
+
+Changing a limit reopens the subqueues of its old and new kinds. It also reopens those under any budget that may have
+reserved room for jobs of these kinds (`test_a_change_leaves_other_kinds_alone`). Earlier releases do not say which
+limit they changed, so the limits are compared with their previous values in the table `applied_limit`. After an upgrade
+and in a repair, there are no previous values, and every subqueue is reopened.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,19 @@
 """Keeps the scan bound of each lease filter, which lets leases skip dead index entries.
 
 See functions/scan_bounds.sql. An outdated bound is slower but still correct.
+
+A claim scans from the start whenever a bound could hide a job, for example in these cases:
+
+- A transaction from before the upgrade to schema 3 is still open. It may make jobs ready without recording arrivals.
+- The server has restarted or crashed since the bound was computed, which can undo asynchronous commits. A bound carries
+  the server's start time and that of its last statistics reset, because behind a pooler only the reset reveals a crash.
+
+Leases still read dead entries in these cases, which matter during a long transaction:
+
+- Each process scans from the start once a minute.
+- If over 256 jobs become due within a few leases, their spans cover the finished jobs that were created between them.
+- A lease under fairness or a budget updates one row, and about one in 70 reads all the old versions of that row.
+- A fair lease of kinds without a limit reads the dead entries of each scope that it visits.
 """
 
 from __future__ import annotations

@@ -5,6 +5,9 @@ writes the attempt's outcome, which after `Job.completing` is a failure. That wr
 committed, succeeds after a rollback, and meets a locked row while the transaction is open.
 
 A transaction that has committed inside the block lacks the completion, which the worker then writes as the outcome.
+
+`pg_xact_status` tells such a commit from a rollback. Buffered progress and output join the completion, because a pooler
+may have no second connection until the transaction ends.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""The reaper passes that polls ask for. They have their own thread, because a pass also archives and purges."""
+"""The reaper passes that polls ask for. They have their own thread, because a pass also archives and purges.
+
+Polls ask for them with `lease_grace_secs` or the fail-fast preset. Only `wait_idle` waits for the whole pass. A
+fail-fast poll waits up to about 250 ms, until the expired leases are reclaimed, so that their jobs keep their place.
+"""
 
 from __future__ import annotations
 

@@ -3,6 +3,11 @@
 A *refill* is a lease within a write of outcomes, for the slots of the jobs that have finished. A share is refilled from
 the time that the poller gets all the jobs that it asks for, until a lease gets fewer. While a batch is open, only the
 poller leases, so that no write delays the batch.
+
+There is no refill with a numeric `prefetch`, or while a batch is being collected. Slots are then freed before the
+write, and only the poller leases. The poller also takes over if a write lasts over 0.25 s, or 5 s on a direct
+connection to PostgreSQL, so that one slow call does not stop other jobs. Any jobs that the slow write returns are
+released.
 """
 
 from __future__ import annotations

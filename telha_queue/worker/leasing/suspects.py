@@ -3,6 +3,11 @@
 A crash uses an attempt of every job that the process has leased. These jobs then share a backoff, and would crash
 together until all are dead. So one call of *suspects* has the process's *turn*, from its lease until its outcome is
 stored. Other suspects wait in the queue, where a crash costs them nothing.
+
+A suspect that must wait is released before it takes a slot, joins a batch or counts toward `max_jobs`. The chosen one
+starts after a short pause, so that an immediate crash finds none of the others leased. To bound a suspect's total wait,
+the worker adds up the releases in its event trail. That needs no further state or read permission, but misses any
+releases that the trail has dropped.
 """
 
 from __future__ import annotations
