@@ -34,6 +34,18 @@ def test_links_resolve(path: Path) -> None:
     assert [link for link in links if not link_resolves(path, link)] == []
 
 
+def test_no_link_leads_to_a_sphinx_stub() -> None:
+    """A clone has no rendered API reference, so a page must link to the source file."""
+    assert [path for path in PAGES if re.search(r"\]\([^):]+\.rst\b", path.read_text())] == []
+
+
+def test_sphinx_stubs_name_their_sources() -> None:
+    for stub in (ROOT / "docs/api").glob("*.rst"):
+        sources = re.findall(r"``(telha_queue/\S*)``", stub.read_text())
+        assert sources, stub
+        assert [name for name in sources if not (ROOT / name).exists()] == []
+
+
 @each_page
 def test_named_files_exist(path: Path) -> None:
     names = [name for name in quoted(path.read_text()) if name.endswith(SUFFIXES) and re.fullmatch(r"\w[\w./-]*", name)]

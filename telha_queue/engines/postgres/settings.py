@@ -1,4 +1,22 @@
-"""Stored settings, and the requests through which processes learn of each other's own settings."""
+"""Stored settings, and the requests through which processes learn of each other's own settings.
+
+A request lasts as follows:
+
+- A purge age, `max_attempts`, `max_crashes`, `lease_grace_secs` or `idempotency_secs`, if a variable sets it or it
+  differs from the default: from connecting until about a day after the process last leased, reaped or wrote a job
+  outside `using()`.
+- `max_attempts`, `max_crashes` and `lease_grace_secs` of a process that leases jobs, even by default: after its last
+  lease or heartbeat, for at least the sum of its longest TTL, the grace, `reaper_interval_secs` and a minute.
+- Any other value of a process that leases jobs, including "never purge" by default: until about a minute after its last
+  lease call returned.
+- A default of a process that only enqueues, inspects or reaps is no request, and applies only to that process.
+
+A process renews its requests when it leases, waits for a lease, reaps or writes a job. A role that cannot write records
+none, and neither does `telha config`.
+
+Storing or unsetting a setting withdraws its requests after a minute, which gives running processes time to renew
+theirs. For `max_attempts`, `max_crashes` and `lease_grace_secs`, that takes about seven minutes by default.
+"""
 
 from __future__ import annotations
 

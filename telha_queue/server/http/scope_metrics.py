@@ -1,6 +1,12 @@
 """Prometheus metrics of a bounded number of scopes, and of all others together.
 
 Choosing the scopes takes a number of calls that does not depend on how many exist.
+
+Any scope can join until the selection is full. After that, only an unhealthy one can, by replacing a scope that has
+been healthy for `HOLD_US`, or that has been selected as unhealthy for that long and has less than half its score.
+
+A scrape finds the latest deaths at once, and also the longest wait unless that job was delayed. For other waits,
+successive scrapes sweep the pending jobs, skipping the rest of a large backlog.
 """
 
 from __future__ import annotations

@@ -8,6 +8,9 @@ A suspect that must wait is released before it takes a slot, joins a batch or co
 starts after a short pause, so that an immediate crash finds none of the others leased. To bound a suspect's total wait,
 the worker adds up the releases in its event trail. That needs no further state or read permission, but misses any
 releases that the trail has dropped.
+
+The wait is bounded because deploys that kill workers also make suspects. `--batch` and `wait_idle` wait for the
+suspects that their worker has released, but not for a backoff.
 """
 
 from __future__ import annotations
