@@ -12,7 +12,7 @@ from pathlib import Path
 from random import Random
 
 from bench import report, runner
-from bench.conditions import ROCKSDB, record_run
+from bench.conditions import ROCKSDB, describe_run
 from bench.load import Measurement, Options
 from bench.postgres.databases import database
 from bench.postgres.lease_cost import SETTINGS
@@ -20,7 +20,7 @@ from telha_queue import Queue, QueueConfig, connect
 from telha_queue._internal.postgres_url import is_postgres_url
 from tests.postgres.servers import Server
 
-ENGINES = {"rocks": "RocksDB", "postgres": "PostgreSQL"}
+ENGINES = ("rocks", "postgres")
 
 Benchmark = Callable[[str, Callable[[], str], Options], Iterator[Measurement]]
 """Takes the engine's name, a function that returns the location for a new queue, and the options."""
@@ -28,25 +28,25 @@ Benchmark = Callable[[str, Callable[[], str], Options], Iterator[Measurement]]
 
 def parse_arguments(parser: argparse.ArgumentParser, parts: Iterable[str] = ()) -> argparse.Namespace:
     """Add the common options and parse the command line."""
-    parser.add_argument("--engine", choices=ENGINES, help="measure one engine; do not update the docs")
+    parser.add_argument("--engine", choices=ENGINES, help="measure one engine")
     return runner.parse_arguments(parser, parts)
 
 
-def run(benchmark: Benchmark, arguments: argparse.Namespace, name: str, settings: Mapping[str, str] = SETTINGS) -> int:
-    """Print the results and publish those of a full run. Returns the exit code.
+def run(benchmark: Benchmark, arguments: argparse.Namespace, settings: Mapping[str, str] = SETTINGS) -> int:
+    """Print the results and check their bounds. Returns the exit code.
 
     `settings` are PostgreSQL's.
     """
     options = arguments.options
-    results, versions = {}, []
+    results, versions = [], []
     for engine in [arguments.engine] if arguments.engine else ENGINES:
         with ExitStack() as stack:
             version, new_location = _start(engine, options.folder, settings, stack)
             print(version, flush=True)
-            results[ENGINES[engine]] = report.collect(engine, partial(benchmark, engine, new_location, options))
+            results += report.collect(engine, partial(benchmark, engine, new_location, options))
         versions.append(version)
-    publishes = not (arguments.quick or arguments.engine or arguments.only)
-    return report.conclude(name, results, record_run(", ".join(versions)), publishes=publishes, quick=options.quick)
+    print(describe_run(", ".join(versions)))
+    return report.check_bounds(results, quick=options.quick)
 
 
 def open_queue(location: str, config: QueueConfig) -> Queue:

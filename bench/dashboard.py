@@ -1,4 +1,15 @@
-"""Time pages and lists in a large and a small queue. A full run writes bench/results/dashboard.json."""
+"""Check that pages and lists cost about the same in a queue of 1,000,000 jobs as in one of 10,000.
+
+In both queues, half of the jobs are dead, a quarter completed and a quarter pending, in ten scopes and five kinds. The
+queues are reopened before the timing and, on PostgreSQL, vacuumed. Nothing writes to them meanwhile.
+
+A result is the ratio of median times, with the two queues alternating for three seconds. Pages are fetched over
+loopback HTTP. The first call on the large queue is reported separately, because it may fill a cache. The search
+examines 10,000 jobs in both queues.
+
+Known limit: on RocksDB, listing the newest jobs of all states can exceed its bound of 2. Version 0.3.0 measured 2.33
+(3.4 ms against 1.5 ms).
+"""
 
 from __future__ import annotations
 
@@ -46,7 +57,7 @@ CALLS: dict[str, Callable[[Queue], object]] = {
 
 def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m bench dashboard", description=__doc__)
-    return both_engines.run(_run, both_engines.parse_arguments(parser), "dashboard")
+    return both_engines.run(_run, both_engines.parse_arguments(parser))
 
 
 def fill(queue: Queue, jobs: int) -> None:

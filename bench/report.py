@@ -32,11 +32,16 @@ def format_line(result: Measurement) -> str:
 
 
 def conclude(name: str, parts: dict[str, list[Measurement]], run: Data, *, publishes: bool, quick: bool) -> int:
-    """End a run. Returns its exit code: 1 if a result is outside its bound, which a quick run is too short to show."""
+    """End a run, and return its exit code."""
     print(text.conditions(run))
     if publishes:
         publish(name, {part: published.pack(results, run) for part, results in parts.items()})
-    return 0 if quick or all(result.passes for results in parts.values() for result in results) else 1
+    return check_bounds([result for results in parts.values() for result in results], quick=quick)
+
+
+def check_bounds(results: list[Measurement], *, quick: bool) -> int:
+    """Return the exit code: 1 if a result is outside its bound, which a quick run is too short to show."""
+    return 0 if quick or all(result.passes for result in results) else 1
 
 
 def publish(name: str, parts: Data) -> None:

@@ -70,11 +70,12 @@ def run(
     versions: Callable[[], list[str]] = list,
     *,
     uses_rocksdb: bool = True,
+    publishes: bool = True,
 ) -> int:
     """Measure the selected parts, publish a full run and return the exit code. `versions` names the other software."""
     options = arguments.options
     has_right_build = not uses_rocksdb or build_info()["rocksdb_mode"] == "bundled"
-    if not has_right_build:
+    if publishes and not has_right_build:
         log("bench: this run publishes nothing, because it does not use the bundled RocksDB")
     software = [ROCKSDB] if uses_rocksdb else []
     results = []
@@ -86,6 +87,6 @@ def run(
         sys.exit(f'bench: {error.name} is not installed; "make bench-{name}" installs it')
     except PeerFailed as error:
         sys.exit(f"bench: {error}")
-    publishes = has_right_build and not (arguments.quick or arguments.only)
+    publishes = publishes and has_right_build and not (arguments.quick or arguments.only)
     conditions = record_run(", ".join(software))
     return report.conclude(name, {"all": results}, conditions, publishes=publishes, quick=options.quick)

@@ -1,6 +1,9 @@
 """Print throughput by number of threads as a Markdown table, to compare Python with and without the GIL.
 
 On free-threaded Python, run it once as it is and once with `-X gil=1`.
+
+In the life cycle, each thread enqueues, leases and completes one job at a time. The CPU-bound handlers run about a
+millisecond of Python in a Worker. Storage calls release the GIL in any build, so removing it helps only the handlers.
 """
 
 from __future__ import annotations

@@ -13,11 +13,13 @@ from functools import partial
 from pathlib import Path
 
 from bench import runner
+from bench.conditions import ROCKSDB, describe_run
 from bench.features import CASES, ENGINES
 from bench.load import Options, open_shared
 from bench.peers.server import unused_port
 from bench.programs import Programs
-from bench.render.features import costs
+from bench.render import text
+from bench.render.features import by_slots, costs
 from bench.turns import take_turns
 from tests.polling import wait_until
 from tests.postgres.servers import Server
@@ -30,18 +32,35 @@ UNITS = {"directory": (300_000, 36_000), "postgres": (70_000, 10_000), "server":
 def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m bench features", description=__doc__)
     parser.add_argument("--limit-secs", type=float, default=math.inf, help="skip rounds that would end after this time")
+    parser.add_argument("--slots", nargs="+", type=int, help="compare these slots per worker process; publish nothing")
     arguments = runner.parse_for_wheel(parser, __package__, CASES)
+    if arguments.slots:
+        return compare_slots(arguments)
     names = dict.fromkeys(["plain", *(arguments.only or CASES)])
-    cases = {engine: [name for name in names if CASES[name].target(engine)] for engine in ENGINES}
+    cases = {engine: [name for name in names if engine in CASES[name].engines] for engine in ENGINES}
     turn = partial(measure, options=arguments.options)
     rates, failures = take_turns(cases, turn, arguments.options.size(ROUNDS, 1), arguments.limit_secs)
     return runner.conclude("features", {"rates": rates, "failures": failures}, costs, arguments)
 
 
-def measure(engine: str, name: str, options: Options) -> int:
-    """Drain a new queue, and return the units per second."""
+def compare_slots(arguments: argparse.Namespace) -> int:
+    """Print the rate of each selected case with each number of slots, and return the exit code."""
+    options, slots = arguments.options, [str(each) for each in arguments.slots]
+    cases = {(engine, name): slots for name in arguments.only or CASES for engine in CASES[name].engines}
+    rates, failures = take_turns(
+        cases, lambda case, count: measure(*case, options, int(count)), options.size(ROUNDS, 1), arguments.limit_secs
+    )
+    rows = ([f"`{name}`, {ENGINES[engine]}", *by_slots(each, slots)] for (engine, name), each in rates.items())
+    print(text.table(["units per second, by slots", *slots], *rows))
+    print(describe_run(ROCKSDB))
+    return 1 if failures else 0
+
+
+def measure(engine: str, name: str, options: Options, slots: int | None = None) -> int:
+    """Drain a new queue, and return the units per second. `slots` replaces each worker process's default."""
+    worker = "telha_queue.cli worker --processes 2 {app}:app" + ("" if slots is None else f" --concurrency {slots}")
     is_timed_whole = CASES[name].units > 1  # the phases of chains and workflows differ in speed
-    is_slow = not is_timed_whole and CASES[name].target(engine) < 0.5
+    is_slow = not is_timed_whole and not CASES[name].is_fast
     total = options.size(UNITS[engine][is_timed_whole] // (2 if is_slow else 1), 200 if is_timed_whole else 1000)
     with ExitStack() as stack:
         directory = Path(stack.enter_context(tempfile.TemporaryDirectory(dir=options.folder)))
@@ -49,7 +68,7 @@ def measure(engine: str, name: str, options: Options) -> int:
         marks.write_bytes(bytes(total))
         programs = Programs(directory, "bench.features.telha", case=name, queue=_start(engine, directory, stack))
         programs.call("{app}")
-        stack.enter_context(programs.running("telha_queue.cli worker --processes 2 {app}:app", kills=False))
+        stack.enter_context(programs.running(worker, kills=False))
         window = (1, total, math.inf) if is_timed_whole else (options.size(1000, 1), 0.9 * total, WINDOW_SECS)
         return round(_rate(lambda: marks.read_bytes().count(1), *window))
 

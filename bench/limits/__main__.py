@@ -1,4 +1,9 @@
-"""Benchmark leases under limits on RocksDB and PostgreSQL. A full run writes bench/results/limits.json."""
+"""Check how the cost of a lease under a limit grows with the queue, on RocksDB and PostgreSQL.
+
+A result compares a large queue with an empty one that has the same limit, `running=1`. "x unlimited" compares it with
+an empty queue that has neither limits nor fairness. These bounds apply to RocksDB only. Concurrent workers are not
+measured. The modules `scenarios`, `measure` and `budgets` describe the queues, the timing and the rows for budgets.
+"""
 
 from __future__ import annotations
 
@@ -23,7 +28,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m bench limits", description=__doc__)
     arguments = both_engines.parse_arguments(parser, NAMES)
     names = list(dict.fromkeys(arguments.only or NAMES))
-    return both_engines.run(partial(_run, names), arguments, "limits")
+    return both_engines.run(partial(_run, names), arguments)
 
 
 def _run(names: list[str], engine: str, new_location: Callable[[], str], options: Options) -> Iterator[Measurement]:

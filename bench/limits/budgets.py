@@ -1,4 +1,10 @@
-"""Compares a lease under `cost_rate` with one under a plain `rate`. Neither limit is ever reached."""
+"""Compares a lease under `cost_rate` with one under a plain `rate`. Neither limit is ever reached.
+
+Both queues have the same backlog, and the plain rate has no overrides.
+
+Known limit: on RocksDB, a lease of 50 jobs with 100,000 overrides can exceed its bound of 1.2. Version 0.4.0 measured
+1.24 (633 us against 509 us).
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,12 @@
-"""Compares a large queue with empty ones. A location is a directory or a PostgreSQL URL."""
+"""Compares a large queue with empty ones. A location is a directory or a PostgreSQL URL.
+
+A lease's cost is the mean duration of `lease_many` after a short warm-up. The three queues alternate for 1.5 s, without
+fsync. An empty queue gets its jobs just before each lease. An empty poll finds only blocked jobs. The large queue is
+reopened first and, on PostgreSQL, vacuumed.
+
+Extra memory compares the peak resident size of new processes that open a queue, run up to 1,000 jobs and call
+`ready_count`. It excludes the PostgreSQL server. The first lease and the ready count are timed once, in that process.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,10 @@
-"""Large queues under a limit, and the leases to time in each. Every lease leaves the backlog at its size."""
+"""Large queues under a limit, and the leases to time in each. Every lease leaves the backlog at its size.
+
+- backlog: one group with a leased job and 1,000,000 pending jobs. Leases take newer jobs of other groups.
+- groups: 100,000 groups with two pending jobs each. Leases take the next jobs, which are then replaced.
+- saturated: 100,000 groups, each with a leased and a pending job. Leases take newer jobs of other groups.
+- tenants: 10,000 scopes with five pending jobs each, limited by scope and served fairly. Leases are as for groups.
+"""
 
 from __future__ import annotations
 

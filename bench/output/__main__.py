@@ -1,4 +1,17 @@
-"""Measure the cost of an emit and the lag of its readers. A full run writes bench/results/output.json."""
+"""Measure the cost of an emit and the lag of its readers, and check that readers share threads and connections.
+
+One worker with 100 slots serves a shared directory or a local PostgreSQL server. Both fsync every write. The readers
+are in another process on the same machine, and must receive every item.
+
+Emit: a task emits 50,000 short strings in a loop. The result is its elapsed time per call, as the median of five jobs.
+It includes validation and the writes during the loop, but not the last write. The row at 100 items/s is the median of
+calls that each follow a sleep, and so find cold CPU caches.
+
+Lag: a coroutine emits the current time for ten seconds. The lag is an item's age when `handle.output()` yields it.
+
+100 readers: one event loop follows 100 such jobs with `handle.output_async()`. The threads and sockets of its process
+are counted before the readers start, and then every 0.1 s; the result is the largest increase.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +40,7 @@ LIMIT_SECS = 60
 
 def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m bench output", description=__doc__)
-    return both_engines.run(run, both_engines.parse_arguments(parser), "output", SERVER_SETTINGS)
+    return both_engines.run(run, both_engines.parse_arguments(parser), SERVER_SETTINGS)
 
 
 def run(engine: str, new_location: Callable[[], str], options: Options) -> Iterator[Measurement]:

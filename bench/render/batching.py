@@ -30,17 +30,11 @@ def summary(results: Data) -> list[str]:
     ]
 
 
-def rounds(results: Data) -> list[str]:
-    rows = [
-        [label, name, " / ".join(f"{figure:,}" for figure in figures)]
-        for label, systems in results["figures"].items()
-        for name, figures in systems.items()
-    ]
-    memory = results["memory_bytes"]
-    growths = [[f"{size} payloads", *(f"{each / 2**20:.1f} MiB" for each in memory[size].values())] for size in memory]
+def memory(results: Data) -> list[str]:
+    growth = results["memory_bytes"]
+    rows = [[f"{size} payloads", *(f"{each / 2**20:.1f} MiB" for each in growth[size].values())] for size in growth]
     return [
-        text.table(["workload", "system", "each round"], *rows),
-        text.table(["growth of a worker's peak memory", *memory["small"]], *growths),
+        text.table(["growth of a worker's peak memory", *growth["small"]], *rows),
         f"Measured at {text.conditions(results['run'])}.",
     ]
 

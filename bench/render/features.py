@@ -21,11 +21,18 @@ def costs(results: Data) -> list[str]:
 
 
 def _cell(name: str, engine: str, rates: dict[str, list[int]]) -> str:
-    if (target := CASES[name].target(engine)) is None:
+    if engine not in CASES[name].engines:
         return ""
     if name not in rates or "plain" not in rates:
         return "not measured"
     if name == "plain":
         return "1.00"  # the comparison publishes this workload's rate
-    ratio = round(median(rates[name]) / median(rates["plain"]), 2)
-    return f"{ratio:.2f} ({target:.2f}{', **missed**' if ratio < target else ''})"
+    return f"{median(rates[name]) / median(rates['plain']):.2f}"
+
+
+def by_slots(rates: dict[str, list[int]], slots: list[str]) -> list[str]:
+    """Return a case's median rate with each number of slots, and its ratio to the rate with the first."""
+    if not all(each in rates for each in slots):
+        return ["not measured"] * len(slots)
+    medians = [median(rates[each]) for each in slots]
+    return [text.compared(rate, rate / medians[0]) for rate in medians]

@@ -18,11 +18,6 @@ def tables(name: str) -> list[str]:
     return blocks + _conditions(name)
 
 
-def by_engine(name: str) -> list[str]:
-    blocks = [block for engine, part in read(name).items() for block in (f"### {engine}", table(unpack(part)))]
-    return blocks + _conditions(name)
-
-
 def table(results: list[Measurement]) -> str:
     rows = ([result.label, text.value(result), text.bound(result), text.details(result)] for result in results)
     return text.table(["Benchmark", "Result", "Bound", "Details"], *rows)

@@ -20,10 +20,6 @@ OTHERS = {
     "postgres": "`Queue` on PostgreSQL, against bare SKIP LOCKED and pgqueuer; disk and WAL use",
     "fleet": "What many workers cost PostgreSQL",
     "embedded": "An embedded queue: millions of jobs, threads and sustained load",
-    "limits": "Leases under limits, with many groups and tenants",
-    "dashboard": "The dashboard with a million jobs",
-    "output": "The cost and lag of live output",
-    "tasks": "A worker's overhead and memory",
 }
 
 

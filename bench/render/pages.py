@@ -34,9 +34,8 @@ def render() -> dict[Path, str]:
 def _sections() -> dict[Path, dict[str, list[str]]]:
     embedded, processes = (read("peers")[part] for part in ("embedded", "processes"))
     results = {
-        **{name: measurements.tables(name) for name in ("tasks", "web", "postgres", "workflows", "celery", "embedded")},
-        **{name: measurements.by_engine(name) for name in ("limits", "dashboard", "output")},
-        "batching": batching.rounds(read("batching")),
+        **{name: measurements.tables(name) for name in ("web", "postgres", "workflows", "celery", "embedded")},
+        "batching": batching.memory(read("batching")),
         "fleet": workers.fleet(read("fleet")),
         "reaction": workers.reaction(read("reaction")),
     }

@@ -1,4 +1,4 @@
-"""Benchmarks of tasks and workers: `python -m bench.tasks`. bench/results/tasks.md describes the method."""
+"""Benchmarks of tasks and workers. Each task takes an integer and a short string, and durability is `os`."""
 
 DOCUMENT = "inbox/scan.pdf"
 """Every task's second argument. The first is its number."""

@@ -1,4 +1,4 @@
-"""Benchmark tasks and workers. A full run with the bundled RocksDB writes bench/results/tasks.json."""
+"""Compare tasks with minimal loops on the same queue, and check that a worker's memory stays level."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ BENCHMARKS = {"overhead": overhead.run, "app": app_overhead.run, "memory": memor
 
 def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m bench tasks", description=__doc__)
-    return runner.run("tasks", BENCHMARKS, runner.parse_arguments(parser, BENCHMARKS))
+    return runner.run("tasks", BENCHMARKS, runner.parse_arguments(parser, BENCHMARKS), publishes=False)
 
 
 if __name__ == "__main__":

@@ -1,4 +1,7 @@
-"""An App's task, relative to the same task declared with `@task`, on a shared queue."""
+"""An App's task, relative to the same task declared with `@task`, on a shared queue.
+
+Both use the `TYPED` codec, and they alternate for 30 rounds of 5,000 jobs.
+"""
 
 from __future__ import annotations
 

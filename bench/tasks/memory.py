@@ -1,4 +1,9 @@
-"""Check that a worker's memory stays level over five million jobs."""
+"""Check that a worker's memory stays level over five million jobs.
+
+One process enqueues and runs them in 100 steps, with a default Worker: 90% JSON, 5% JSON async and 5% `TYPED` with
+results. Its resident memory is sampled after each step, and the peak of the last ten samples is compared with that of
+the second ten. The queue is shared, so RocksDB's caches are not counted; bench/sustained.py covers those.
+"""
 
 from __future__ import annotations
 

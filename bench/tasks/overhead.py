@@ -1,4 +1,12 @@
-"""`task.enqueue` and a default Worker, relative to minimal loops that only use JSON and call the queue."""
+"""`task.enqueue` and a default Worker, relative to minimal loops that only use JSON and call the queue.
+
+`task.enqueue` adds 10,000 jobs to an exclusive queue, and the worker drains them; its time includes starting and
+stopping. A result is the median ratio of 5 rounds, in which each phase follows its minimal loop.
+
+The loops are the same for all three tasks. One encodes the arguments and calls `Queue.enqueue`. The other leases 16
+jobs, decodes each, calls the function in a new `contextvars` context, and completes the batch. They do not validate
+arguments, store results, renew leases or enforce timeouts, so they are an upper bound.
+"""
 
 from __future__ import annotations
 

@@ -25,7 +25,7 @@ def test_machine_is_busy_only_under_lasting_load(cores, is_busy, monkeypatch):
 
 
 def test_published_results_do_not_mark_the_commit_as_changed(tmp_path):
-    outputs, source = ["bench/results/tasks.md", "docs/reference/performance.md", "README.md"], "bench/load.py"
+    outputs, source = ["bench/results/web.md", "docs/reference/performance.md", "README.md"], "bench/load.py"
     for name in (*outputs, source):
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).touch()

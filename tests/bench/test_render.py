@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import argparse
 import math
 import shutil
 import subprocess
@@ -12,7 +13,7 @@ from xml.etree import ElementTree
 
 import pytest
 
-from bench import published, report
+from bench import published, report, runner
 from bench.batching import WORKLOADS, comparison
 from bench.load import Measurement, Options, advantage
 from bench.peers import adapters, rounds
@@ -75,7 +76,7 @@ def test_failed_system_leaves_the_other_figures(broken, results, monkeypatch):
     monkeypatch.setattr("tests.postgres.servers.Server", lambda *_, **__: nullcontext())
     monkeypatch.setattr(comparison, "measure", measure)
     report.publish("batching", comparison.run(Options(False, results), sys.executable, math.inf))
-    assert "| cauli | 7 / 7 / 7 |" in words(results / "batching.md")
+    assert published.read("batching")["figures"]["small, `sync`: drain"]["cauli"] == [7, 7, 7]
     assert f"have no figures: {broken.split()[0]}" in words(published.PAGE)
     assert "cauli" in words(published.README)
 
@@ -99,14 +100,14 @@ def test_batching_results_are_rendered_against_the_fastest_peer(results):
     assert "| delay: p50 | 6,000 (0.02x), **slower** | 500 (0.20x), **slower** | 100 (erratic) |" in page
     assert "| small payloads | 1.0 MiB | 2.5 MiB |" in words(results / "batching.md")
     assert "1.10 times as fast as the other queues' Python 3.13.1" in page
-    assert "| erratic | 100 / 100 / 99,000 |" in words(results / "batching.md")
+    assert published.read("batching")["figures"]["delay: p50"]["erratic"] == [100, 100, 99_000]
     assert "| PostgreSQL: 20 kB documents | 6,000 (6.00x) | 500 (0.50x), **slower** |" in words(published.README)
     _, *bars = ElementTree.fromstring((results / "batching.svg").read_text()).findall("{*}rect")
     widths = [float(bar.get("width")) for bar in bars]
     assert [6000 * width / widths[0] for width in widths] == pytest.approx(4 * [6000, 1000, 500, 100], abs=1)
 
 
-def test_feature_costs_are_ratios_of_medians_and_mark_missed_targets(results):
+def test_feature_costs_are_ratios_of_medians(results):
     rates = {
         "directory": {"plain": [1000, 9000, 2000], "gather": [300, 1, 400]},
         "postgres": {"plain": [100, 100, 100], "gather": [5, 5, 5]},
@@ -115,7 +116,7 @@ def test_feature_costs_are_ratios_of_medians_and_mark_missed_targets(results):
     assert "| a workflow's children | 300 | 5 |" in words(published.PAGE)
     assert "| directory: a workflow's children | 300 |" in words(published.README)
     assert "an empty task | 1.00 | 1.00 |" in words(published.COSTS)
-    assert "| 0.15 (0.15) | 0.05 (0.12, **missed**) | not measured |" in words(published.COSTS)
+    assert "| 0.15 | 0.05 | not measured |" in words(published.COSTS)
 
 
 def test_shared_mode_marks_losses(results):
@@ -170,6 +171,20 @@ def test_unpublished_run_changes_no_results(results):
     before = published.read("celery")
     report.conclude("celery", {"all": [Measurement("new", 2)]}, RUN, publishes=False, quick=True)
     assert published.read("celery") == before
+
+
+@pytest.mark.parametrize(("value", "exit_code"), [(1, 0), (2, 1)])
+def test_benchmark_without_a_page_prints_and_checks_its_bounds(value, exit_code, results, monkeypatch, capsys):
+    both_engines = pytest.importorskip("bench.both_engines", reason="psycopg is not installed")
+
+    def measure(*_):
+        return [Measurement("new", value, 1.5)]
+
+    monkeypatch.setattr("bench.conditions.other_load", lambda: 0)
+    arguments = argparse.Namespace(options=Options(False, results), quick=False, only=None, engine="rocks")
+    assert both_engines.run(measure, arguments) == exit_code
+    assert runner.run("tasks", {"all": measure}, arguments, uses_rocksdb=False, publishes=False) == exit_code
+    assert capsys.readouterr().out.count(f"new: {value}.00 x") == 2
 
 
 def test_missing_results_are_an_error(results):
