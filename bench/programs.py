@@ -57,9 +57,10 @@ class Programs:
         self.log = directory / "programs.log"
         self._fields = {"app": app, **settings}
         # Inherited settings would override the defaults and the benchmark's own servers.
-        prefixes = ("TELHA", "PG", "BLITZQ", "ARDIQ", "CAULI", "GYLO", "CELERY", "DRAMATIQ")
+        prefixes = ("TELHA", "PG", "BLITZQ", "ARDIQ", "CAULI", "GYLO", "CELERY", "DRAMATIQ", "DBOS", "RESTATE")
         self._env = ["env", *(f"-u{name}" for name in os.environ if name.upper().startswith(prefixes))]
         self._env += [f"PYTHONPATH={directory}", f"PATH={self._python.parent}:{os.environ.get('PATH', os.defpath)}"]
+        self._env += ["DO_NOT_TRACK=true", "RESTATE_DISABLE_TELEMETRY=true"]
         self._env += [f"BENCH_{name.upper()}={value}" for name, value in settings.items()]
 
     def call(self, command: str) -> Any:

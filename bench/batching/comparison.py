@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import sys
+from collections.abc import Collection
 from typing import Any
 
 from bench.batching import DRAIN, WORKLOADS
@@ -46,15 +47,14 @@ BACKLOGS = {
 """The systems of each case, with their tasks in the first round. Later rounds are sized by the previous rate."""
 
 
-def probe_interpreters(options: Options, peers_python: str) -> dict[str, Any]:
+def probe_interpreters(options: Options, peers_python: str, packages: Collection[str] = PEERS) -> dict[str, Any]:
     """Describe both interpreters. They take turns and keep their best time, because the machine's speed varies."""
     command = "bench.batching.interpreter"
-    packages = " ".join(PEERS)
     probes: dict[str, list[dict[str, Any]]] = {"ours": [], "peers": []}
     with scratch_directory(options.folder) as directory:
         for _ in range(options.size(8, 1)):
             probes["ours"].append(Programs(directory).call(command))
-            probes["peers"].append(Programs(directory, python=peers_python).call(f"{command} {packages}"))
+            probes["peers"].append(Programs(directory, python=peers_python).call(" ".join([command, *packages])))
     return {side: min(each, key=lambda probe: probe["secs"]) for side, each in probes.items()}
 
 

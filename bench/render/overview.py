@@ -14,7 +14,7 @@ ENQUEUES = {"enqueues, one at a time": "small, {}: single enqueue", "enqueues, i
 FEATURES = {"small tasks in the `production` case": "production", "a workflow's children": "gather"}
 OTHERS = {
     "web": "Concurrent enqueues and FastAPI, against taskiq and pgqueuer",
-    "workflows": "Workflows, against DBOS",
+    "workflows": "Workflows, against Restate, DBOS, Absurd and unhinged",
     "celery": "Celery on telha-queue, against Celery on Redis",
     "peers": "`Queue` in one and in many processes, against Redis streams, beanstalkd and others",
     "postgres": "`Queue` on PostgreSQL, against bare SKIP LOCKED and pgqueuer; disk and WAL use",

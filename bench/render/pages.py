@@ -7,7 +7,7 @@ from pathlib import Path
 
 from bench import published
 from bench.published import read
-from bench.render import batching, features, measurements, overview, peers, text, workers
+from bench.render import batching, features, measurements, overview, peers, text, workers, workflows
 
 
 def update() -> None:
@@ -34,8 +34,9 @@ def render() -> dict[Path, str]:
 def _sections() -> dict[Path, dict[str, list[str]]]:
     embedded, processes = (read("peers")[part] for part in ("embedded", "processes"))
     results = {
-        **{name: measurements.tables(name) for name in ("web", "postgres", "workflows", "celery", "embedded")},
+        **{name: measurements.tables(name) for name in ("web", "postgres", "celery", "embedded")},
         "batching": batching.memory(read("batching")),
+        "workflows": workflows.tables(read("workflows")),
         "fleet": workers.fleet(read("fleet")),
         "reaction": workers.reaction(read("reaction")),
     }

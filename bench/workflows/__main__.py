@@ -1,41 +1,66 @@
-"""Benchmark durable workflows. A full run with the bundled RocksDB writes bench/results/workflows.json."""
+"""Benchmark durable workflows, and compare them with other engines. A full run writes bench/results/workflows.json."""
 
 from __future__ import annotations
 
 import argparse
-import sqlite3
 import sys
-from collections.abc import Iterator
 from functools import partial
-from importlib.metadata import version
+from itertools import product
 
-from bench import runner
-from bench.load import Measurement, Options
-from bench.peers.adapters.postgresql import PostgreSQL
-from bench.workflows import comparison, gather, resumption, sleeping
+from bench import published, report, runner
+from bench.load import Measurement
+from bench.peers.protocol import PeerFailed
+from bench.programs import interpreter
+from bench.render.workflows import tables
+from bench.turns import log
+from bench.workflows import WORKLOADS, comparison, gather, resumption, sleeping
 from bench.workflows.stores import DIRECTORY, POSTGRES
+from bench.workflows.systems import SYSTEMS
 
-BENCHMARKS = {"dbos": comparison.run, "sleeping": sleeping.run, "gather": gather.run, "resumption": resumption.run}
+COMPARISON = "comparison"
+OWN_PARTS = {"sleeping": sleeping.run, "gather": gather.run, "resumption": resumption.run}
+PARTS = (COMPARISON, *OWN_PARTS)
+STORES = {"directory": DIRECTORY, "postgres": POSTGRES}
 
 
 def main() -> int:
+    arguments = _parse_arguments()
+    options, parts = arguments.options, arguments.only or PARTS
+    results: published.Data = {"failures": []}
+    if COMPARISON in parts:
+        engines = [STORES[name] for name in arguments.stores or STORES]
+        names, workloads = arguments.systems or list(SYSTEMS), arguments.workloads or WORKLOADS
+        results = comparison.run(engines, names, workloads, options, arguments.peers_python)
+    rows: list[Measurement] = []
+    own_parts = [part for part in OWN_PARTS if part in parts]
+    for part, engine in product(own_parts, STORES.values() if arguments.postgres else [DIRECTORY]):
+        try:
+            rows += report.collect(part, partial(OWN_PARTS[part], options, engine))
+        except Exception as error:  # noqa: BLE001  one failure must not lose the other results
+            results["failures"].append(f"{part} ({engine})")
+            log(f"FAILED {part} ({engine}): {error!r}")
+    software = results.pop("software", [])
+    results |= published.pack(rows, run={})  # `conclude` records the conditions
+    exit_code = runner.conclude("workflows", results, tables, arguments, *software)
+    return exit_code or report.check_bounds(rows, quick=options.quick)
+
+
+def _parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m bench workflows", description=__doc__)
-    parser.add_argument(
-        "--postgres", action="store_true", help="run every part on PostgreSQL too, not only dbos (slow)"
-    )
-    arguments = runner.parse_arguments(parser, BENCHMARKS)
-
-    def measure(name: str, options: Options) -> Iterator[Measurement]:
-        for engine in (DIRECTORY, POSTGRES) if name == "dbos" or arguments.postgres else (DIRECTORY,):
-            yield from BENCHMARKS[name](options, engine)
-
-    def versions() -> list[str]:
-        if arguments.only and "dbos" not in arguments.only:
-            return []
-        return [f"DBOS {version('dbos')}", f"SQLite {sqlite3.sqlite_version}", f"PostgreSQL {PostgreSQL().version()}"]
-
-    return runner.run("workflows", {name: partial(measure, name) for name in BENCHMARKS}, arguments, versions)
+    parser.add_argument("--peers-python", type=interpreter, default=sys.executable, help="has the other engines")
+    parser.add_argument("--postgres", action="store_true", help="run every part on PostgreSQL too (slow)")
+    selection = parser.add_argument_group("run only some of the comparison, and publish nothing")
+    selection.add_argument("--stores", nargs="+", choices=STORES)
+    selection.add_argument("--systems", nargs="+", choices=SYSTEMS)
+    selection.add_argument("--workloads", nargs="+", choices=WORKLOADS)
+    arguments = runner.parse_for_wheel(parser, __package__, PARTS)
+    if not arguments.only and (arguments.stores or arguments.systems or arguments.workloads):
+        arguments.only = [COMPARISON]
+    return arguments
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    try:
+        sys.exit(main())
+    except PeerFailed as error:
+        sys.exit(f"bench: {error}")

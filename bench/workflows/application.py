@@ -1,22 +1,20 @@
-"""The measured workflows, and the queues and worker processes that run them."""
+"""The workflows of the parts `sleeping` and `gather`, and the queues and worker processes that run them."""
 
 from __future__ import annotations
 
 import os
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import partial
 from pathlib import Path
 
 from bench.peers.protocol import expect
 from bench.programs import Programs
-from bench.workflows import LIMIT_SECS, STEPS
+from bench.workflows import LIMIT_SECS
+from bench.workflows.bodies import increment, steps
 from telha_queue import App, Flow, Queue
 
 SLEEP_SECS = 7 * 86_400
-
-
-def increment(number: int) -> int:
-    return number + 1
 
 
 class Workflows:
@@ -28,9 +26,7 @@ class Workflows:
 
         @app.workflow()
         def chain(flow: Flow, number: int) -> int:
-            for _ in range(STEPS):
-                number = flow.step("increment", increment, number)
-            return number
+            return steps(number, partial(flow.step, "increment", increment))
 
         @app.workflow()
         def sleeper(flow: Flow) -> None:

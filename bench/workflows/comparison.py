@@ -1,67 +1,71 @@
-"""Compare a ten-step workflow with DBOS from enqueue to result, as ratios within each round."""
+"""Compare the installed systems in rounds."""
 
 from __future__ import annotations
 
-import json
-import os
-import subprocess
-import sys
-from collections.abc import Iterator
+from collections.abc import Sequence
 from functools import partial
+from pathlib import Path
 
-from bench.load import Measurement, Options, advantage
-from bench.peers.protocol import expect
-from bench.report import ROOT
-from bench.workflows import LIMIT_SECS, STEPS, time_workflows
-from bench.workflows.application import serving
-from bench.workflows.stores import Store, empty_store
+from bench.batching.comparison import check_interpreters, probe_interpreters
+from bench.load import Options
+from bench.peers.rounds import scratch_directory
+from bench.peers.server import read_version
+from bench.programs import Programs
+from bench.published import Data
+from bench.turns import log, take_turns
+from bench.workflows.systems import SYSTEMS, measure
 
-SUBJECT = "telha-queue"
-
-Round = dict[str, dict[str, float]]
-"""Seconds per workflow, by system and load. DBOS counts as two systems, "queued" and "direct"."""
-
-
-def run(options: Options, engine: str) -> Iterator[Measurement]:
-    rounds: list[Round] = []
-    for number in range(options.size(3, 1)):
-        rounds.append({})
-        for measure in (measure_subject, measure_dbos)[:: -1 if number % 2 else 1]:
-            with empty_store(engine, options) as store:
-                rounds[-1] |= measure(store, options)
-    return summarize(engine, rounds)
+ROUNDS = 3
 
 
-def measure_subject(store: Store, options: Options) -> Round:
-    with serving(store.location, store.directory) as (workflows, _):
-        chain = workflows.chain
-        timings = time_workflows(lambda number: partial(chain.enqueue(number).result, LIMIT_SECS), *_sizes(options))
-        sample = chain.enqueue(0)
-        expect(sample.result(LIMIT_SECS) == len(sample.steps()) == STEPS, "the workflow did not store its steps")
-    return {SUBJECT: timings}
+def run(
+    engines: Sequence[str], names: Sequence[str], workloads: Sequence[str], options: Options, peers_python: str
+) -> Data:
+    """Return the rounds by store and system, the failed turns, the skipped peers and the others' versions."""
+    selected = [
+        name
+        for name, system in SYSTEMS.items()
+        if name in names and set(system.stores) & set(engines) and set(system.workloads) & set(workloads)
+    ]
+    installed, software = find_installed(selected, options, peers_python)
+    if any(SYSTEMS[name].is_peer for name in installed) and not options.quick:
+        interpreters = probe_interpreters(options, peers_python, packages=())
+        check_interpreters(interpreters)
+        software.append(f"Python {interpreters['peers']['version']} for the other engines")
+    cases = {engine: [name for name in installed if engine in SYSTEMS[name].stores] for engine in engines}
+    turn = partial(measure, workloads=workloads, options=options, peers_python=peers_python)
+    results, failures = take_turns(
+        {engine: each for engine, each in cases.items() if each}, turn, options.size(ROUNDS, 1)
+    )
+    return {
+        "rounds": {
+            engine: {SYSTEMS[name].label: rounds for name, rounds in each.items()} for engine, each in results.items()
+        },
+        "failures": failures,
+        "skipped": [SYSTEMS[name].label for name in selected if name not in installed],
+        "software": software,
+    }
 
 
-def measure_dbos(store: Store, options: Options) -> Round:
-    command = [sys.executable, "-m", "bench.workflows.dbos_peer", store.dbos_url, *map(str, _sizes(options))]
-    # Inherited settings could point DBOS at another database.
-    environment = {name: value for name, value in os.environ.items() if not name.startswith("DBOS")}
-    process = subprocess.run(command, cwd=ROOT, env=environment, capture_output=True, text=True, timeout=LIMIT_SECS)
-    expect(process.returncode == 0, f"DBOS failed:\n{process.stderr[-2000:]}")
-    return json.loads(process.stdout.splitlines()[-1])
-
-
-def _sizes(options: Options) -> tuple[int, int]:
-    return options.size(30, 10), options.size(100, 30)
-
-
-def summarize(engine: str, rounds: list[Round]) -> Iterator[Measurement]:
-    """Yield the advantage over each way to use DBOS."""
-    for load in rounds[0][SUBJECT]:
-        is_delay = load == "one at a time"
-        figures = {
-            system: [each[system][load] if is_delay else 1 / each[system][load] for each in rounds]
-            for system in rounds[0]
-        }
-        for system in ("queued", "direct"):
-            label = f"{engine}, ten steps, {load}"
-            yield advantage(label, f"DBOS {system}", figures[SUBJECT], figures[system], is_delay=is_delay)
+def find_installed(names: Sequence[str], options: Options, peers_python: str) -> tuple[list[str], list[str]]:
+    """Return the systems that can run, and the versions of their software. Logs what each other system lacks."""
+    packages = " ".join(package for name in names for package in SYSTEMS[name].packages)
+    with scratch_directory(options.folder) as directory:
+        versions = Programs(directory, python=peers_python).call(f"bench.workflows.installed {packages}")
+    installed, software = [], []
+    for name in names:
+        system = SYSTEMS[name]
+        required = list(system.packages)
+        if system.program:
+            required.append(system.program)
+            if (path := Path(peers_python).with_name(system.program)).exists():
+                versions[system.program] = read_version([str(path), "--version"])
+        if missing := [each for each in required if each not in versions]:
+            log(
+                f"bench: skipping {system.label}, because the environment of {peers_python} lacks "
+                f"{', '.join(missing)}; see bench/results/workflows.md"
+            )
+        else:
+            installed.append(name)
+            software += [f"{each} {versions[each]}" for each in required]
+    return installed, software

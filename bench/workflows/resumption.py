@@ -10,7 +10,7 @@ from typing import Any
 
 from bench.load import Measurement, Options, time_call
 from bench.peers.protocol import expect
-from bench.workflows.application import increment
+from bench.workflows.bodies import increment
 from bench.workflows.stores import empty_store
 from telha_queue import App, AsyncFlow, Flow
 from telha_queue.testing import run_due

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path
 from typing import NamedTuple
@@ -20,24 +20,23 @@ class Store(NamedTuple):
     directory: Path
     """For logs."""
     location: Path | str
-    dbos_url: str
     pids: Callable[[], list[int]]
     """Returns the directory's owner, or the database's processes."""
 
 
 @contextmanager
-def empty_store(engine: str, options: Options) -> Iterator[Store]:
-    """Yield a new directory or PostgreSQL server, which fsyncs every commit."""
+def empty_store(engine: str, options: Options, settings: Mapping[str, str] = SERVER_SETTINGS) -> Iterator[Store]:
+    """Yield a new directory or PostgreSQL server, which fsyncs every commit. `settings` are PostgreSQL's."""
     with scratch_directory(options.folder) as directory:
         if engine == DIRECTORY:
             path = directory / "queue"
-            yield Store(directory, path, f"sqlite:///{directory}/dbos.sqlite", lambda: _owner(path))
+            yield Store(directory, path, lambda: _owner(path))
             return
         from tests.postgres.servers import Server  # needs psycopg
 
-        with Server(SERVER_SETTINGS, parent=directory) as server:
+        with Server(settings, parent=directory) as server:
             pid = server.process.pid
-            yield Store(directory, server.url(), server.url(), lambda: [pid, *children_of(pid)])
+            yield Store(directory, server.url(), lambda: [pid, *children_of(pid)])
 
 
 def _owner(path: Path) -> list[int]:

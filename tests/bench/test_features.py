@@ -26,6 +26,8 @@ def test_backlog_drains(engine, name):
 def test_slots_are_compared_with_the_first_number(monkeypatch, capsys, tmp_path):
     monkeypatch.setattr("bench.features.__main__.measure", lambda engine, name, options, slots: 1000 + 10 * slots)
     monkeypatch.setattr("bench.conditions.other_load", lambda: 0)
-    arguments = argparse.Namespace(options=Options(True, tmp_path), only=["gather"], slots=[20, 80], limit_secs=math.inf)
+    arguments = argparse.Namespace(
+        options=Options(True, tmp_path), only=["gather"], slots=[20, 80], limit_secs=math.inf
+    )
     assert compare_slots(arguments) == 0
     assert "| `gather`, PostgreSQL | 1,200 (1.00x) | 1,800 (1.50x) |" in capsys.readouterr().out

@@ -21,7 +21,6 @@ from bench.peers import report as peers_report
 from bench.peers.measure import Timing
 from bench.peers.processes import section
 from bench.render import pages
-from bench.workflows import comparison as dbos
 
 RUN = {
     "version": "9.8.7",
@@ -143,14 +142,26 @@ def test_embedded_comparison_names_any_faster_peer(results):
     assert "| beanstalkd | 1.0 / 5.0 |" in words(results / "peers.md")
 
 
-def test_longer_delay_and_lower_rate_are_slower(results):
-    secs = {dbos.SUBJECT: 0.002, "queued": 1.25, "direct": 0.0005}
-    timings = [{system: dict.fromkeys(("one at a time", "many at once"), each) for system, each in secs.items()}]
-    publish("workflows", list(dbos.summarize("directory", timings)))
+def test_longer_delay_is_slower(results):
+    secs = {"slow": 1.25, "fast": 0.0005}
+    publish("web", [advantage("work", peer, [0.002], [each], is_delay=True) for peer, each in secs.items()])
+    assert "| 2 ms | 0.5 ms (fast) | 0.25, **slower** |" in words(results / "web.md")
+    assert "| 2 ms | 1,250 ms (slow) | 625 |" in words(results / "web.md")
+
+
+def test_workflows_are_rendered_against_the_fastest_peer_of_each_workload(results):
+    systems = {
+        "telha-queue, `def`": [{"steps": rate, "signal": 8} for rate in (100, 600, 9000)],
+        "telha-queue, `linger_secs=30`": [{"signal": 1}],
+        "a": [{"steps": 300, "signal": 4}],
+        "b": [{"steps": 200, "signal": 2}],
+    }
+    report.publish("workflows", {"rounds": {"directory": systems}, "skipped": ["c"], "run": RUN})
     page = words(results / "workflows.md")
-    assert "| 2 ms | 0.5 ms (DBOS direct) | 0.25, **slower** |" in page
-    assert "| 2 ms | 1,250 ms (DBOS queued) | 625 |" in page
-    assert "| 500/s | 2,000/s (DBOS direct) | 0.25, **slower** |" in page
+    assert "`def` | 600 (2.00x) | 8.00 (0.25x), **slower** |" in page
+    assert "`linger_secs=30` | | 1.00 (2.00x) | | a | 300 | 4.00 |" in page
+    assert "not measured: c." in page
+    assert "results/workflows.md) | 9.8.7 |" in words(published.PAGE)
 
 
 def test_partial_run_keeps_other_rows_and_records_its_own_conditions(results):

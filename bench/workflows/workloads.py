@@ -1,0 +1,105 @@
+"""The six workloads, as one client runs them. Each checks every result, and returns a rate or a delay."""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Callable
+from statistics import median
+from time import perf_counter
+from typing import Any, NamedTuple
+
+from bench.peers.protocol import expect
+from bench.workflows import bodies
+from bench.workflows.apps import Client
+
+SIGNAL_VALUE = 7
+
+
+class Size(NamedTuple):
+    secs: float = 3
+    signals: int = 40
+    agent_steps: int = 2000
+    chat_steps: int = 200
+
+
+QUICK = Size(secs=0.01, signals=2, agent_steps=40, chat_steps=20)
+
+
+def steps(client: Client, size: Size) -> float:
+    return bodies.STEPS * _workflow_rate(
+        client, "steps", lambda number: number + bodies.STEPS, size.secs, unfinished=32
+    )
+
+
+def children(client: Client, size: Size) -> float:
+    def expected(number: int) -> int:
+        return sum(bodies.child_arguments(number + 1))
+
+    return bodies.CHILDREN * _workflow_rate(client, "children", expected, size.secs, unfinished=4)
+
+
+def latency(client: Client, size: Size) -> float:
+    delays: list[float] = []
+    deadline = perf_counter() + size.secs / 2
+    while not delays or perf_counter() < deadline:
+        delays.append(_call_secs(client, "steps", 1, 1 + bodies.STEPS))
+    return 1000 * median(delays)
+
+
+def signal(client: Client, size: Size) -> float:
+    handles = [client.start("signal", number) for number in range(size.signals)]
+    client.settle(len(handles))
+    delays = []
+    for number, handle in enumerate(handles):
+        started = perf_counter()
+        client.signal(handle, SIGNAL_VALUE)
+        _check(client.result(handle), number + SIGNAL_VALUE)
+        delays.append(perf_counter() - started)
+    return 1000 * median(delays)
+
+
+def agent(client: Client, size: Size) -> float:
+    return _step_rate(client, "agent", size.agent_steps, bodies.AGENT_STEPS_PER_SLEEP)
+
+
+def chat(client: Client, size: Size) -> float:
+    return _step_rate(client, "chat", size.chat_steps, bodies.CHAT_STEPS_PER_SLEEP)
+
+
+BY_NAME = {each.__name__: each for each in (steps, children, latency, signal, agent, chat)}
+
+
+def _workflow_rate(
+    client: Client, workflow: str, expected: Callable[[int], int], secs: float, *, unfinished: int
+) -> float:
+    """Keep this many workflows unfinished for `secs`, wait for the last, and return the workflows per second."""
+    waiting: deque[tuple[Any, int]] = deque()
+    count, started = 0, perf_counter()
+    while not count or perf_counter() < started + secs:
+        waiting.append((client.start(workflow, count), expected(count)))
+        count += 1
+        if len(waiting) == unfinished:
+            handle, result = waiting.popleft()
+            _check(client.result(handle), result)
+    for handle, result in waiting:
+        _check(client.result(handle), result)
+    return count / (perf_counter() - started)
+
+
+def _step_rate(client: Client, workflow: str, turns: int, steps_per_sleep: int) -> float:
+    """Return one long workflow's steps per second, omitting the time for which it asked to sleep."""
+    expected = bodies.PROMPT
+    for _ in range(turns):
+        expected = bodies.think(expected)
+    asleep_secs = turns // steps_per_sleep * bodies.SLEEP_SECS
+    return turns / (_call_secs(client, workflow, turns, expected) - asleep_secs)
+
+
+def _call_secs(client: Client, workflow: str, argument: int, expected: object) -> float:
+    started = perf_counter()
+    _check(client.call(workflow, argument), expected)
+    return perf_counter() - started
+
+
+def _check(result: object, expected: object) -> None:
+    expect(result == expected, "a workflow returned a wrong result")
