@@ -47,7 +47,7 @@ GENERATED = "build/annotate" if ANNOTATE else "build/werror" if WERROR else f"{B
 # Slowest to compile first, to shorten parallel builds.
 MODULES = (
     "_rocks", "_codec", "_facade", "_postgres", "_loop", "_channel", "_keeper", "_worker", "_pool", "_typed", "_wire",
-    "_forks",
+    "_arguments", "_forks",
 )  # fmt: skip
 DIRECTORY_MODULES = ("_rocks", "_loop", "_channel", "_pool")
 OMITTED = (DIRECTORY_MODULES if MODE == "none" else ()) + (("_forks",) if IS_WINDOWS else ())

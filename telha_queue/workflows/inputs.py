@@ -16,8 +16,8 @@ from types import FunctionType, MethodType
 from typing import Any
 from uuid import UUID
 
+from telha_queue._internal._arguments import fingerprint, is_small, samples
 from telha_queue.job import JobRecord, JobSpec
-from telha_queue.workflows.large_arguments import is_small, samples
 from telha_queue.workflows.values import fields_of
 
 Call = tuple[object, tuple[Any, ...], Mapping[str, Any]]
@@ -29,6 +29,9 @@ _CHECKSUM = "+"
 """In a digest, separates the part that is stored as `Step.input` from `Step.checksum`."""
 DIGEST_BYTES = 8
 _new_hash = blake2b(digest_size=DIGEST_BYTES).copy
+MAX_CACHED_DIGESTS = 32_768
+_digests: dict[int, str] = {}
+"""By the fingerprint of a call, which each resumption repeats. Each access is one atomic operation."""
 
 
 def _plain_form(value: Any) -> Any:
@@ -75,9 +78,9 @@ class Sample(str):
 def bounded(value: Any) -> Any:
     """Return a small argument itself, and otherwise its `Sample`."""
     try:
-        if is_small(value):
+        if (both := samples(value, fields_of)) is None:
             return value
-        with_excerpts, with_checksums = samples(value)
+        with_excerpts, with_checksums = both
         return Sample(join_digest(value_digest(with_excerpts), value_digest(with_checksums) if with_checksums else ""))
     except Exception:  # noqa: BLE001  # a field that cannot be read, or an object that another thread is changing
         return None
@@ -87,6 +90,18 @@ def call_digest(function: object, args: tuple[Any, ...], kwargs: Mapping[str, An
     """Return the digest of a call's plain-data arguments. It reads a bounded number of their members."""
     if type(function) is not FunctionType:
         args, kwargs = arguments_of(function, args, kwargs)
+    if (key := fingerprint(args, kwargs, fields_of, _plain_form)) is None:
+        return _digest_arguments(args, kwargs)
+    if (digest := _digests.get(key)) is None:
+        digest = _digest_arguments(args, kwargs)
+        if len(_digests) >= MAX_CACHED_DIGESTS:
+            _digests.clear()
+        if fingerprint(args, kwargs, fields_of, _plain_form) == key:  # another thread may have changed an argument
+            _digests[key] = digest
+    return digest
+
+
+def _digest_arguments(args: tuple[Any, ...], kwargs: Mapping[str, Any]) -> str:
     arguments = [*map(bounded, args)]
     is_sampled = Sample in map(type, arguments)
     if kwargs:
@@ -123,11 +138,22 @@ def arguments_of(
     """Add the arguments that a `partial` has bound, or the object of a method if it is immutable data."""
     if type(function) is partial:
         return function.args + args, {**function.keywords, **kwargs}
-    if type(function) is MethodType and type(function.__self__).__hash__ not in (None, object.__hash__):
-        with suppress(Exception):  # it has a mutable member
-            hash(bounded(function.__self__))
-            args = function.__self__, *args
+    if type(function) is MethodType and _is_immutable(function.__self__):
+        args = function.__self__, *args
     return args, kwargs
+
+
+def _is_immutable(value: object) -> bool:
+    """Only the class of a large or unreadable value decides, because hashing it would read every member."""
+    if type(value).__hash__ in (None, object.__hash__):
+        return False
+    with suppress(Exception):  # a field cannot be read
+        if is_small(value, fields_of):
+            try:
+                hash(value)
+            except Exception:  # noqa: BLE001  # it has a mutable member
+                return False
+    return True
 
 
 def value_digest(value: object) -> str:

@@ -30,7 +30,8 @@ KNOWN_GAP = "known gap"
 """The prefix of counters for known, unfixed problems. They qualify a pass instead of failing the harness."""
 SOURCE_SUFFIXES = {".hpp", ".pxd", ".pxi", ".py", ".pyx", ".sql"}
 OUTER_LAYERS = {
-    "__init__.py", "_channel.pyx", "_forks.pyx", "_loop.pyx", "_pool.pyx", "_postgres.pyx", "_typed.pyx", "_wire.pyx",
+    "__init__.py", "_arguments.pyx", "_channel.pyx", "_forks.pyx", "_loop.pyx", "_pool.pyx", "_postgres.pyx",
+    "_typed.pyx", "_wire.pyx",
 }  # fmt: skip
 OUTER_LAYERS |= {"cli", "client", "postgres", "server", "shared", "wire", "render", "worker"}
 """Path components of code that the embedded queue does not depend on."""

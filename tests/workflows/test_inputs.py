@@ -9,8 +9,9 @@ import pytest
 import yaml
 
 from telha_queue import JobState
+from telha_queue._internal import _arguments
 from telha_queue.worker import JSON, task
-from telha_queue.workflows import large_arguments, replay
+from telha_queue.workflows import replay
 from telha_queue.workflows.children import child_key
 from telha_queue.workflows.inputs import call_digest, match_children, split_digest, value_digest
 from telha_queue.workflows.ordered_sets import SetOrderer
@@ -325,8 +326,8 @@ def test_long_string_that_its_step_replaces_is_not_taken_for_a_reordering(queue,
 
 
 def test_long_string_has_fixed_digests_and_is_read_once(monkeypatch):
-    monkeypatch.setattr(large_arguments, "_checksums", {})
-    monkeypatch.setattr(large_arguments, "crc32", crc32 := Mock(wraps=large_arguments.crc32))
+    monkeypatch.setattr(_arguments, "_checksums", {})
+    monkeypatch.setattr(_arguments, "crc32", crc32 := Mock(wraps=_arguments.crc32))
     text = contract("é")
     for _ in range(3):
         assert split_digest(call_digest(print, (text, 1), {"b": [text]})) == ("~98f1e38ecc1c3413", "c2d6c892d328a08c")
