@@ -54,6 +54,8 @@ R = TypeVar("R")
 
 log = logging.getLogger("telha_queue.worker")
 
+_MAX_LINGER_SECS = 3600
+
 
 class _TaskDecorator(Protocol):
     @overload
@@ -210,6 +212,7 @@ class App:
         kind: Callable[Concatenate[AsyncFlow, P], Coroutine[Any, Any, R]],
         *,
         retries_before_except: bool = True,
+        linger_secs: float | timedelta = 0,
         **options: Unpack[WorkflowOptions],
     ) -> AsyncWorkflow[P, R]: ...
 
@@ -219,16 +222,27 @@ class App:
         kind: Callable[Concatenate[Flow, P], R],
         *,
         retries_before_except: bool = True,
+        linger_secs: float | timedelta = 0,
         **options: Unpack[WorkflowOptions],
     ) -> Workflow[P, R]: ...
 
     @overload
     def workflow(
-        self, kind: str | None = None, *, retries_before_except: bool = True, **options: Unpack[WorkflowOptions]
+        self,
+        kind: str | None = None,
+        *,
+        retries_before_except: bool = True,
+        linger_secs: float | timedelta = 0,
+        **options: Unpack[WorkflowOptions],
     ) -> _WorkflowDecorator: ...
 
     def workflow(
-        self, kind: str | Callable[..., Any] | None = None, *, retries_before_except: bool = True, **options: Any
+        self,
+        kind: str | Callable[..., Any] | None = None,
+        *,
+        retries_before_except: bool = True,
+        linger_secs: float | timedelta = 0,
+        **options: Any,
     ) -> Any:
         """Declare a durable workflow: a function whose first parameter is a `Flow`, or an `AsyncFlow` if it is async.
 
@@ -237,7 +251,22 @@ class App:
 
         A step's transient error is retried, and reaches the function only on the last attempt. With
         `retries_before_except=False`, every error reaches it at once, and what the function raises decides the retry.
+
+        With `linger_secs`, up to an hour, `wait`, `wait_any` and `sleep` keep the lease and the slot for that long
+        before they suspend the workflow, so a short wait causes no replay. Results and stored steps are the same.
+
+        - The time counts from the start of each wait. A longer sleep suspends at once.
+        - At most half of a lane's slots, and of the workflow's `concurrency`, are used in this way. A workflow never
+          lingers in a worker with one slot, in `testing`, or if a crash would make it dead.
+        - It is suspended, without using an attempt, when its worker stops, is about to be replaced or waits until it is
+          idle, and when an asyncio timeout cancels the wait.
+        - It counts as running: a pause does not hold it back, and its run time includes the wait. `timeout_secs` and
+          `progress_secs` begin again after each wait.
+        - Through a server, it looks every 50 ms for a signal that another worker has delivered.
         """
+        secs = to_secs(linger_secs)
+        if type(secs) not in (int, float) or not 0 <= secs <= _MAX_LINGER_SECS:
+            raise ConfigError(f"linger_secs must be from 0 to {_MAX_LINGER_SECS:,}, not {short_repr(linger_secs)}")
         if not isinstance(retries_before_except, bool):
             raise ConfigError(f"retries_before_except must be True or False, not {short_repr(retries_before_except)}")
         if "on_dead" in options:
@@ -245,7 +274,7 @@ class App:
         if unknown := sorted(options.keys() - WorkflowOptions.__optional_keys__):
             raise ConfigError(f"a workflow has no option {unknown[0]}; for a process or a batch, gather a task")
         adapt = partial(workflow_handler, retries_before_except=retries_before_except)
-        return self._decorator("workflow", kind, options, adapt, (Workflow, AsyncWorkflow))
+        return self._decorator("workflow", kind, options, adapt, (Workflow, AsyncWorkflow), secs)
 
     @property
     def tasks(self) -> list[AnyTask]:
@@ -417,10 +446,11 @@ class App:
         options: dict[str, Any],
         adapt: Callable[[Callable[..., Any]], Callable[..., Any]],
         classes: tuple[type[BoundTask[..., Any, Any]], type[BoundTask[..., Any, Any]]],
+        linger_secs: float = 0,
     ) -> Any:
         """Return a decorator that declares a task. `classes` are those for a sync and an async function."""
         if callable(kind):  # used without parentheses
-            return self._decorator(name, None, options, adapt, classes)(kind)
+            return self._decorator(name, None, options, adapt, classes, linger_secs)(kind)
         if kind is not None and not isinstance(kind, str):
             raise ConfigError(f"a kind must be a string, not {short_repr(kind)}")
         base, factor, cap = [options.pop(f"backoff_{field}", None) for field in ("base_secs", "factor", "cap_secs")]
@@ -445,6 +475,7 @@ class App:
             declared.limits.backoff = backoff
             declared.limits.on_dead = None if on_dead is None else reaction_of(declared, on_dead, self._source)
             declared.limits.is_workflow = name == "workflow"
+            declared.limits.linger_secs = linger_secs
             vars(declared.function)["__wrapped__"] = function  # for `task_path`, however many adapters there are
             if adapt is task_handler and declared.limits.batch is None and declared.function is handler:
                 call_directly(declared, function)

@@ -17,9 +17,10 @@ class Suspension(NamedTuple):
     """What a workflow waits for."""
 
     signals: list[str]
-    """Empty if it waits for its children."""
+    """Empty if it waits for its children, or sleeps."""
     until: int | None
-    """When the wait times out."""
+    """When the wait times out, or the sleep ends."""
+    is_sleep: bool = False
 
 
 def is_retrying(job: JobRecord) -> bool:
@@ -28,18 +29,33 @@ def is_retrying(job: JobRecord) -> bool:
 
 
 def suspension_of(job: JobRecord, steps: Data) -> Suspension | None:
-    """Return a workflow's wait for signals or children, or None. Reads one row of `STEPS_FAMILY` for a released job."""
-    if job.state != JobState.PENDING or not job.lease_generation or last_interruption(job) != "released":
+    """Return a workflow's wait for signals or children, or None. Reads one row for a released or leased job.
+
+    For one that lingers, it may also be a sleep.
+    """
+    is_leased = job.state == JobState.LEASED
+    is_released = job.state == JobState.PENDING and job.lease_generation and last_interruption(job) == "released"
+    if not (is_leased or is_released):
         return None
     row = steps.get(RowKeys(job.scope.key, job.job_id).open_step) or b""
-    match step_fields(row[:_MAX_STEP_BYTES]):
+    fields = step_fields(row[:_MAX_STEP_BYTES])
+    if is_leased and not is_lingering(job, fields.get("type"), fields.get("lease")):
+        return None
+    match fields:
         case {"error": str()}:
             return None
+        case {"type": "sleep", **rest} if is_leased:
+            return Suspension([], _valid_time(rest.get("until")), is_sleep=True)
         case {"type": "gather", **rest}:
             return Suspension([], _valid_time(rest.get("until")))
         case {"type": "wait", "signals": [*names], **rest} if {*map(type, names)} == {str}:
             return Suspension(names, _valid_time(rest.get("until")))
     return None
+
+
+def is_lingering(job: JobRecord, step_type: object, step_lease: object) -> bool:
+    """Whether a workflow waits in its worker, given its open step. Any other wait ends the lease that stores it."""
+    return job.state == JobState.LEASED and step_type in ("wait", "sleep") and step_lease == job.lease_generation
 
 
 def _valid_time(at_us: object) -> int | None:

@@ -38,7 +38,8 @@ def age_of(job: JobRecord, now_us: int) -> str:
 def status_note(job: JobRecord, now_us: int, dead: int = 0, wait: str = "") -> str:
     """Return a note on the job's state, such as its due time, lease holder or dead reason. May be empty.
 
-    `dead` is the number of dead dependencies of a blocked job. `wait` replaces a pending job's due time.
+    `dead` is the number of dead dependencies of a blocked job. `wait` is what a workflow waits for, which
+    replaces its due time.
     """
     if job.is_archived:
         return ", ".join(filter(None, (dead_reason_label(job.dead_reason), "archived")))
@@ -49,7 +50,7 @@ def status_note(job: JobRecord, now_us: int, dead: int = 0, wait: str = "") -> s
     if job.state == JobState.LEASED:
         left_us = (job.lease_deadline or 0) - now_us
         ends = f"ends in {duration(left_us)}" if left_us >= 0 else f"ended {duration(-left_us)} ago"
-        return f"worker {job.worker_id}, lease {ends}"
+        return ", ".join(filter(None, (wait, f"worker {job.worker_id}, lease {ends}")))
     if job.state == JobState.DEAD:
         return dead_reason_label(job.dead_reason)
     return ""

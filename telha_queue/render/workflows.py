@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import PermissionDenied, UnsupportedByEngine
 from telha_queue.facade.unfinished import suspension_of
-from telha_queue.job import JobRecord
+from telha_queue.job import JobRecord, JobState
 from telha_queue.render import describe
 from telha_queue.render.text import clipped, duration, timestamp
 from telha_queue.scope import Scope
@@ -132,8 +132,11 @@ def wait_of(status: WorkflowStatus | None) -> str:
 
 
 def listed_wait(queue: Any, job: JobRecord, now_us: int) -> str:
-    """Like `wait_of`, in short and from at most one read, for a row of a list. A sleep keeps its due time."""
-    if (job.not_before or 0) <= now_us:
+    """Like `wait_of`, in short and from at most one read, for a row of a list.
+
+    It includes a workflow that lingers, and omits a suspended sleep, which has a due time.
+    """
+    if job.state is not JobState.LEASED and (job.not_before or 0) <= now_us:
         return ""
     try:
         wait = suspension_of(job, queue.data(STEPS_FAMILY))
@@ -141,6 +144,8 @@ def listed_wait(queue: Any, job: JobRecord, now_us: int) -> str:
         return ""
     if wait is None:
         return ""
+    if wait.is_sleep:
+        return f"sleeps for {duration(max((wait.until or 0) - now_us, 0))}"
     names = clipped(" or ".join(wait.signals), _PREVIEW_CHARS).encode(errors="backslashreplace").decode()
     timeout = "" if wait.until is None else f", times out in {duration(max(wait.until - now_us, 0))}"
     return f"waits for signal {names}{timeout}" if wait.signals else f"waits for its children{timeout}"

@@ -12,7 +12,7 @@ import logging
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 
-from telha_queue.config import WAKE_KIND
+from telha_queue.config import SIGNAL_KIND, WAKE_KIND
 from telha_queue.errors import ConfigError
 from telha_queue.job import Exact
 
@@ -61,7 +61,7 @@ class Share:
 class Permits:
     """Permit accounting for all shares of a worker. Not thread-safe: requires the `Slots` lock."""
 
-    def __init__(self, concurrency: int, lanes: Iterable[Lane], kinds: Sequence[str]) -> None:
+    def __init__(self, concurrency: int, lanes: Iterable[Lane], kinds: Sequence[str], lingers: bool = False) -> None:
         lanes = list(lanes)
         _validate(concurrency, lanes, kinds)
         self.lanes = [
@@ -72,8 +72,12 @@ class Permits:
         self.general = Share("general", tuple(map(Exact, kinds)), concurrency - reserved)
         self.shares = [*self.lanes, self.general]
         """In fill order."""
-        self.spare = Share(WAKE_KIND, (Exact(WAKE_KIND),), 1) if WAKE_KIND in kinds else None
-        """One permit beyond `concurrency`, so that a workflow's children cannot block the job that cancels them."""
+        spare_kinds = (WAKE_KIND, SIGNAL_KIND) if lingers and SIGNAL_KIND in kinds else (WAKE_KIND,)
+        self.spare = Share(WAKE_KIND, tuple(map(Exact, spare_kinds)), 1) if WAKE_KIND in kinds else None
+        """One permit beyond `concurrency`, so that a workflow's children cannot block the job that cancels them.
+
+        If any workflow `lingers`, it also serves signals, which would otherwise have had that workflow's slot.
+        """
 
     def available(self, share: Share) -> int:
         """Return how many jobs the share may start now, counting permits that it can borrow."""

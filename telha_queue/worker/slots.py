@@ -63,7 +63,8 @@ class Slots:
     ) -> None:
         if type(prefetch) is not int or not 0 <= prefetch <= MAX_BATCH_JOBS:
             raise ConfigError(f"prefetch must be 'auto' or an integer from 0 to {MAX_BATCH_JOBS}, not {prefetch!r}")
-        permits = Permits(concurrency, lanes, [task.kind for task in tasks])
+        lingers = any(task.limits.linger_secs for task in tasks)
+        permits = Permits(concurrency, lanes, [task.kind for task in tasks], lingers)
 
         # Constant.
         self.shares: Sequence[Share] = permits.shares

@@ -86,8 +86,8 @@ class Limits:
 
     __slots__ = (
         "backoff", "batch", "batch_wait_secs", "concurrency", "default_max_attempts", "guarded", "is_async",
-        "is_process", "is_stopping", "is_workflow", "late", "on_cancel", "on_dead", "progress_secs", "retries_timeout",
-        "rules", "timeout_secs",
+        "is_process", "is_stopping", "is_workflow", "late", "linger_secs", "lingering", "on_cancel", "on_dead",
+        "progress_secs", "retries_timeout", "rules", "timeout_secs",
     )  # fmt: skip
 
     def __init__(
@@ -129,6 +129,9 @@ class Limits:
         self.is_async = is_async
         self.is_process = is_process
         self.is_workflow = False
+        self.linger_secs = 0.0
+        self.lingering: Any = None
+        """The worker's `Lingering`, for a workflow with `linger_secs` and for the task that delivers signals."""
         self.batch = batch
         self.batch_wait_secs = batch_wait_secs
         self.default_max_attempts: int | None = None

@@ -30,6 +30,7 @@ from typing import Any, Literal, Self
 from telha_queue._internal.platform import after_fork
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue._internal.times import to_secs
+from telha_queue.config import SIGNAL_KIND
 from telha_queue.engines.optional import has_database
 from telha_queue.errors import (
     ConfigError,
@@ -70,6 +71,7 @@ from telha_queue.worker.lifecycle.run_loop import EXIT_REJECTED as EXIT_REJECTED
 from telha_queue.worker.lifecycle.run_loop import EXIT_UNHEALTHY as EXIT_UNHEALTHY
 from telha_queue.worker.lifecycle.state import Lifecycle
 from telha_queue.worker.lifecycle.stop_sequence import StopSequence
+from telha_queue.worker.lingering import Lingering
 from telha_queue.worker.logs import enable_loggers
 from telha_queue.worker.monitoring.announcer import Announcer
 from telha_queue.worker.monitoring.counters import Counters
@@ -256,6 +258,10 @@ class Worker:
         self._monitor = LeaseMonitor(
             self._keeper, lambda job, reason: self._executor.on_lease_ended(job, reason), self._on_tick
         )
+        self._lingering = Lingering(queue, self._slots, self._monitor, lambda: self._poller.watch_spare())
+        for task in tasks:
+            if task.limits.linger_secs or task.kind == SIGNAL_KIND:
+                task.limits.lingering = self._lingering
         ttl_secs = settings.requested_ttl_secs(queue)
         self._limited = LimitedOutcomes(queue, self._monitor, self._writer, ttl_secs or queue.config.lease_ttl_secs)
         self._cooldowns = Cooldowns(queue, self._slots)
@@ -317,6 +323,7 @@ class Worker:
             release=self._executor.requeue,
             on_leased=self._reclaimer.note_leased,
             on_error=self._set_store_error,
+            awaits_signals=lambda: self._lingering.awaits_signals,
             deadline=deadline,
         )
         self._outcome_reporter = OutcomeReporter(self, self._executor.telemetry, self._poller.interrupt)
@@ -484,9 +491,12 @@ class Worker:
         It waits for partial batches and for the suspects of a crash that it has released, but not for other jobs that
         are delayed, in backoff or paused indefinitely. With `wait_for_limits`, it also waits for throttled jobs, and
         for those that a limit, a cooldown or a timed pause holds back, unless they are oversized; a token then needs
-        `read:work_item`. Returns False on timeout or if the worker is not running.
+        `read:work_item`. Returns False on timeout or if the worker is not running. No workflow lingers meanwhile.
         """
-        deadline = time.monotonic() + to_secs(timeout_secs)
+        with self._lingering.suspended():
+            return self._await_idle(time.monotonic() + to_secs(timeout_secs), wait_for_limits)
+
+    def _await_idle(self, deadline: float, wait_for_limits: bool) -> bool:
         leased_at_last_pass = None
         while self._poller.is_alive and self._slots.wait_drained(deadline - time.monotonic(), self._should_abort):
             self._suspects.wait()

@@ -61,6 +61,8 @@ def deliver(job: Job, job_id: str, name: str, value: Any) -> None:
             tx.checkpoint(job.record, b"stored", durable=True)
             for row in written.items():
                 tx.put(STEPS_FAMILY, *row)
+    if (lingering := job._task.limits.lingering) is not None:
+        lingering.notify(_parse_id(job_id))
     workflow = find_job(job, _parse_id(job_id))
     if workflow is not None and workflow.state is not JobState.COMPLETED:
         _wake_if_ready(job, workflow, rows)

@@ -111,6 +111,10 @@ class Replay:
         self.last_restart: Step | None = None
         self.has_restarted = False
         """Whether this run has ended with a restart, so that another must follow under the same lease."""
+        self.may_linger = True
+        """False once a wait must suspend instead. Any thread may clear it."""
+        self.is_lingering = False
+        """Whether the wait that is in progress would have suspended the workflow by now."""
         has_run = job.record.lease_generation > 1 or IMPORTED_HEADER in job.headers
         self._may_have_ended = has_run and not follows_restart
         if not follows_restart:

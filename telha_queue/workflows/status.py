@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any
 
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import CorruptRecord, InvalidArgument
+from telha_queue.facade.unfinished import is_lingering
 from telha_queue.job import FINISHED_STATES, JobRecord, JobState
 from telha_queue.model.workflow_rows import MAX_NAME_BYTES, Rows
 from telha_queue.render.text import clipped
@@ -94,7 +95,7 @@ class _Reader:
     def status(self, first_step: int | None, limit: int) -> WorkflowStatus:
         # The open step is read first. If it ends meanwhile, it is found again among the stored ones.
         open_row, last_stored = self._rows.get(self._rows.open_step), last_stored_number(self._rows)
-        open_step = children = None
+        step = open_step = children = None
         collected = 0
         if open_row is not None:
             step = _decode(open_row)
@@ -109,8 +110,10 @@ class _Reader:
             steps = sorted([*steps, open_step], key=lambda step: step.number)[:limit]
         next_step = steps[-1].number + 1 if steps and steps[-1].number < last_step else None
         is_delayed = (self._job.not_before or 0) > self._now_us and is_released(self._job)
-        is_suspended = open_step is not None and open_step.state == "waiting" and is_delayed
-        if open_step is not None and is_suspended:
+        is_waiting = open_step is not None and open_step.state == "waiting"
+        is_suspended = is_waiting and is_delayed
+        lingers = is_waiting and step is not None and is_lingering(self._job, step.type, step.lease)
+        if open_step is not None and (is_suspended or lingers):
             activity = wait_phrase(open_step, self._now_us, _gather_phrase(children, collected) if children else "")
         else:
             activity = self._progress(open_step, last_stored)

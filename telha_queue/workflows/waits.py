@@ -15,8 +15,9 @@ from telha_queue.job import Exact, JobRecord, JobState, position_at
 from telha_queue.model.workflow_rows import MAX_NAME_BYTES
 from telha_queue.worker import BadPayload, Job
 from telha_queue.worker.typed import explain, format_of
-from telha_queue.workflows.control import RECHECK_SECS, oldest_signal, wake_after
+from telha_queue.workflows.control import RECHECK_SECS, StoredSignal, oldest_signal, wake_after
 from telha_queue.workflows.inputs import value_digest
+from telha_queue.workflows.linger import linger
 from telha_queue.workflows.replay import InvalidStep, Replay, log
 from telha_queue.workflows.signal_keys import recipient
 from telha_queue.workflows.steps import Step
@@ -40,6 +41,7 @@ def sleep(replay: Replay, name: str, secs: float | timedelta | datetime) -> None
         with replay.halting():
             until = step.until or deadline_of(step, "secs", secs)
             step = step._replace(until=until)
+            linger(replay, step)
             if (remaining_us := until - replay.queue.now_us()) > 0:
                 replay.suspend(step, remaining_us / 1_000_000)
             replay.end(step)
@@ -132,20 +134,44 @@ def _check_signals(signals: Sequence[str]) -> tuple[str, ...]:
 
 def _receive(replay: Replay, step: Step) -> tuple[Step, bytes | None]:
     """Return the step with its signal and that signal's key, or without one after a timeout. Otherwise suspend."""
-    workflow, now_us = replay.job.record, replay.queue.now_us()
-    signal, undelivered = oldest_signal(replay.rows, step), None
-    sent_by_us = step.until if signal is None else signal.sent_at
-    if sent_by_us is not None and (signal is not None or sent_by_us <= now_us):
-        undelivered = next(_undelivered(replay.job, sent_by_us), None)
-        signal = oldest_signal(replay.rows, step)  # an earlier one may have been delivered meanwhile
-    if undelivered is not None:
-        replay.suspend(step, RECHECK_SECS, [wake_after(workflow, [undelivered.job_id])])
-    if signal is not None:
+    workflow, mailbox = replay.job.record, _Mailbox(replay, step)
+    if not mailbox.read() and linger(replay, step, mailbox.read) and not mailbox.is_decided:
+        mailbox.read()
+    if mailbox.undelivered is not None:
+        replay.suspend(step, RECHECK_SECS, [wake_after(workflow, [mailbox.undelivered.job_id])])
+    if (signal := mailbox.signal) is not None:
         return step._replace(received=signal.name, value=signal.value), signal.key
-    remaining_secs = RECHECK_SECS if step.until is None else (step.until - now_us) / 1_000_000
-    if remaining_secs > 0:
-        replay.suspend(step, min(remaining_secs, RECHECK_SECS), [wake_after(workflow)])
+    if mailbox.remaining_secs > 0:
+        replay.suspend(step, min(mailbox.remaining_secs, RECHECK_SECS), [wake_after(workflow)])
     return step, None
+
+
+class _Mailbox:
+    """What the last `read` has found for a wait."""
+
+    signal: StoredSignal | None
+    undelivered: JobRecord | None
+    """The job of a signal that was sent before that one, or before the timeout, and so must be stored first."""
+    remaining_secs: float
+
+    def __init__(self, replay: Replay, step: Step) -> None:
+        self._job, self._rows, self._step = replay.job, replay.rows, step
+
+    @property
+    def is_decided(self) -> bool:
+        """Whether the wait can end, with the signal or with a timeout."""
+        return self.undelivered is None and (self.signal is not None or self.remaining_secs <= 0)
+
+    def read(self) -> bool:
+        """Read the stored signals, and return `is_decided`."""
+        until = self._step.until
+        self.remaining_secs = RECHECK_SECS if until is None else (until - self._job.queue.now_us()) / 1_000_000
+        self.signal, self.undelivered = oldest_signal(self._rows, self._step), None
+        sent_by_us = until if self.signal is None else self.signal.sent_at
+        if sent_by_us is not None and self.is_decided:
+            self.undelivered = next(_undelivered(self._job, sent_by_us), None)
+            self.signal = oldest_signal(self._rows, self._step)  # an earlier one may have been delivered meanwhile
+        return self.is_decided
 
 
 def _undelivered(job: Job, sent_by_us: int) -> Iterator[JobRecord]:

@@ -34,7 +34,8 @@ def queue(tmpfs_path):
 def test_no_extension_module_enables_the_gil():
     program = (
         "from telha_queue._internal import _channel, _codec, _facade, _keeper, _loop, _pool, _postgres, _rocks, _wire; "
-        "from telha_queue._internal import _arguments, _forks, _typed, _worker; import sys; print(sys._is_gil_enabled())"
+        "from telha_queue._internal import _arguments, _forks, _typed, _worker; "
+        "import sys; print(sys._is_gil_enabled())"
     )
     environment = {name: value for name, value in os.environ.items() if name != "PYTHON_GIL"}
     assert subprocess.check_output([sys.executable, "-c", program], env=environment, text=True) == "False\n"

@@ -12,7 +12,7 @@ import threading
 import time
 from collections.abc import Callable, Sequence
 
-from telha_queue.config import MAX_KINDS, WAKE_KIND
+from telha_queue.config import MAX_KINDS
 from telha_queue.errors import (
     InvalidArgument,
     JobError,
@@ -73,6 +73,7 @@ class Poller:
         release: Callable[[RunningJob], None],
         on_leased: Callable[[Sequence[RunningJob]], None],
         on_error: Callable[[StorageError | None], None],
+        awaits_signals: Callable[[], bool],
         suspects: Suspects,
         deadline: StopDeadline,
     ) -> None:
@@ -117,6 +118,7 @@ class Poller:
             on_open_batch=self.interrupt,
         )
         self._on_error = on_error
+        self._awaits_signals = awaits_signals
         self._is_asleep = False
         self._wakes_on_capacity = False
         self._poll_finished = threading.Condition()
@@ -191,6 +193,11 @@ class Poller:
         if self._wakes_on_capacity:
             self._wakes_on_capacity = False  # one poll serves all the slots that are freed until then
             self._queue.wake()
+
+    def watch_spare(self) -> None:
+        """Poll again if only the spare slot can deliver a signal, because a workflow has begun to linger for one."""
+        if self._spare_due_at != math.inf:
+            self.interrupt()
 
     def poll_now(self, timeout_secs: float) -> bool:
         """Request a new poll and wait for it. Returns True if it leased a job or did not finish in time.
@@ -293,17 +300,23 @@ class Poller:
         return found_jobs, self._union(unfilled) if unfilled else ()
 
     def _fill_spare(self, unfilled: list[Sequence[Exact]]) -> bool:
-        """Look for wake jobs from time to time while no other share can lease them. Returns whether one was leased."""
+        """Lease for the spare slot while no other share can lease its kinds. Returns whether a job was leased.
+
+        It looks only from time to time, unless a workflow lingers for a signal.
+        """
         spare, now = self._slots.spare, time.monotonic()
-        if spare is None or any(WAKE_KIND in kinds for kinds in unfilled):
+        if spare is None or any(all(map(kinds.__contains__, spare.kinds)) for kinds in unfilled):
             self._spare_due_at = math.inf
             return False
-        if now < self._spare_due_at:
+        is_urgent = self._awaits_signals()
+        if now < self._spare_due_at and not is_urgent:
             self._spare_due_at = min(self._spare_due_at, now + _SPARE_POLL_SECS)
             return False
-        limit, _, count = self.refills.fill(spare, self._admit)
+        limit, kinds, count = self.refills.fill(spare, self._admit)
         if count < limit:
             self._spare_due_at = now + _SPARE_POLL_SECS
+            if is_urgent:
+                unfilled.append(kinds)
         return count > 0
 
     def _union(self, filters: list[Sequence[Exact]]) -> tuple[Exact, ...]:

@@ -228,12 +228,19 @@ class Branches:
         call = await self._enter(name, None)
         try:
             if may_wait and not replay.may_have_stored(name):
-                if other := next(iter(self._waiting), None):
+                # After a suspension, this call would come only once the other has ended.
+                if (other := next(iter(self._waiting), None)) and not replay.is_lingering:
                     replay.halt(InvalidStep(f"{name!r} cannot wait while {other.name!r} does; {ONE_AT_A_TIME}"))
                 self._waiting.add(call)
             await self._let_siblings_call(call)
             await self._await_turn(call, lambda: self._may_begin() and not self._steps_in_progress)
-            return await self._submit(blocking)
+            try:
+                return await self._submit(blocking)
+            finally:
+                replay.is_lingering = False
+        except asyncio.CancelledError:
+            replay.may_linger = False  # a suspension would have come before a timeout around the wait
+            raise
         except Exception as error:
             if replay.stretch is not None:
                 replay.raised.append(RaisedError(error, call.task))
@@ -305,6 +312,8 @@ class Branches:
             _after.set(self._replay.unused.after)
 
     def _on_cancelled(self, call: FlowCall) -> None:
+        if self._replay.is_lingering:  # after a suspension, this call would not have been waiting for its turn
+            self._replay.may_linger = False
         if (stretch := self._replay.stretch) is not None and self._is_cut_short():
             stretch.has_cancellation = True
             self._write_later(self._replay.drop, call)
@@ -399,7 +408,7 @@ class Branches:
 
     async def close(self, *, is_cancelled: bool) -> None:
         """Begin no more steps. Let overlapping ones end, unless the job is being cancelled."""
-        self._is_closed = True
+        self._is_closed, self._replay.may_linger = True, False
         try:
             if not is_cancelled:
                 self._notify()

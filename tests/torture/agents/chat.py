@@ -18,7 +18,7 @@ class Chat:
 
     def __init__(self, location: str, answer: Callable[[int, bytes], Awaitable[Any]] | None = None) -> None:
         self.app, self._answer = App(location, config=CONFIG), answer
-        self.workflow = self.app.workflow("chat", output=str | dict)(self._run)
+        self.workflow = self.app.workflow("chat", output=str | dict, linger_secs=1)(self._run)
 
     async def _run(self, flow: AsyncFlow, turns: int, turn: int = 0, history: bytes = b"[]") -> None:
         if turn < turns:
